@@ -3,7 +3,7 @@ import godmode.simulate.timed.fault.FaultSchedule;
 import godmode.simulate.timed.kernel.SimulatedCluster;
 import godmode.simulate.timed.kernel.EventHeap;
 import godmode.simulate.timed.kernel.ClientJournal.Edge;
-import godmode.simulate.timed.kernel.Kernel;
+import godmode.simulate.timed.kernel.EventLoop;
 import godmode.simulate.timed.kernel.Observer;
 import godmode.simulate.timed.kernel.Outbox;
 import godmode.simulate.timed.kernel.Protocol;
@@ -180,8 +180,8 @@ public final class Events {
     NetworkConditions conditions =
         NetworkConditions.of(servers + clients, new Latency.Uniform(50_000, 150_000))
             .withFaultRates(1_000, 1_000, 1_000);
-    Kernel<Long> kernel =
-        new Kernel<>(
+    EventLoop<Long> kernel =
+        new EventLoop<>(
             new SimulatedCluster<>(nodes, servers, conditions),
             new FaultSchedule(faults),
             1,

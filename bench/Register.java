@@ -1,6 +1,6 @@
 import com.sun.management.OperatingSystemMXBean;
 import godmode.core.review.CounterexampleFinder.Budget;
-import godmode.simulate.check.explore.Exploration;
+import godmode.simulate.check.explore.ExplorationResult;
 import godmode.simulate.check.explore.Explorer;
 import godmode.simulate.check.explore.Model;
 import godmode.simulate.check.explore.Successors;
@@ -101,7 +101,7 @@ public final class Register {
   private static void twoPhase(int managers, int states) {
     TwoPhaseCommit model = new TwoPhaseCommit(managers, 0);
     Start start = Start.now();
-    Exploration<?, ?> end =
+    ExplorationResult<?, ?> end =
         Explorer.explore(
             new Scenario<>(plain(model), Invariant.always(w -> true), List.of(), null),
             Budget.ofStates(states + 1));
@@ -110,7 +110,7 @@ public final class Register {
 
   private static Took packed(QuorumRegister model, boolean folds, int states, String name) {
     Start start = Start.now();
-    Exploration<World, Action> end =
+    ExplorationResult<World, Action> end =
         PackedExplorer.explore(
             new Scenario<>(model, QuorumRegister.FRESH, List.of(), null),
             new PackedQuorumRegister(model, folds),
@@ -121,7 +121,7 @@ public final class Register {
   private static Took generic(
       QuorumRegister model, Model<World, Action> searched, int states, String name) {
     Start start = Start.now();
-    Exploration<World, Action> end =
+    ExplorationResult<World, Action> end =
         Explorer.explore(
             new Scenario<>(searched, QuorumRegister.FRESH, List.of(), null),
             Budget.ofStates(states + 1));
@@ -146,10 +146,10 @@ public final class Register {
     };
   }
 
-  private static Took row(String name, Exploration<?, ?> end, Start start, int states) {
+  private static Took row(String name, ExplorationResult<?, ?> end, Start start, int states) {
     Took took = start.took();
     long generated = 0;
-    if (end instanceof Exploration.Exhausted<?, ?> all) {
+    if (end instanceof ExplorationResult.Exhausted<?, ?> all) {
       generated = all.transitions() + 1; // TLC counts the start as generated
     }
     say(

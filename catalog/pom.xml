@@ -41,7 +41,7 @@
             <phase>prepare-package</phase>
             <configuration>
               <target>
-                <java classname="godmode.catalog.ParsedFiles" classpathref="maven.runtime.classpath" failonerror="true" fork="true">
+                <java classname="godmode.catalog.PreparsedCatalogFiles" classpathref="maven.runtime.classpath" failonerror="true" fork="true">
                   <arg value="${project.build.outputDirectory}" />
                 </java>
               </target>

@@ -1,8 +1,8 @@
 package godmode.catalog;
 
 import godmode.core.catalog.CatalogSource;
-import godmode.core.catalog.FactRule;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.DeclarativeRule;
+import godmode.core.catalog.TechnologyLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -12,16 +12,16 @@ import java.util.SortedMap;
 public final class BundledCatalog implements CatalogSource {
   /** Initialized lazily. */
   private static final class Once {
-    static final List<FactRule> RULES = FactRules.load();
+    static final List<DeclarativeRule> RULES = DeclarativeRuleLoader.load();
   }
 
   @Override
-  public Technologies technologies() {
+  public TechnologyLookup technologies() {
     return Catalog.load();
   }
 
   @Override
-  public List<FactRule> rules() {
+  public List<DeclarativeRule> rules() {
     return Once.RULES;
   }
 

@@ -1,8 +1,8 @@
 package godmode.catalog;
 
 import godmode.core.catalog.ReplicationProfile;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public final class Catalog {
   private static final List<String> NEVER_INHERITED =
       List.of("name", "fingerprints", "written-in", "hazards", "more-settings", "lifecycle");
 
-  private static @Nullable Technologies known;
+  private static @Nullable TechnologyLookup known;
 
   private Catalog() {}
 
@@ -32,13 +32,15 @@ public final class Catalog {
    * @throws IllegalStateException with the file's name if a bundled file is invalid; a test
    *     prevents shipping one
    */
-  public static synchronized Technologies load() {
+  public static synchronized TechnologyLookup load() {
     if (known == null) {
       try {
         Map<String, ReplicationProfile> profiles =
-            ReplicationParser.byProduct(ParsedFiles.replication());
+            ReplicationProfileParser.byProduct(PreparsedCatalogFiles.replication());
         known =
-            Technologies.of(bind(ParsedFiles.technologies(), profiles), new PublicCharts()::named);
+            TechnologyLookup.of(
+                bind(PreparsedCatalogFiles.technologies(), profiles),
+                new PublicChartCatalog()::named);
       } catch (IOException e) {
         throw new UncheckedIOException("the catalog cannot be read from the class path", e);
       }

@@ -1,6 +1,6 @@
 package godmode.catalog;
 
-import godmode.core.catalog.Remedy;
+import godmode.core.catalog.DeclarativeFix;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -10,15 +10,15 @@ final class RemedyParser {
 
   private RemedyParser() {}
 
-  static Remedy remedy(YamlSection in) {
+  static DeclarativeFix remedy(YamlSection in) {
     // The leading sentence end lets a remedy begin with an alternative.
     List<String> parts =
         List.of(BEFORE_ALTERNATIVE.split(". " + in.optionalText("remedy").orElse(""), -1));
-    return new Remedy(
+    return new DeclarativeFix(
         in.orderedTexts("fix"),
         in.orderedTexts("edit"),
         parts.get(0).substring(1).strip(),
-        in.constant(Remedy.Safety.class, "safety"),
+        in.constant(DeclarativeFix.Safety.class, "safety"),
         in.texts("steps"),
         parts.subList(1, parts.size()));
   }

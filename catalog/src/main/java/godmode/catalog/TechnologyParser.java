@@ -2,31 +2,31 @@ package godmode.catalog;
 
 import godmode.core.catalog.CapClass;
 import godmode.core.catalog.CapStance;
-import godmode.core.catalog.ClusterTrait;
+import godmode.core.catalog.ClusteringTrait;
 import godmode.core.catalog.ConsensusProfile;
 import godmode.core.catalog.ConsensusProtocol;
 import godmode.core.catalog.ConsistencyOptions;
 import godmode.core.catalog.CustomResource;
-import godmode.core.catalog.DefaultRisk;
-import godmode.core.catalog.DefaultTiming;
+import godmode.core.catalog.DefaultSettingRisk;
+import godmode.core.catalog.DefaultTimeout;
 import godmode.core.catalog.DocumentedSetting;
-import godmode.core.catalog.Ecosystem;
-import godmode.core.catalog.EvenMembership;
-import godmode.core.catalog.ExtractionPattern;
+import godmode.core.catalog.EvenVoterCountEffect;
+import godmode.core.catalog.FactExtractionPattern;
 import godmode.core.catalog.FaultInjectionStudy;
 import godmode.core.catalog.FencingSupport;
+import godmode.core.catalog.FencingTokenUsability;
 import godmode.core.catalog.Fingerprints;
 import godmode.core.catalog.PacelcClass;
 import godmode.core.catalog.PacelcStance;
-import godmode.core.catalog.Provenance;
+import godmode.core.catalog.PackageEcosystem;
 import godmode.core.catalog.QuorumModel;
 import godmode.core.catalog.ReplicationProfile;
 import godmode.core.catalog.SettingSyntax;
 import godmode.core.catalog.ShardingProfile;
+import godmode.core.catalog.SourceCitations;
 import godmode.core.catalog.Technology;
 import godmode.core.catalog.TechnologyNote;
 import godmode.core.catalog.TechnologyRole;
-import godmode.core.catalog.TokenUsability;
 import godmode.core.catalog.VersionRange;
 import godmode.core.evidence.ComponentType;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class TechnologyParser {
         file.texts("sources"),
         file.optional("written-in", TechnologyParser::spelling).orElse(SettingSyntax.PLAIN),
         file.listByName("hazards", HazardParser::hazard),
-        file.constants(ClusterTrait.class, "traits"),
+        file.constants(ClusteringTrait.class, "traits"),
         replication);
   }
 
@@ -90,8 +90,8 @@ final class TechnologyParser {
         in.list("clues", TechnologyParser::clue));
   }
 
-  private static ExtractionPattern clue(YamlSection in) {
-    return new ExtractionPattern(
+  private static FactExtractionPattern clue(YamlSection in) {
+    return new FactExtractionPattern(
         in.texts("in"),
         in.optionalText("key"),
         in.optionalText("value").orElse("^"),
@@ -107,8 +107,8 @@ final class TechnologyParser {
         in.texts("bare-images"),
         in.texts("weak-images"),
         in.numbers("ports"),
-        in.textsByConstant(Ecosystem.class, "dependencies"),
-        in.textsByConstant(Ecosystem.class, "server-dependencies"),
+        in.textsByConstant(PackageEcosystem.class, "dependencies"),
+        in.textsByConstant(PackageEcosystem.class, "server-dependencies"),
         in.texts("configuration-keys"),
         in.texts("server-configuration-keys"),
         in.texts("server-environment"),
@@ -145,7 +145,7 @@ final class TechnologyParser {
         in.numbers("recommended-sizes"),
         in.optionalText("recommended"),
         in.number("maximum"),
-        in.constant(EvenMembership.class, "even"),
+        in.constant(EvenVoterCountEffect.class, "even"),
         in.texts("invariants"),
         in.optionalText("note"),
         in.provenance());
@@ -193,7 +193,7 @@ final class TechnologyParser {
         defaults(in),
         in.optionalText("unit").orElse(""),
         in.text("safe"),
-        in.constant(DefaultRisk.class, "risk"),
+        in.constant(DefaultSettingRisk.class, "risk"),
         in.text("why"),
         in.optionalText("versions"),
         in.optionalText("environment"),
@@ -247,7 +247,7 @@ final class TechnologyParser {
   private static FencingSupport fencing(YamlSection in) {
     return new FencingSupport(
         in.text("token"),
-        in.constant(TokenUsability.class, "usable-by-resource"),
+        in.constant(FencingTokenUsability.class, "usable-by-resource"),
         in.optionalText("condition"),
         in.optionalText("how"),
         in.optionalText("note"),
@@ -263,8 +263,8 @@ final class TechnologyParser {
         in.provenance());
   }
 
-  private static DefaultTiming timing(YamlSection in) {
-    return new DefaultTiming(in.text("key"), in.text("value"), in.provenance());
+  private static DefaultTimeout timing(YamlSection in) {
+    return new DefaultTimeout(in.text("key"), in.text("value"), in.provenance());
   }
 
   /** An analysis is its own source. */
@@ -278,7 +278,7 @@ final class TechnologyParser {
         year,
         in.text("finding"),
         address,
-        new Provenance(List.of(address), unverified, part));
+        new SourceCitations(List.of(address), unverified, part));
   }
 
   private static TechnologyNote remark(YamlSection in) {

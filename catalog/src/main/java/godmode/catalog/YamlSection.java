@@ -1,6 +1,6 @@
 package godmode.catalog;
 
-import godmode.core.catalog.Provenance;
+import godmode.core.catalog.SourceCitations;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -205,13 +205,13 @@ final class YamlSection {
   }
 
   /** The three keys that every fact may carry. */
-  Provenance provenance() {
+  SourceCitations provenance() {
     return provenance(List.of());
   }
 
   /** The same, after sources that are listed under another key. */
-  Provenance provenance(List<String> first) {
-    return new Provenance(
+  SourceCitations provenance(List<String> first) {
+    return new SourceCitations(
         Stream.concat(first.stream(), texts("source").stream()).distinct().toList(),
         optionalFlag("unverified").orElse(false),
         optionalText("unverified-part"));

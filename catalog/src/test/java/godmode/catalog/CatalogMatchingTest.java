@@ -2,10 +2,10 @@ package godmode.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.catalog.Ecosystem;
 import godmode.core.catalog.FingerprintMatch;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.PackageEcosystem;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CatalogMatchingTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   @ParameterizedTest
   @CsvSource(
@@ -195,15 +195,15 @@ class CatalogMatchingTest {
     "acme:orders, []"
   })
   void a_dependency_reveals(String coordinate, String matches) {
-    assertThat(text(KNOWN.byDependency(Ecosystem.MAVEN, coordinate))).hasToString(matches);
+    assertThat(text(KNOWN.byDependency(PackageEcosystem.MAVEN, coordinate))).hasToString(matches);
   }
 
   @Test
   void a_dependency_can_turn_the_application_into_the_technology() {
     String starter = "org.springframework.cloud:spring-cloud-starter-netflix-eureka-";
-    assertThat(text(KNOWN.byDependency(Ecosystem.MAVEN, starter + "server")))
+    assertThat(text(KNOWN.byDependency(PackageEcosystem.MAVEN, starter + "server")))
         .containsExactly("SERVER STRONG eureka " + starter + "server");
-    assertThat(text(KNOWN.byDependency(Ecosystem.MAVEN, starter + "client")))
+    assertThat(text(KNOWN.byDependency(PackageEcosystem.MAVEN, starter + "client")))
         .containsExactly("CLIENT STRONG eureka " + starter + "*");
     assertThat(text(KNOWN.byAnnotation("EnableEurekaServer")))
         .containsExactly("SERVER STRONG eureka EnableEurekaServer");

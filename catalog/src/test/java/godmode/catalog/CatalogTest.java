@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import godmode.core.catalog.CapClass;
-import godmode.core.catalog.DefaultRisk;
+import godmode.core.catalog.DefaultSettingRisk;
 import godmode.core.catalog.DocumentedSetting;
-import godmode.core.catalog.EvenMembership;
-import godmode.core.catalog.ExtractionPattern;
+import godmode.core.catalog.EvenVoterCountEffect;
+import godmode.core.catalog.FactExtractionPattern;
 import godmode.core.catalog.Fingerprints;
 import godmode.core.catalog.QuorumModel;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import java.io.IOException;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The pedant: whoever adds a file is told here what is wrong with it. */
 class CatalogTest {
   private static final Path FOLDER = Path.of("src/main/resources/technologies");
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static final String MINIMAL =
       """
@@ -151,7 +151,7 @@ class CatalogTest {
 
   @Test
   void clues_are_patterns_and_say_what_our_vocabulary_has() {
-    List<ExtractionPattern> clues =
+    List<FactExtractionPattern> clues =
         KNOWN.all().stream().flatMap(one -> one.spelling().clues().stream()).toList();
     assertThat(clues).isNotEmpty();
     List<String> judged =
@@ -160,11 +160,11 @@ class CatalogTest {
             .flatMap(hazard -> hazard.when().stream())
             .map(condition -> condition.subject())
             .toList();
-    for (ExtractionPattern clue : clues) {
+    for (FactExtractionPattern clue : clues) {
       Stream.of(clue.key().stream(), clue.with().stream(), clue.without().stream())
           .flatMap(patterns -> patterns)
-          .forEach(ExtractionPattern::pattern);
-      int groups = ExtractionPattern.pattern(clue.value()).matcher("").groupCount();
+          .forEach(FactExtractionPattern::pattern);
+      int groups = FactExtractionPattern.pattern(clue.value()).matcher("").groupCount();
       if (clue.in().isEmpty()) {
         assertThat(clue.says().keySet())
             .allMatch(name -> Attributes.named(name).isPresent() || judged.contains(name));
@@ -182,13 +182,14 @@ class CatalogTest {
     assertThat(kafka.cap().orElseThrow().stance()).isEqualTo(CapClass.CP);
     assertThat(kafka.quorums()).extracting(QuorumModel::of).containsExactly("controller", "data");
     assertThat(kafka.quorum("controller").orElseThrow().recommendedSizes()).containsExactly(3, 5);
-    assertThat(kafka.quorum("controller").orElseThrow().even()).isEqualTo(EvenMembership.WASTEFUL);
+    assertThat(kafka.quorum("controller").orElseThrow().even())
+        .isEqualTo(EvenVoterCountEffect.WASTEFUL);
     assertThat(kafka.setting("min.insync.replicas").orElseThrow())
         .satisfies(
             setting -> {
               assertThat(setting.standard()).isEqualTo("1");
               assertThat(setting.safe()).isEqualTo("2");
-              assertThat(setting.risk()).isEqualTo(DefaultRisk.DATA_LOSS);
+              assertThat(setting.risk()).isEqualTo(DefaultSettingRisk.DATA_LOSS);
               assertThat(setting.provenance().verified()).isTrue();
             });
     assertThat(kafka.setting("unclean.leader.election.enable").orElseThrow().provenance())
@@ -227,12 +228,14 @@ class CatalogTest {
 
   @Test
   void the_parsed_file_says_what_all_others_say(@TempDir Path folder) throws IOException {
-    ParsedFiles.main(new String[] {folder.toString()});
+    PreparsedCatalogFiles.main(new String[] {folder.toString()});
 
     Map<String, Map<String, Map<String, Object>>> parsed =
-        ParsedFiles.read(Files.newInputStream(folder.resolve("catalog.parsed")));
-    assertThat(parsed.get("technologies")).isEqualTo(ParsedFiles.technologies()).isNotEmpty();
-    assertThat(parsed.get("rules")).isEqualTo(ParsedFiles.rules()).isNotEmpty();
+        PreparsedCatalogFiles.read(Files.newInputStream(folder.resolve("catalog.parsed")));
+    assertThat(parsed.get("technologies"))
+        .isEqualTo(PreparsedCatalogFiles.technologies())
+        .isNotEmpty();
+    assertThat(parsed.get("rules")).isEqualTo(PreparsedCatalogFiles.rules()).isNotEmpty();
   }
 
   @Test
@@ -264,7 +267,7 @@ class CatalogTest {
 
   @Test
   void refuses_a_pattern_that_matches_everything() {
-    assertThatThrownBy(() -> Technologies.of(read(MINIMAL.replace("[shop]", "['*']"))))
+    assertThatThrownBy(() -> TechnologyLookup.of(read(MINIMAL.replace("[shop]", "['*']"))))
         .hasMessageContaining("matches everything");
   }
 

@@ -3,7 +3,7 @@ package godmode.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import godmode.core.catalog.Remedy;
+import godmode.core.catalog.DeclarativeFix;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -24,17 +24,17 @@ class RemedyParserTest {
   void sentences_that_start_with_or_are_alternatives() throws IOException {
     assertThat(parse("{remedy: Do a. Do b. Or do c. Then d. Or do e., safety: safe}"))
         .isEqualTo(
-            new Remedy(
+            new DeclarativeFix(
                 Map.of(),
                 Map.of(),
                 "Do a. Do b.",
-                Remedy.Safety.SAFE,
+                DeclarativeFix.Safety.SAFE,
                 List.of(),
                 List.of("Or do c. Then d.", "Or do e.")));
     assertThat(parse("{fix: {a: 1}, remedy: Or do c., safety: safe}").action()).isEmpty();
   }
 
-  private static Remedy parse(String yaml) throws IOException {
+  private static DeclarativeFix parse(String yaml) throws IOException {
     return new YamlSection("", CatalogYaml.read(yaml)).as(RemedyParser::remedy);
   }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplicationProfilesTest {
   private static Map<String, ReplicationProfile> profiles() throws IOException {
-    return ReplicationParser.byProduct(ParsedFiles.replication());
+    return ReplicationProfileParser.byProduct(PreparsedCatalogFiles.replication());
   }
 
   @Test

@@ -1,6 +1,6 @@
 package godmode.cli;
 
-import godmode.engine.StandardInput;
+import godmode.engine.BufferedStandardInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -58,7 +58,7 @@ final class AnswerOptions {
   /** The file with decisions; what is piped is read once. */
   Optional<Path> file() throws IOException {
     if (isPiped()) {
-      file = Optional.of(StandardInput.kept(System.in));
+      file = Optional.of(BufferedStandardInput.kept(System.in));
     }
     return file;
   }

@@ -1,6 +1,6 @@
 package godmode.cli;
 
-import godmode.engine.Release;
+import godmode.engine.PinnedRelease;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
@@ -37,11 +37,12 @@ record BuildOrigin(String repository, String commit) {
    *
    * @param version its tag is used if the commit is unknown
    */
-  Optional<Release> release(Optional<String> from, Optional<String> version) {
+  Optional<PinnedRelease> release(Optional<String> from, Optional<String> version) {
     Optional<String> revision =
         commit.isEmpty()
             ? version.map(number -> "v" + number.replace("-SNAPSHOT", ""))
             : Optional.of(commit);
-    return from.map(text -> Release.of(text, revision)).or(() -> Release.at(repository, commit));
+    return from.map(text -> PinnedRelease.of(text, revision))
+        .or(() -> PinnedRelease.at(repository, commit));
   }
 }

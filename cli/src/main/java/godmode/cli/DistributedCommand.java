@@ -1,16 +1,16 @@
 package godmode.cli;
 
 import godmode.core.consistency.ConflictingAnswers;
-import godmode.core.report.AllowedValues;
-import godmode.core.report.DesignPart;
+import godmode.core.report.AllowedDecisionValues;
 import godmode.core.report.ReportRequest;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.MergeGate;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
 import godmode.core.review.Severity;
+import godmode.engine.BaselineFile;
 import godmode.engine.Engine;
 import godmode.engine.Interview;
-import godmode.engine.KnownFindings;
 import godmode.engine.MergeCheck;
 import godmode.engine.Phase;
 import godmode.engine.Session;
@@ -20,8 +20,8 @@ import godmode.engine.UserError;
 import godmode.engine.fix.Fixer;
 import godmode.interview.AllowedAnswers;
 import godmode.interview.QuestionField;
-import godmode.templates.PartView;
-import godmode.templates.text.FirstScreen;
+import godmode.templates.SectionView;
+import godmode.templates.text.InterviewOpeningLine;
 import godmode.templates.text.OpenDecisionsText;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -68,7 +68,7 @@ final class DistributedCommand implements Callable<Integer> {
   @Mixin private InputOptions input = new InputOptions();
 
   @ArgGroup(validate = false, heading = "%nParts:%n")
-  private PartFlags parts = new PartFlags();
+  private SectionFlags parts = new SectionFlags();
 
   @ArgGroup(validate = false, heading = "%nAnswers:%n")
   private AnswerOptions answers = new AnswerOptions();
@@ -77,10 +77,10 @@ final class DistributedCommand implements Callable<Integer> {
   private ReportOptions report = new ReportOptions();
 
   @ArgGroup(validate = false, heading = "%nKnown findings:%n")
-  private CompareOptions compare = new CompareOptions();
+  private BaselineAndSinceOptions compare = new BaselineAndSinceOptions();
 
   @ArgGroup(validate = false, heading = "%nFiles:%n")
-  private FileOptions files = new FileOptions();
+  private OutputFileOptions files = new OutputFileOptions();
 
   DistributedCommand(Godmode.Surroundings around) {
     this.around = around;
@@ -97,7 +97,7 @@ final class DistributedCommand implements Callable<Integer> {
   }
 
   private int run(Progress progress, PrintWriter out, PrintWriter err) throws IOException {
-    List<DesignPart> asked = input.parts(parts.asked(), files.mayWrite());
+    List<ReviewSection> asked = input.parts(parts.asked(), files.mayWrite());
     OutputTargets outputs = report.outputs();
     report.check();
     compare.check(
@@ -106,7 +106,7 @@ final class DistributedCommand implements Callable<Integer> {
       throw new UserError("standard input can be read only once; give the answers in a file");
     }
     Engine engine = progress.during(Phase.LOAD, () -> Engine.standard(progress::enter));
-    boolean designing = asked.stream().anyMatch(DesignPart::isDesigned) || asked.isEmpty();
+    boolean designing = asked.stream().anyMatch(ReviewSection::isDesigned) || asked.isEmpty();
     boolean interactive =
         designing
             && !files.isCheck()
@@ -126,9 +126,9 @@ final class DistributedCommand implements Callable<Integer> {
         session.markAsProposals(plan.proposed());
       }
     }
-    Optional<KnownFindings> known = compare.known(session);
+    Optional<BaselineFile> known = compare.known(session);
     if (session.analysis().topology().isEmpty()) {
-      return Diagnostics.nothingFound(session, err).value();
+      return StandardErrorMessages.nothingFound(session, err).value();
     }
     Interview interview = new Interview(session, designed(asked), answers.roundsMax());
     if (answers.isTemplate()) {
@@ -137,7 +137,7 @@ final class DistributedCommand implements Callable<Integer> {
     }
     String first = "";
     if (interactive && (interview.hasQuestions() || answers.isRestarted())) {
-      first = FirstScreen.brief(session.review(), request(session, asked, List.of()));
+      first = InterviewOpeningLine.brief(session.review(), request(session, asked, List.of()));
       out.print(first);
       out.println();
       out.flush();
@@ -178,15 +178,15 @@ final class DistributedCommand implements Callable<Integer> {
             && designing
             && outputs.isTextOnly()
             && !report.isExplained()
-            && !asked.contains(DesignPart.VALIDATE);
+            && !asked.contains(ReviewSection.VALIDATE);
     if (onlyCheck) {
       out.print(
-          SessionEnding.check(stale, spec.commandLine().getParseResult().originalArgs(), ending));
+          ClosingMessages.check(stale, spec.commandLine().getParseResult().originalArgs(), ending));
       out.flush();
       if (!around.interactive()) {
-        stale.forEach(path -> Diagnostics.say(path + " is out of date", err));
+        stale.forEach(path -> StandardErrorMessages.say(path + " is out of date", err));
       }
-      Diagnostics.notices(review, err);
+      StandardErrorMessages.notices(review, err);
       return ending.code().value();
     }
     outputs.write(
@@ -203,12 +203,13 @@ final class DistributedCommand implements Callable<Integer> {
     boolean mayWrite = designing && files.mayWrite() && !around.automated();
     compare.settle(
         session, check, input.isWholeRepository() ? known : Optional.empty(), mayWrite, whole, err);
-    Diagnostics.notices(review, err);
-    stale.forEach(path -> Diagnostics.say(path + " is out of date", err));
+    StandardErrorMessages.notices(review, err);
+    stale.forEach(path -> StandardErrorMessages.say(path + " is out of date", err));
     List<OpenDecision> shown = outputs.isTextOnly() ? listed(review, asked) : List.of();
-    Diagnostics.open(needed, gated, interactive ? needed : shown, further, around.columns(), err);
+    StandardErrorMessages.open(
+        needed, gated, interactive ? needed : shown, further, around.columns(), err);
     if (outputs.isTextOnly() && !written.isEmpty()) {
-      out.print(SessionEnding.next(review, request(session, asked, written), files.isDryRun()));
+      out.print(ClosingMessages.next(review, request(session, asked, written), files.isDryRun()));
     }
     if (!first.isEmpty() && files.mayWrite() && !written.isEmpty()) {
       out.flush();
@@ -218,11 +219,11 @@ final class DistributedCommand implements Callable<Integer> {
   }
 
   /** The open decisions that the text shows: the first where it is whole, else those of a part. */
-  private static List<OpenDecision> listed(Review review, List<DesignPart> asked) {
+  private static List<OpenDecision> listed(Review review, List<ReviewSection> asked) {
     return asked.isEmpty()
         ? OpenDecisionsText.first(review.open())
         : designed(asked).stream()
-            .flatMap(part -> PartView.of(part, review).open().stream())
+            .flatMap(part -> SectionView.of(part, review).open().stream())
             .toList();
   }
 
@@ -233,13 +234,14 @@ final class DistributedCommand implements Callable<Integer> {
     return source
         .withAnswers(answers.system(), answers.file(), settings)
         .in(report.environment())
-        .showing(report.hasCounterexamples() && !parts.asked().equals(List.of(DesignPart.FAILURES)))
+        .showing(
+            report.hasCounterexamples() && !parts.asked().equals(List.of(ReviewSection.FAILURES)))
         .withClusterMode(compare.hasRevision())
         .withRemarks(report.failOn().filter(Severity.INFO.word()::equals).isPresent());
   }
 
-  private ReportRequest request(Session session, List<DesignPart> asked, List<String> written) {
-    AllowedValues choices =
+  private ReportRequest request(Session session, List<ReviewSection> asked, List<String> written) {
+    AllowedDecisionValues choices =
         decision ->
             AllowedAnswers.choices(decision.attribute()).stream()
                 .map(choice -> choice.value())
@@ -257,7 +259,7 @@ final class DistributedCommand implements Callable<Integer> {
   }
 
   private void conversation(
-      Session session, List<DesignPart> asked, PrintWriter out, PrintWriter err)
+      Session session, List<ReviewSection> asked, PrintWriter out, PrintWriter err)
       throws IOException {
     new InteractiveSession(
             session, designed(asked), answers, around, request(session, asked, List.of()))
@@ -274,7 +276,7 @@ final class DistributedCommand implements Callable<Integer> {
     }
   }
 
-  private static List<DesignPart> designed(List<DesignPart> asked) {
-    return asked.stream().filter(DesignPart::isDesigned).toList();
+  private static List<ReviewSection> designed(List<ReviewSection> asked) {
+    return asked.stream().filter(ReviewSection::isDesigned).toList();
   }
 }

@@ -3,13 +3,13 @@ package godmode.cli;
 import godmode.core.review.Rule;
 import godmode.core.review.Rules;
 import godmode.engine.Engine;
-import godmode.engine.KnownNames;
-import godmode.engine.RuleNames;
+import godmode.engine.ExplainableNameIndex;
+import godmode.engine.RuleNameResolver;
 import godmode.engine.Session;
 import godmode.engine.SessionRequest;
 import godmode.engine.UserError;
 import godmode.reproduce.ReproducedVersions;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.document.TechnologyPage;
 import godmode.templates.text.RuleTraceText;
 import java.io.IOException;
@@ -71,7 +71,7 @@ final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    RuleNames names = RuleNames.standard();
+    RuleNameResolver names = RuleNameResolver.standard();
     boolean here = on.isPresent() || path.isPresent();
     Optional<String> other =
         names.find(name).isPresent() || here ? Optional.empty() : Optional.of(other(name));
@@ -94,7 +94,7 @@ final class ExplainCommand implements Callable<Integer> {
 
   /** The page of a technology or of a concept. */
   private static String other(String name) {
-    KnownNames known = KnownNames.standard();
+    ExplainableNameIndex known = ExplainableNameIndex.standard();
     if (name.equals("concepts")) {
       return known.conceptTable();
     }
@@ -114,7 +114,7 @@ final class ExplainCommand implements Callable<Integer> {
       throw new UserError(
           Rules.name(rule)
               + " did not check '"
-              + UntrustedText.line(subject)
+              + UntrustedTextEscaper.line(subject)
               + "' in this repository; "
               + (judged.isEmpty()
                   ? "it found nothing to check here"

@@ -94,10 +94,10 @@ final class FixCommand implements Callable<Integer> {
     Predicate<Finding> selected =
         FindingFilter.of(session, rules, environment.map(Environment::named), preview);
     if (session.analysis().topology().isEmpty()) {
-      return Diagnostics.nothingFound(session, err).value();
+      return StandardErrorMessages.nothingFound(session, err).value();
     }
     if (session.review().isDefective()) {
-      Diagnostics.notices(session.review(), err);
+      StandardErrorMessages.notices(session.review(), err);
       return ExitCode.DEFECT.value();
     }
     ReportRequest page = ReportRequest.WHOLE.wide(around.columns());
@@ -149,7 +149,7 @@ final class FixCommand implements Callable<Integer> {
   private boolean accepts(Proposal proposal) {
     if (diff && proposal.changesSecretLine()) {
       Finding finding = proposal.patch().finding();
-      Diagnostics.say(
+      StandardErrorMessages.say(
           "the patch leaves out "
               + finding.rule()
               + ", because a changed line holds a secret; use --apply",
@@ -163,7 +163,8 @@ final class FixCommand implements Callable<Integer> {
     out.print(patch.text());
     out.flush();
     if (patch.lacksContext()) {
-      Diagnostics.say("lines with secrets are left out; use 'git apply --unidiff-zero'", err);
+      StandardErrorMessages.say(
+          "lines with secrets are left out; use 'git apply --unidiff-zero'", err);
     }
   }
 

@@ -1,12 +1,12 @@
 package godmode.cli;
 
-import godmode.engine.DesignFile;
+import godmode.engine.StandaloneDesignRecord;
 import godmode.engine.UserError;
 import godmode.engine.operation.PatternSearch;
 import godmode.patterns.CodeGenerator;
-import godmode.patterns.Namespace;
-import godmode.patterns.NewProject;
-import godmode.patterns.Patterns;
+import godmode.patterns.KubernetesNamespace;
+import godmode.patterns.NewProjectBuildFile;
+import godmode.patterns.PatternRegistry;
 import godmode.patterns.Zones;
 import godmode.templates.code.Flavour;
 import godmode.templates.code.Pattern;
@@ -146,7 +146,7 @@ final class GenerateCommand implements Callable<Integer> {
     }
     Optional<Path> recorded = asked.isEmpty() ? recorded() : Optional.empty();
     if (recorded.isPresent()) {
-      printed.print(DesignedPatterns.in(recorded.get()).listed());
+      printed.print(PatternsFromDesignRecord.in(recorded.get()).listed());
       return ExitCode.OK.value();
     }
     generate(printed);
@@ -158,7 +158,7 @@ final class GenerateCommand implements Callable<Integer> {
   }
 
   private String listed() {
-    PatternSearch all = new PatternSearch(Patterns.onClassPath());
+    PatternSearch all = new PatternSearch(PatternRegistry.onClassPath());
     return asked.isEmpty()
         ? new PatternList(all.all()).brief()
             + "\nRun 'godmode generate --list lock' or '--list etcd' for descriptions.\n"
@@ -167,8 +167,8 @@ final class GenerateCommand implements Callable<Integer> {
 
   private void generate(PrintWriter printed) throws IOException {
     refuseWhatCannotBe();
-    TargetFolder target = new TargetFolder(out);
-    List<Pattern> patterns = new PatternSearch(Patterns.onClassPath()).named(asked);
+    GeneratedCodeFolder target = new GeneratedCodeFolder(out);
+    List<Pattern> patterns = new PatternSearch(PatternRegistry.onClassPath()).named(asked);
     List<CodeGenerator.SourceFile> files = new ArrayList<>();
     for (Pattern pattern : patterns) {
       files.addAll(code(pattern).of(pattern, flavour(pattern)));
@@ -178,7 +178,7 @@ final class GenerateCommand implements Callable<Integer> {
     List<Pattern> code =
         patterns.stream().filter(each -> each.flavours().contains(wanted())).toList();
     if (target.isEmpty() && !code.isEmpty()) {
-      NewProject.of(code, wanted(), folder(), target.name()).ifPresent(files::add);
+      NewProjectBuildFile.of(code, wanted(), folder(), target.name()).ifPresent(files::add);
     }
     for (CodeGenerator.SourceFile file : files) {
       if (!dryRun) {
@@ -186,16 +186,16 @@ final class GenerateCommand implements Callable<Integer> {
       }
       printed.println((dryRun ? "would write " : "wrote ") + out.resolve(file.path()));
     }
-    printed.print(new NextSteps(target, wanted(), patterns, files).told());
+    printed.print(new StepsAfterGeneration(target, wanted(), patterns, files).told());
   }
 
   private Optional<Path> recorded() throws IOException {
     if (design.isEmpty() || !Files.isDirectory(design.get())) {
-      return design.isPresent() ? design : DesignFile.in(out.toAbsolutePath());
+      return design.isPresent() ? design : StandaloneDesignRecord.in(out.toAbsolutePath());
     }
     Path repository = design.get();
     return Optional.of(
-        DesignFile.in(repository)
+        StandaloneDesignRecord.in(repository)
             .orElseThrow(
                 () ->
                     new UserError(
@@ -212,7 +212,7 @@ final class GenerateCommand implements Callable<Integer> {
         pattern.flavours().contains(Flavour.DEPLOYMENT) ? recorded() : Optional.empty();
     Optional<Zones> places = zones.flatMap(Zones::read);
     return record.isPresent()
-        ? DesignedPatterns.in(record.get()).code(pattern, folder(), members, places)
+        ? PatternsFromDesignRecord.in(record.get()).code(pattern, folder(), members, places)
         : new CodeGenerator(
             folder(), members.orElse(3), Optional.empty(), places.orElse(Zones.ANY), Set.of());
   }
@@ -256,18 +256,18 @@ final class GenerateCommand implements Callable<Integer> {
 
   private static List<CodeGenerator.SourceFile> within(
       String name, List<CodeGenerator.SourceFile> files) {
-    if (!Namespace.isName(name)) {
+    if (!KubernetesNamespace.isName(name)) {
       throw new UserError(
           "--namespace "
               + name
               + " is not a valid Kubernetes name; use up to 63 lowercase letters, digits and"
               + " dashes");
     }
-    if (files.stream().noneMatch(Namespace::matters)) {
+    if (files.stream().noneMatch(KubernetesNamespace::matters)) {
       throw new UserError(
           "--namespace " + name + " works only for Kubernetes manifests; remove it");
     }
-    return new ArrayList<>(files.stream().map(new Namespace(name)::of).toList());
+    return new ArrayList<>(files.stream().map(new KubernetesNamespace(name)::of).toList());
   }
 
   private Flavour wanted() {

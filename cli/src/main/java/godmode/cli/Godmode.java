@@ -120,7 +120,7 @@ public final class Godmode implements Callable<Integer> {
 
   private static int failed(Exception failure, PrintWriter err) {
     if (failure instanceof UserError error) {
-      Diagnostics.failed(error, err);
+      StandardErrorMessages.failed(error, err);
       return ExitCode.USAGE.value();
     }
     if (failure instanceof TerminalAnswers.Interrupted) {

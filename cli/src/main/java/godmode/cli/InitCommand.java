@@ -2,14 +2,14 @@ package godmode.cli;
 
 import godmode.core.design.Design;
 import godmode.core.evidence.Environment;
-import godmode.engine.AgentSkill;
+import godmode.engine.AgentSkillFile;
 import godmode.engine.Engine;
-import godmode.engine.Release;
+import godmode.engine.PinnedRelease;
 import godmode.engine.RepositoryInitializer;
 import godmode.engine.Session;
 import godmode.engine.SessionRequest;
 import godmode.engine.UserError;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import godmode.templates.text.WrappedMessage;
 import java.io.IOException;
@@ -78,7 +78,7 @@ final class InitCommand implements Callable<Integer> {
     }
     if (agent) {
       PrintWriter out = spec.commandLine().getOut();
-      AgentSkill skill = new AgentSkill(path.orElse(Path.of("")));
+      AgentSkillFile skill = new AgentSkillFile(path.orElse(Path.of("")));
       boolean written = !dryRun && skill.write();
       out.println(
           (written ? "wrote " : dryRun ? "would write " : "kept ")
@@ -86,12 +86,13 @@ final class InitCommand implements Callable<Integer> {
               + (written || dryRun ? "" : ", which already exists"));
       return ExitCode.OK.value();
     }
-    Optional<Release> release = BuildOrigin.ofProgram().release(from, Godmode.Version.number());
+    Optional<PinnedRelease> release =
+        BuildOrigin.ofProgram().release(from, Godmode.Version.number());
     Session session =
         new Session(Engine.standard(), SessionRequest.of(path.stream().toList(), around.clock()));
     PrintWriter out = spec.commandLine().getOut();
     if (session.analysis().topology().isEmpty()) {
-      return Diagnostics.nothingFound(session, spec.commandLine().getErr()).value();
+      return StandardErrorMessages.nothingFound(session, spec.commandLine().getErr()).value();
     }
     RepositoryInitializer setup = new RepositoryInitializer(session, release);
     if (!dryRun) {
@@ -119,7 +120,7 @@ final class InitCommand implements Callable<Integer> {
         session.review().designs().stream()
             .map(Design::environment)
             .map(Environment::name)
-            .map(UntrustedText::line)
+            .map(UntrustedTextEscaper::line)
             .collect(Collectors.joining(", "));
     return String.format(
         Locale.ROOT,
@@ -143,6 +144,6 @@ final class InitCommand implements Callable<Integer> {
     String colon = step.lines().isEmpty() ? "" : ":";
     out.print(WrappedMessage.beside("", COLUMN, what + colon, around.columns()));
     String indent = " ".repeat(COLUMN + 2);
-    step.lines().forEach(line -> out.println(indent + UntrustedText.line(line)));
+    step.lines().forEach(line -> out.println(indent + UntrustedTextEscaper.line(line)));
   }
 }

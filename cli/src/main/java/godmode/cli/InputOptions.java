@@ -1,8 +1,8 @@
 package godmode.cli;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.engine.SessionRequest;
-import godmode.engine.Snapshots;
+import godmode.engine.SnapshotFactory;
 import godmode.engine.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,17 +32,19 @@ final class InputOptions {
   SessionRequest request(Clock clock) throws IOException {
     return SessionRequest.of(paths, clock)
         .reading(
-            isPiped() ? Optional.of(Snapshots.readStandardInput(System.in)) : Optional.empty(),
+            isPiped()
+                ? Optional.of(SnapshotFactory.readStandardInput(System.in))
+                : Optional.empty(),
             values);
   }
 
   boolean isPiped() {
-    return paths.stream().anyMatch(Snapshots::isStandardInput);
+    return paths.stream().anyMatch(SnapshotFactory::isStandardInput);
   }
 
   /** Whether the review sees the repository as it is, so that a finding that is absent is gone. */
   boolean isWholeRepository() {
-    return values.isEmpty() && Snapshots.isWholeDirectories(paths);
+    return values.isEmpty() && SnapshotFactory.isWholeDirectories(paths);
   }
 
   /**
@@ -51,17 +53,17 @@ final class InputOptions {
    * @param writing whether a design would be written
    * @throws UserError if a design of such input is asked for
    */
-  List<DesignPart> parts(List<DesignPart> asked, boolean writing) throws IOException {
-    Snapshots.roots(paths); // a missing path is the first thing to report
-    if (Snapshots.isWholeDirectories(paths)) {
+  List<ReviewSection> parts(List<ReviewSection> asked, boolean writing) throws IOException {
+    SnapshotFactory.roots(paths); // a missing path is the first thing to report
+    if (SnapshotFactory.isWholeDirectories(paths)) {
       return asked;
     }
-    Optional<DesignPart> designed = asked.stream().filter(DesignPart::isDesigned).findFirst();
+    Optional<ReviewSection> designed = asked.stream().filter(ReviewSection::isDesigned).findFirst();
     if (writing && designed.isPresent()) {
       throw new UserError(
           designed.get().flag()
               + " writes a design and needs a directory; use --validate or --failures, or add --dry-run");
     }
-    return asked.isEmpty() ? List.of(DesignPart.VALIDATE) : asked;
+    return asked.isEmpty() ? List.of(ReviewSection.VALIDATE) : asked;
   }
 }

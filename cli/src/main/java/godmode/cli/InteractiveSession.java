@@ -1,12 +1,12 @@
 package godmode.cli;
 
-import godmode.core.report.DesignPart;
 import godmode.core.report.ReportRequest;
+import godmode.core.report.ReviewSection;
 import godmode.engine.Interview;
-import godmode.engine.MapEditor;
 import godmode.engine.Session;
 import godmode.engine.SessionDraft;
-import godmode.templates.PlanSettings;
+import godmode.engine.TopologyCorrectionEditor;
+import godmode.templates.PlannedStoreSettings;
 import godmode.templates.text.QuestionText;
 import godmode.templates.text.WrappedMessage;
 import java.io.IOException;
@@ -16,14 +16,14 @@ import java.util.List;
 /** A session with a person: resumed where it was stopped, kept after each answer. */
 final class InteractiveSession {
   private final Session session;
-  private final List<DesignPart> parts;
+  private final List<ReviewSection> parts;
   private final AnswerOptions answers;
   private final Godmode.Surroundings around;
   private final ReportRequest page;
 
   InteractiveSession(
       Session session,
-      List<DesignPart> parts,
+      List<ReviewSection> parts,
       AnswerOptions answers,
       Godmode.Surroundings around,
       ReportRequest page) {
@@ -87,8 +87,8 @@ final class InteractiveSession {
   private void ask(Interview interview, Runnable kept, boolean withMap) throws IOException {
     try (TerminalAnswers people =
         TerminalAnswers.on(around.terminals().open(), answers.isPlain(), page)) {
-      if (PlanSettings.of(session.review()).isEmpty()) {
-        people.offer(new MapEditor(session, kept));
+      if (PlannedStoreSettings.of(session.review()).isEmpty()) {
+        people.offer(new TopologyCorrectionEditor(session, kept));
       }
       if (withMap) {
         people.confirmMap();

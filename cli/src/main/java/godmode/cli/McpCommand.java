@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 final class McpCommand implements Callable<Integer> {
   private final Godmode.Surroundings around;
 
-  @Mixin private ServedRoot root = new ServedRoot();
+  @Mixin private ServedDirectoryOptions root = new ServedDirectoryOptions();
 
   McpCommand(Godmode.Surroundings around) {
     this.around = around;

@@ -2,8 +2,8 @@ package godmode.cli;
 
 import godmode.core.catalog.Technology;
 import godmode.core.design.DesignRecordKey;
-import godmode.engine.KnownNames;
-import godmode.engine.StoreProducts;
+import godmode.engine.ExplainableNameIndex;
+import godmode.engine.StoreProductNames;
 import godmode.engine.UserError;
 import godmode.interview.AnswerChoice;
 import godmode.interview.AnswerChoices;
@@ -158,9 +158,9 @@ final class NewDesignPrompts {
   }
 
   private List<Step> replication(String store) {
-    Technology product = StoreProducts.find(store).orElseThrow();
+    Technology product = StoreProductNames.find(store).orElseThrow();
     List<Step> steps = new ArrayList<>();
-    if (StoreProducts.canReplicateSynchronously(product)) {
+    if (StoreProductNames.canReplicateSynchronously(product)) {
       steps.add(
           choice(
               path(store, "replication.mode"),
@@ -168,7 +168,7 @@ final class NewDesignPrompts {
               AnswerChoices.REPLICATION_MODE,
               "synchronous"));
     }
-    if (StoreProducts.hasPrimary(product)) {
+    if (StoreProductNames.hasPrimary(product)) {
       steps.add(
           choice(
               path(store, "failover"),
@@ -192,7 +192,7 @@ final class NewDesignPrompts {
     Map<String, String> plan = new LinkedHashMap<>();
     List<String> stores = listed(STORES);
     stores.forEach(
-        it -> plan.put(path(it, "technology"), StoreProducts.find(it).orElseThrow().id()));
+        it -> plan.put(path(it, "technology"), StoreProductNames.find(it).orElseThrow().id()));
     listed(SERVICES)
         .forEach(it -> plan.put(DesignRecordKey.of("services.*.uses", it), stores.get(0)));
     steps().stream()
@@ -280,8 +280,8 @@ final class NewDesignPrompts {
   private static String products(String text) {
     String names = names(text.toLowerCase(Locale.ROOT));
     for (String name : words(names)) {
-      if (StoreProducts.find(name).isEmpty()) {
-        throw new UserError(KnownNames.standard().unknownStore(name));
+      if (StoreProductNames.find(name).isEmpty()) {
+        throw new UserError(ExplainableNameIndex.standard().unknownStore(name));
       }
     }
     return names;

@@ -5,7 +5,7 @@ import godmode.core.failure.Fault;
 import godmode.core.review.Review;
 import godmode.core.review.Rules;
 import godmode.engine.Engine;
-import godmode.engine.RuleNames;
+import godmode.engine.RuleNameResolver;
 import godmode.engine.Session;
 import godmode.engine.SessionRequest;
 import godmode.engine.UserError;
@@ -19,7 +19,7 @@ import godmode.reproduce.Verdict;
 import godmode.reproduce.driver.Programs;
 import godmode.reproduce.scenario.Claim;
 import godmode.reproduce.scenario.Product;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -148,7 +148,7 @@ final class ReproduceCommand implements Callable<Integer> {
         }
         if (format == Format.TEXT) {
           out.print(results.isEmpty() ? "" : "\n");
-          ResultText.of(result).forEach(line -> out.println(UntrustedText.line(line)));
+          ResultText.of(result).forEach(line -> out.println(UntrustedTextEscaper.line(line)));
           out.flush();
         }
         results.add(result);
@@ -164,20 +164,22 @@ final class ReproduceCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     if (experiment.plan() instanceof Experiment.Trial) {
       err.println(
-          UntrustedText.line("godmode: trying " + experiment.name() + " on " + experiment.store()));
+          UntrustedTextEscaper.line(
+              "godmode: trying " + experiment.name() + " on " + experiment.store()));
     }
     return Runner.run(
         experiment,
         programs,
         (name, event) -> {
           if (!interrupt.isHeard()) {
-            err.println(UntrustedText.line("  %-13s %s".formatted(name, ResultText.of(event))));
+            err.println(
+                UntrustedTextEscaper.line("  %-13s %s".formatted(name, ResultText.of(event))));
           }
         });
   }
 
   private List<Experiment> plan() throws IOException {
-    RuleNames names = RuleNames.standard();
+    RuleNameResolver names = RuleNameResolver.standard();
     // A single argument is the path if it is no rule and such a file exists.
     boolean isPath =
         second.isEmpty()
@@ -203,7 +205,7 @@ final class ReproduceCommand implements Callable<Integer> {
     if (store.isPresent() && planner.stores().isEmpty()) {
       List<String> known = new Planner(review, Optional.empty()).stores();
       throw new UserError(
-          UntrustedText.line(
+          UntrustedTextEscaper.line(
               "there is no store '"
                   + store.get()
                   + "'; found: "

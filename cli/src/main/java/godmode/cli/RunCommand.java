@@ -1,7 +1,7 @@
 package godmode.cli;
 
+import godmode.engine.BufferedStandardInput;
 import godmode.engine.ReportFile;
-import godmode.engine.StandardInput;
 import godmode.engine.UserError;
 import godmode.engine.operation.Failure;
 import godmode.engine.operation.Operation;
@@ -182,7 +182,8 @@ final class RunCommand implements Callable<Integer> {
       if (bytes.length > BYTES_MAX) {
         throw new UserError("the request has more than 1 MiB; shorten it");
       }
-      return StandardInput.decode(bytes, piped ? "standard input" : input.orElseThrow().toString());
+      return BufferedStandardInput.decode(
+          bytes, piped ? "standard input" : input.orElseThrow().toString());
     }
   }
 

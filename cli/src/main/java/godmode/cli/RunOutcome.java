@@ -1,15 +1,15 @@
 package godmode.cli;
 
 import godmode.core.design.DesignRecordKey;
-import godmode.core.report.DesignPart;
 import godmode.core.report.ExitReason;
-import godmode.core.report.RevisionChanges;
+import godmode.core.report.FailureChangesSinceRevision;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.Finding;
 import godmode.core.review.MergeGate;
-import godmode.core.review.Notice;
 import godmode.core.review.OpenDecision;
-import godmode.core.review.PartFindings;
 import godmode.core.review.Review;
+import godmode.core.review.RunNotice;
+import godmode.core.review.SectionFindingFilter;
 import godmode.core.review.Severity;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 record RunOutcome(
     Review review,
-    List<DesignPart> asked,
+    List<ReviewSection> asked,
     MergeGate gate,
     Optional<Boolean> openFails,
     boolean stale,
@@ -35,7 +35,7 @@ record RunOutcome(
 
   /** The exit code; a defect outweighs findings, and those an open decision. */
   ExitCode code() {
-    if (review.notices().stream().anyMatch(Notice::defect)) {
+    if (review.notices().stream().anyMatch(RunNotice::defect)) {
       return ExitCode.DEFECT;
     }
     if (stale || isReached()) {
@@ -83,20 +83,24 @@ record RunOutcome(
   /** The findings that the asked parts show; the others do not fail a run that hides them. */
   private List<Finding> shown() {
     if (asked.isEmpty()
-        || asked.contains(DesignPart.VALIDATE)
-        || asked.contains(DesignPart.TOPOLOGY)) {
+        || asked.contains(ReviewSection.VALIDATE)
+        || asked.contains(ReviewSection.TOPOLOGY)) {
       return review.findings();
     }
     List<Finding> ofParts =
-        PartFindings.of(review, asked.stream().flatMap(part -> part.items().stream()).toList());
+        SectionFindingFilter.of(
+            review, asked.stream().flatMap(part -> part.items().stream()).toList());
     return review.findings().stream()
-        .filter(finding -> finding.rule().equals(RevisionChanges.RULE) || ofParts.contains(finding))
+        .filter(
+            finding ->
+                finding.rule().equals(FailureChangesSinceRevision.RULE)
+                    || ofParts.contains(finding))
         .toList();
   }
 
   /** By default, only the parts that the design record has begun must be complete. */
   private boolean isOpenFailing() {
-    return !asked.equals(List.of(DesignPart.FAILURES))
+    return !asked.equals(List.of(ReviewSection.FAILURES))
         && openFails
             .map(fails -> fails && !review.open().isEmpty())
             .orElseGet(() -> review.open().stream().anyMatch(this::isStarted));

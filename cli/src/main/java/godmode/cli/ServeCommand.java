@@ -56,7 +56,7 @@ final class ServeCommand implements Callable<Integer> {
       description = "Port to listen on; 0 takes a free one (default: ${DEFAULT-VALUE}).")
   private int port;
 
-  @Mixin private ServedRoot root = new ServedRoot();
+  @Mixin private ServedDirectoryOptions root = new ServedDirectoryOptions();
 
   ServeCommand(Godmode.Surroundings around) {
     this.around = around;

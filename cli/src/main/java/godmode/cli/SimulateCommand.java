@@ -3,19 +3,19 @@ package godmode.cli;
 import godmode.core.evidence.Environment;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.TextStyle;
-import godmode.core.review.ModelRun;
-import godmode.core.review.SearchResult;
+import godmode.core.review.CounterexampleSearchResult;
+import godmode.core.review.ModelCheckRun;
 import godmode.engine.Engine;
 import godmode.engine.RuleSimulator;
 import godmode.engine.Session;
 import godmode.engine.SessionRequest;
 import godmode.engine.UserError;
 import godmode.engine.simulation.DesignParameters;
-import godmode.engine.simulation.DesignReader;
 import godmode.engine.simulation.SimulationRunner;
+import godmode.engine.simulation.SimulationTargetFinder;
 import godmode.templates.ReplayCommands;
-import godmode.templates.json.SimulationJson;
-import godmode.templates.text.SimulationText;
+import godmode.templates.json.ModelCheckJson;
+import godmode.templates.text.ModelCheckText;
 import godmode.templates.text.WrappedMessage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -114,7 +114,7 @@ final class SimulateCommand implements Callable<Integer> {
       description = "Replay the execution with this token.")
   private Optional<String> replay = Optional.empty();
 
-  @Mixin private SearchOptions search = new SearchOptions();
+  @Mixin private ModelCheckLimitOptions search = new ModelCheckLimitOptions();
 
   @Option(names = "--env", paramLabel = "NAME", description = "Use the design of this environment.")
   private Optional<String> environment = Optional.empty();
@@ -143,7 +143,7 @@ final class SimulateCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private Format format;
 
-  @Mixin private ProtocolOptions lab = new ProtocolOptions();
+  @Mixin private ProtocolSimulationOptions lab = new ProtocolSimulationOptions();
 
   SimulateCommand(Godmode.Surroundings around) {
     this.around = around;
@@ -178,12 +178,12 @@ final class SimulateCommand implements Callable<Integer> {
     String name = RuleSimulator.rule(engine, wanted);
     Session session = new Session(engine, request());
     if (session.analysis().topology().isEmpty()) {
-      return Diagnostics.nothingFound(session, err).value();
+      return StandardErrorMessages.nothingFound(session, err).value();
     }
-    Diagnostics.notices(session.review(), err);
+    StandardErrorMessages.notices(session.review(), err);
     RuleSimulator simulator = RuleSimulator.of(engine, session.review(), name, on, with);
     try (InterruptSignal interrupt = InterruptSignal.listening()) {
-      ModelRun end =
+      ModelCheckRun end =
           replay.isPresent()
               ? simulator.ofReplay(simulator.replay(replay.get()))
               : simulator.search(search.budget(interrupt, around, err));
@@ -224,14 +224,17 @@ final class SimulateCommand implements Callable<Integer> {
     if (lab.isOfDesign()) {
       Session session = new Session(Engine.standard(), request());
       if (session.analysis().topology().isEmpty()) {
-        return Diagnostics.nothingFound(session, err).value();
+        return StandardErrorMessages.nothingFound(session, err).value();
       }
-      numbers = Optional.of(new DesignReader(session.review(), name, on, lab.isCounted()).read());
+      numbers =
+          Optional.of(
+              new SimulationTargetFinder(session.review(), name, on, lab.isCounted()).read());
     } else if (on.isPresent() || !paths.isEmpty()) {
       throw new UserError(
           name + " reads no repository by default; add --design to take its values from one");
     }
-    return ProtocolOptions.run(lab.laboratory(name, with, numbers), format, around, out, err)
+    return ProtocolSimulationOptions.run(
+            lab.laboratory(name, with, numbers), format, around, out, err)
         .value();
   }
 
@@ -248,7 +251,8 @@ final class SimulateCommand implements Callable<Integer> {
     }
   }
 
-  private int ended(ModelRun end, InterruptSignal interrupt, PrintWriter out) throws IOException {
+  private int ended(ModelCheckRun end, InterruptSignal interrupt, PrintWriter out)
+      throws IOException {
     print(end, out);
     out.flush();
     return (interrupt.isHeard() ? ExitCode.INTERRUPTED : code(end.end())).value();
@@ -260,19 +264,19 @@ final class SimulateCommand implements Callable<Integer> {
         .in(environment.map(Environment::named));
   }
 
-  private void print(ModelRun end, PrintWriter out) throws IOException {
+  private void print(ModelCheckRun end, PrintWriter out) throws IOException {
     if (format == Format.JSON) {
-      out.print(SimulationJson.of(end));
+      out.print(ModelCheckJson.of(end));
       return;
     }
     ReportRequest page =
         ReportRequest.WHOLE
             .in(around.colours() ? TextStyle.ANSI : TextStyle.PLAIN)
             .wide(around.columns());
-    out.print(SimulationText.of(end, ReplayCommands.command(end, with, set), page));
+    out.print(ModelCheckText.of(end, ReplayCommands.command(end, with, set), page));
   }
 
-  private static ExitCode code(SearchResult end) {
+  private static ExitCode code(CounterexampleSearchResult end) {
     return end.match(
         found -> found.counterexample().endsInViolation() ? ExitCode.FINDINGS : ExitCode.OK,
         all -> ExitCode.OK,

@@ -3,14 +3,14 @@ package godmode.cli;
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.Requirement;
 import godmode.core.review.Review;
-import godmode.engine.MapEditor;
+import godmode.engine.TopologyCorrectionEditor;
 import godmode.interview.AnswerSource;
 import godmode.interview.AnswerSource.Progress;
-import godmode.interview.DesignAspects;
+import godmode.interview.DesignAspectStatuses;
 import godmode.interview.Question;
 import godmode.interview.Reply;
 import godmode.interview.advice.Recommendation;
-import godmode.templates.text.OptionText;
+import godmode.templates.text.AnswerOptionsText;
 import godmode.templates.text.QuestionText;
 import java.io.IOException;
 import java.util.List;
@@ -22,14 +22,14 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
   private final Terminal terminal;
   private final Prompt prompt;
   private final ReportRequest page;
-  private Optional<MapEditor> map = Optional.empty();
+  private Optional<TopologyCorrectionEditor> map = Optional.empty();
   private boolean begun;
   private boolean isFinished;
 
   private TerminalAnswers(Terminal terminal, boolean plain, ReportRequest page) {
     this.terminal = terminal;
     this.prompt =
-        plain || !Menu.fits(terminal) ? LinePrompt.plain(terminal) : new KeyPrompt(terminal);
+        plain || !Menu.fits(terminal) ? LinePrompt.plain(terminal) : new ArrowKeyPrompt(terminal);
     this.page = page;
   }
 
@@ -44,7 +44,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
   }
 
   /** Lets the person see and correct the map. A plan has none: it is what they just typed. */
-  void offer(MapEditor editor) {
+  void offer(TopologyCorrectionEditor editor) {
     map = Optional.of(editor);
   }
 
@@ -68,7 +68,8 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     print(QuestionText.head(question, progress, page));
     Optional<Reply> reply = Optional.empty();
     if (!question.consequences().options().isEmpty()) {
-      OptionScreen screen = new OptionScreen(question, progress, prompt, page, this::print);
+      SingleChoiceScreen screen =
+          new SingleChoiceScreen(question, progress, prompt, page, this::print);
       reply = screen.reply();
       isFinished = screen.isLast();
     }
@@ -79,12 +80,14 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
   @Override
   public void confirmMap() {
     map.ifPresent(
-        editor -> isFinished = !new MapPrompts(editor, prompt, page, this::print).confirm());
+        editor ->
+            isFinished =
+                !new TopologyCorrectionPrompts(editor, prompt, page, this::print).confirm());
   }
 
   @Override
   public void gaps(List<Requirement> unmet) {
-    print(OptionText.gaps(unmet, page));
+    print(AnswerOptionsText.gaps(unmet, page));
   }
 
   @Override
@@ -101,7 +104,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
 
   /** Says how the design stands when everything was asked. */
   void aspects(Review review) {
-    print(QuestionText.aspects(DesignAspects.of(review), page));
+    print(QuestionText.aspects(DesignAspectStatuses.of(review), page));
   }
 
   private void print(String text) {

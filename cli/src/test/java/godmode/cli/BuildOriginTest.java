@@ -3,7 +3,7 @@ package godmode.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import godmode.engine.Release;
+import godmode.engine.PinnedRelease;
 import godmode.engine.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ class BuildOriginTest {
 
     assertThat(BuildOrigin.read(file).release(Optional.empty(), VERSION))
         .isEqualTo(
-            address.isEmpty() ? Optional.empty() : Optional.of(new Release(address, COMMIT)));
+            address.isEmpty() ? Optional.empty() : Optional.of(new PinnedRelease(address, COMMIT)));
   }
 
   @Test
@@ -47,16 +47,16 @@ class BuildOriginTest {
     Optional<String> from = Optional.of("acme/fork");
 
     assertThat(new BuildOrigin("", COMMIT).release(from, VERSION))
-        .contains(new Release("https://github.com/acme/fork", COMMIT));
+        .contains(new PinnedRelease("https://github.com/acme/fork", COMMIT));
     assertThat(new BuildOrigin("", "").release(from, VERSION))
-        .contains(new Release("https://github.com/acme/fork", "v1.2.0"));
+        .contains(new PinnedRelease("https://github.com/acme/fork", "v1.2.0"));
   }
 
   @Test
   void credentials_are_refused_and_not_repeated() {
     for (String from :
         new String[] {"https://u:secret@a.example/b", "https://secret@a.example/b@v1"}) {
-      assertThatThrownBy(() -> Release.of(from, VERSION))
+      assertThatThrownBy(() -> PinnedRelease.of(from, VERSION))
           .isInstanceOf(UserError.class)
           .hasMessageNotContaining("secret");
     }

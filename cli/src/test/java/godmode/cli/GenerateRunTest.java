@@ -2,7 +2,7 @@ package godmode.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.patterns.Patterns;
+import godmode.patterns.PatternRegistry;
 import godmode.templates.code.Flavour;
 import godmode.templates.code.Pattern;
 import godmode.templates.code.Theme;
@@ -93,7 +93,7 @@ class GenerateRunTest {
   @Test
   void resources_are_made_in_the_namespace_that_is_asked_for() throws IOException {
     List<String> all =
-        Patterns.onClassPath().stream()
+        PatternRegistry.onClassPath().stream()
             .filter(pattern -> pattern.flavours().contains(Flavour.DEPLOYMENT))
             .map(Pattern::name)
             .toList();
@@ -366,7 +366,7 @@ class GenerateRunTest {
   void every_decision_that_asks_for_a_pattern_is_one_that_a_record_can_hold() throws IOException {
     Path record = folder.resolve("design.yaml");
     int tried = 0;
-    for (Pattern pattern : Patterns.onClassPath()) {
+    for (Pattern pattern : PatternRegistry.onClassPath()) {
       for (Pattern.Decision decision : pattern.decisions()) {
         List<String> keys = List.of(decision.path().replace("*", "one").split("\\.", -1));
         String value = String.join(": {", keys) + ": " + decision.value();

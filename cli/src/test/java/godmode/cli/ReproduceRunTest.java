@@ -3,7 +3,7 @@ package godmode.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import godmode.engine.RuleNames;
+import godmode.engine.RuleNameResolver;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class ReproduceRunTest {
   void every_listed_rule_exists() {
     assertThat(Repository.run("reproduce", "--list").out().lines().filter(it -> it.startsWith(" ")))
         .hasSizeGreaterThan(15)
-        .allMatch(rule -> RuleNames.standard().find(rule.strip()).isPresent());
+        .allMatch(rule -> RuleNameResolver.standard().find(rule.strip()).isPresent());
   }
 
   @Test

@@ -1,6 +1,6 @@
 package godmode.detectors;
 
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.EvidenceSink;
 import godmode.formats.ParsedRepository;
 
@@ -22,5 +22,5 @@ public interface Detector {
   }
 
   /** Reports evidence to the sink, in an order that depends only on the units. */
-  void detect(ParsedRepository units, Technologies known, EvidenceSink sink);
+  void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink);
 }

@@ -6,7 +6,7 @@ import godmode.core.evidence.ObservedValue;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.Attribute;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.secret.FileSecrets;
 import godmode.core.secret.Secrets;
 import godmode.formats.RepositoryPath;
@@ -62,7 +62,7 @@ final class EvidenceRedactor {
     if (value instanceof ObservedValue<?> observed) {
       return redactValue(observed);
     }
-    if (value instanceof Place || value instanceof Attribute<?>) {
+    if (value instanceof SourceLocation || value instanceof Attribute<?>) {
       return value;
     }
     return value instanceof Record record ? redactRecord(record, file) : value;

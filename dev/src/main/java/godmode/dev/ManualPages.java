@@ -5,7 +5,7 @@ import godmode.catalog.Concepts;
 import godmode.cli.Godmode;
 import godmode.core.review.Rule;
 import godmode.core.review.Rules;
-import godmode.patterns.Patterns;
+import godmode.patterns.PatternRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,7 +31,7 @@ public final class ManualPages {
       Files.writeString(concepts.resolve(concept.id() + ".md"), explain(concept.id()));
     }
     Files.writeString(folder.resolve("concepts.md"), explain("concepts"));
-    Files.writeString(folder.resolve("patterns.md"), PatternPage.of(Patterns.onClassPath()));
+    Files.writeString(folder.resolve("patterns.md"), PatternPage.of(PatternRegistry.onClassPath()));
   }
 
   private static String explain(String name) {

@@ -17,7 +17,7 @@ public final class NewRule {
       """
       package godmode.rules.%1$s;
 
-      import static godmode.core.review.Outcome.notApplicable;
+      import static godmode.core.review.RuleOutcome.notApplicable;
 
       import com.google.auto.service.AutoService;
       import godmode.core.design.Cluster;
@@ -34,7 +34,7 @@ public final class NewRule {
           item = ChecklistItem.REPLICATION_TOPOLOGY,
           since = "0.1",
           sources = {})
-      public final class %2$s implements Rule.OfCluster {
+      public final class %2$sRule implements Rule.OfCluster {
 
         @Override
         public Outcome judge(Cluster cluster, Design design) {
@@ -111,8 +111,8 @@ public final class NewRule {
       stop("there is no topic " + topic + "; make " + source + " with its package-info.java first");
     }
     String kebab = name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
-    Path page = main.resolve(Path.of("resources", "godmode", "rules", topic, name + ".md"));
-    write(source.resolve(name + ".java"), String.format(Locale.ROOT, CLASS, topic, name));
+    Path page = main.resolve(Path.of("resources", "godmode", "rules", topic, kebab + ".md"));
+    write(source.resolve(name + "Rule.java"), String.format(Locale.ROOT, CLASS, topic, name));
     write(page, String.format(Locale.ROOT, PAGE, kebab));
     System.out.println("Write the examples first; then: mvn -pl rules -am test");
   }

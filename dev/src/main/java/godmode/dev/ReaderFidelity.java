@@ -1,12 +1,12 @@
 package godmode.dev;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.DirectorySnapshot;
 import godmode.formats.ReadProblem;
 import godmode.formats.compose.ComposeMount;
 import godmode.formats.compose.ComposeProject;
-import godmode.formats.compose.ComposeProjects;
+import godmode.formats.compose.ComposeProjectFinder;
 import godmode.formats.compose.ComposeService;
 import godmode.formats.helm.HelmCharts;
 import godmode.formats.helm.RenderedChart;
@@ -196,7 +196,7 @@ public final class ReaderFidelity {
 
   private List<ComposeProject> projects(Path checkout) {
     return projects.computeIfAbsent(
-        checkout, path -> ComposeProjects.of(snapshot(path), problem -> {}));
+        checkout, path -> ComposeProjectFinder.of(snapshot(path), problem -> {}));
   }
 
   private List<Input> inputs(String kind, Path checkout) {
@@ -352,7 +352,8 @@ public final class ReaderFidelity {
 
   private static Optional<String> template(Path chart) throws Exception {
     String release =
-        YamlReader.read(Place.startOf("Chart.yaml"), Files.readString(chart.resolve("Chart.yaml")))
+        YamlReader.read(
+                SourceLocation.startOf("Chart.yaml"), Files.readString(chart.resolve("Chart.yaml")))
             .roots()
             .stream()
             .flatMap(root -> root.text("name").stream())
@@ -414,7 +415,7 @@ public final class ReaderFidelity {
   }
 
   private static List<ConfigNode> roots(String text) {
-    return YamlReader.read(Place.startOf("output"), text).roots();
+    return YamlReader.read(SourceLocation.startOf("output"), text).roots();
   }
 
   // ---- facts of Kubernetes objects

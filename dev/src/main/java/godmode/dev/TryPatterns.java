@@ -1,6 +1,6 @@
 package godmode.dev;
 
-import godmode.patterns.Patterns;
+import godmode.patterns.PatternRegistry;
 import godmode.templates.code.Flavour;
 import godmode.templates.code.Pattern;
 import java.io.IOException;
@@ -24,7 +24,7 @@ public final class TryPatterns {
     Path folder = Path.of(arguments[0]);
     String godmode = arguments.length > 1 ? arguments[1] : "./godmode";
     List<String> projects = new ArrayList<>();
-    for (Pattern pattern : Patterns.onClassPath()) {
+    for (Pattern pattern : PatternRegistry.onClassPath()) {
       for (Flavour flavour : pattern.flavours()) {
         if (flavour.isJava()) {
           projects.add(generated(folder, godmode, pattern.name(), flavour.word()));

@@ -3,7 +3,7 @@ package godmode.dev;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.review.Rule;
-import godmode.core.review.RuleIndex;
+import godmode.core.review.RuleStabilityTable;
 import godmode.core.review.Rules;
 import godmode.core.review.Stability;
 import godmode.dev.FindingLabel.Verdict;
@@ -34,7 +34,9 @@ class StabilityTest {
 
   @Test
   void the_index_lists_only_rules_that_exist() {
-    assertThat(RuleIndex.rules()).isNotEmpty().isSubsetOf(RULES.stream().map(Rules::name).toList());
+    assertThat(RuleStabilityTable.rules())
+        .isNotEmpty()
+        .isSubsetOf(RULES.stream().map(Rules::name).toList());
   }
 
   @Test

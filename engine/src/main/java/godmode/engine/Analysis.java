@@ -1,7 +1,7 @@
 package godmode.engine;
 
 import godmode.core.evidence.Topology;
-import godmode.core.review.Notice;
+import godmode.core.review.RunNotice;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,14 +13,14 @@ import java.util.List;
  * @param notices internal errors
  */
 public record Analysis(
-    String suggestedName, Topology topology, int filesRead, List<Notice> notices) {
+    String suggestedName, Topology topology, int filesRead, List<RunNotice> notices) {
   public Analysis {
     notices = List.copyOf(notices);
   }
 
   /** The same with further notices. */
-  Analysis withNotices(List<Notice> further) {
-    List<Notice> all = new ArrayList<>(notices);
+  Analysis withNotices(List<RunNotice> further) {
+    List<RunNotice> all = new ArrayList<>(notices);
     all.addAll(further);
     return new Analysis(suggestedName, topology, filesRead, all);
   }

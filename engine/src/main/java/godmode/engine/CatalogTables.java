@@ -43,6 +43,6 @@ public final class CatalogTables {
 
   /** The concepts with their other names. */
   public static String concepts() {
-    return KnownNames.standard().conceptTable();
+    return ExplainableNameIndex.standard().conceptTable();
   }
 }

@@ -2,7 +2,7 @@ package godmode.engine;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
@@ -46,7 +46,7 @@ final class ChangedLines {
   }
 
   /** Whether this line was added or edited, or a line next to it was deleted. */
-  boolean touches(Place place) {
+  boolean touches(SourceLocation place) {
     return hunks(place.file()).stream()
         .anyMatch(
             it -> it.contains(place.line()) || (it.deletion && it.contains(place.line() - 1)));
@@ -58,8 +58,9 @@ final class ChangedLines {
    *
    * @param related further places of the same store, for when the evidence is in unchanged files
    */
-  List<Place> changedFirst(List<Place> evidence, Collection<Place> related) {
-    Optional<Place> changed =
+  List<SourceLocation> changedFirst(
+      List<SourceLocation> evidence, Collection<SourceLocation> related) {
+    Optional<SourceLocation> changed =
         evidence.stream()
             .filter(
                 at ->
@@ -72,23 +73,23 @@ final class ChangedLines {
     return Stream.concat(changed.stream(), evidence.stream()).distinct().toList();
   }
 
-  private Optional<Place> nearest(Collection<Place> places) {
+  private Optional<SourceLocation> nearest(Collection<SourceLocation> places) {
     record Candidate(Hunk hunk, int distance) {}
     return places.stream()
         .flatMap(
             at -> hunks(at.file()).stream().map(it -> new Candidate(it, it.distance(at.line()))))
         .min(Comparator.comparingInt(Candidate::distance))
-        .map(it -> new Place(it.hunk.file, it.hunk.first, 1));
+        .map(it -> new SourceLocation(it.hunk.file, it.hunk.first, 1));
   }
 
   /** The first change in the YAML file that shares the longest path, such as a chart's values. */
-  private Optional<Place> inNearestFile(Place place) {
+  private Optional<SourceLocation> inNearestFile(SourceLocation place) {
     return Stream.concat(after.valuesFiles().stream(), after.files().stream().map(SourceFile::path))
         .filter(path -> path.matches("(?i).*\\.(ya?ml|tfvars|env)"))
         .sorted(Comparator.comparingInt(path -> -sharedFolders(path, place.file())))
         .filter(path -> !hunks(path).isEmpty())
         .findFirst()
-        .map(path -> new Place(path, hunks(path).get(0).first, 1));
+        .map(path -> new SourceLocation(path, hunks(path).get(0).first, 1));
   }
 
   private static int sharedFolders(String one, String other) {

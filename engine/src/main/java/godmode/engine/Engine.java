@@ -1,9 +1,9 @@
 package godmode.engine;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
-import godmode.core.design.Declarations;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.Design;
 import godmode.core.design.DesignBuilder;
 import godmode.core.evidence.Environment;
@@ -13,18 +13,18 @@ import godmode.core.evidence.Topology;
 import godmode.core.evidence.TopologyAssembler;
 import godmode.core.review.CounterexampleFinder;
 import godmode.core.review.FindingPolicy;
-import godmode.core.review.Notice;
 import godmode.core.review.Review;
 import godmode.core.review.Reviewer;
 import godmode.core.review.Rule;
 import godmode.core.review.Rules;
+import godmode.core.review.RunNotice;
 import godmode.core.secret.Secrets;
-import godmode.detectors.DetectorDefect;
-import godmode.detectors.Detectors;
+import godmode.detectors.DetectorBugException;
+import godmode.detectors.DetectorRunner;
 import godmode.formats.ParallelExecutor;
 import godmode.formats.ParsedRepository;
 import godmode.record.Config;
-import godmode.simulate.check.witness.WitnessFinder;
+import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,20 +33,20 @@ import java.util.function.Consumer;
 
 /** Connects the detectors, the catalog and the rules. */
 public final class Engine {
-  private final CompletableFuture<Technologies> known;
-  private final RuleNames rules;
+  private final CompletableFuture<TechnologyLookup> known;
+  private final RuleNameResolver rules;
   private final Reviewer reviewer;
   private final CounterexampleFinder models;
   private final Consumer<Phase> progress;
 
   private Engine(
-      CompletableFuture<Technologies> known,
+      CompletableFuture<TechnologyLookup> known,
       List<Rule> rules,
       CounterexampleFinder models,
       Consumer<Phase> progress) {
     this.progress = progress;
     this.known = known;
-    this.rules = new RuleNames(rules);
+    this.rules = new RuleNameResolver(rules);
     this.reviewer = new Reviewer(rules);
     this.models = models;
   }
@@ -62,11 +62,11 @@ public final class Engine {
     return new Engine(
         CompletableFuture.supplyAsync(Catalog::load),
         Rules.onClassPath(),
-        WitnessFinder.onClassPath(),
+        ScenarioCounterexampleFinder.onClassPath(),
         progress);
   }
 
-  Technologies known() {
+  TechnologyLookup known() {
     return known.join();
   }
 
@@ -76,30 +76,30 @@ public final class Engine {
   }
 
   /** The names of the rules that are applied. */
-  RuleNames rules() {
+  RuleNameResolver rules() {
     return rules;
   }
 
   /** Runs all detectors. One that fails becomes a notice and does not stop the others. */
   public Analysis analyse(RepositorySnapshot whole, Config config, String folder) {
-    RepositorySnapshot snapshot = new ConfiguredSnapshot(whole, config);
+    RepositorySnapshot snapshot = new IgnoreFilteredSnapshot(whole, config);
     progress.accept(Phase.READ);
     ParsedRepository units = ParsedRepository.of(snapshot);
     units.readAhead(ParallelExecutor.onAllCores());
     progress.accept(Phase.DETECT);
-    Technologies known = known();
-    List<Notice> notices = new ArrayList<>();
+    TechnologyLookup known = known();
+    List<RunNotice> notices = new ArrayList<>();
     List<Evidence> evidence;
     try {
-      evidence = Detectors.run(Detectors.onClassPath(), units, known);
-    } catch (DetectorDefect defect) {
+      evidence = DetectorRunner.run(DetectorRunner.onClassPath(), units, known);
+    } catch (DetectorBugException defect) {
       evidence = defect.evidence();
       defect
           .causes()
           .forEach(
               cause ->
                   notices.add(
-                      new Notice(
+                      new RunNotice(
                           "detector "
                               + cause.detector()
                               + " failed: "
@@ -115,7 +115,7 @@ public final class Engine {
   }
 
   /** What a design record describes where no other file shows anything. */
-  Analysis planned(Analysis empty, String system, Declarations declared) {
+  Analysis planned(Analysis empty, String system, DeclaredValues declared) {
     return new Analysis(
         empty.suggestedName(),
         new PlannedSystem(system, declared, known()).topology().orElse(empty.topology()),
@@ -124,7 +124,7 @@ public final class Engine {
   }
 
   /** Reviews a system that no file deploys yet, from what is declared of it. */
-  public Review planned(String system, Declarations declared) {
+  public Review planned(String system, DeclaredValues declared) {
     Analysis nothing =
         new Analysis(
             system,
@@ -160,21 +160,21 @@ public final class Engine {
   public Review review(
       Analysis analysis,
       String system,
-      Declarations declared,
+      DeclaredValues declared,
       FindingPolicy policy,
       Optional<Environment> environment) {
     return review(
-        analysis, system, declared, policy, new EnvironmentScope(environment, false, List.of()));
+        analysis, system, declared, policy, new EnvironmentSelector(environment, false, List.of()));
   }
 
   Review review(
       Analysis analysis,
       String system,
-      Declarations declared,
+      DeclaredValues declared,
       FindingPolicy policy,
-      EnvironmentScope scope) {
+      EnvironmentSelector scope) {
     progress.accept(Phase.JUDGE);
-    Topology topology = MapCorrections.apply(analysis.topology(), system, declared, known());
+    Topology topology = TopologyCorrections.apply(analysis.topology(), system, declared, known());
     List<Design> designs =
         scope.select(new DesignBuilder(system, topology, declared, known()).designs());
     return reviewer.review(system, topology, designs, declared, policy, analysis.notices());

@@ -2,21 +2,21 @@ package godmode.engine;
 
 import com.google.auto.service.AutoService;
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.evidence.Environment;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Confidence;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
 import godmode.core.failure.Change;
-import godmode.core.report.RevisionChanges;
+import godmode.core.report.FailureChangesSinceRevision;
 import godmode.core.review.ChecklistItem;
-import godmode.core.review.DescribedRule;
+import godmode.core.review.DataDefinedRule;
 import godmode.core.review.Finding;
-import godmode.core.review.Outcome;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
-import godmode.core.review.RuleSource;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.RuleProvider;
 import godmode.core.review.Severity;
 import godmode.core.review.SupportingFact;
 import java.nio.charset.StandardCharsets;
@@ -32,17 +32,17 @@ import java.util.stream.Collectors;
  * Reports a change that loses data or the tolerance of one failure. It needs two revisions, so it
  * judges no design; it is a rule so that it can be listed, explained and accepted like the others.
  */
-@AutoService(RuleSource.class)
+@AutoService(RuleProvider.class)
 @RuleMetadata(
     title = "change loses data or the tolerance of one failure",
     item = ChecklistItem.REPLICATION_TOPOLOGY,
     since = "0.2.0",
     answers = false,
     sources = "https://sre.google/sre-book/introduction/#change-management")
-public final class FailureRegression implements RuleSource, Rule.OfDesign, DescribedRule {
+public final class FailureRegression implements RuleProvider, Rule.OfDesign, DataDefinedRule {
   private static final String FIX =
       "Revert this change. If it is intended, add '# godmode:accept "
-          + RevisionChanges.RULE
+          + FailureChangesSinceRevision.RULE
           + " because REASON' to this line.";
 
   private static final String PAGE =
@@ -102,7 +102,7 @@ public final class FailureRegression implements RuleSource, Rule.OfDesign, Descr
         changes.stream().map(Change::environment).distinct().sorted().toList();
     boolean development = environments.stream().allMatch(Environment::isForDevelopment);
     return new Finding(
-        RevisionChanges.RULE,
+        FailureChangesSinceRevision.RULE,
         ChecklistItem.REPLICATION_TOPOLOGY,
         development && severity == Severity.ERROR ? Severity.WARNING : severity,
         Confidence.CERTAIN,
@@ -135,7 +135,8 @@ public final class FailureRegression implements RuleSource, Rule.OfDesign, Descr
         .map(
             at ->
                 new SupportingFact(
-                    change.topic(), new Origin.Detected(at, "failure-analysis", Directness.STATED)))
+                    change.topic(),
+                    new FactOrigin.Detected(at, "failure-analysis", InferenceLevel.STATED)))
         .toList();
   }
 
@@ -143,7 +144,7 @@ public final class FailureRegression implements RuleSource, Rule.OfDesign, Descr
     String identity =
         String.join(
             "\n",
-            RevisionChanges.RULE,
+            FailureChangesSinceRevision.RULE,
             change.component(),
             change.environment().name(),
             change.topic());
@@ -158,7 +159,7 @@ public final class FailureRegression implements RuleSource, Rule.OfDesign, Descr
 
   @Override
   public String name() {
-    return RevisionChanges.RULE;
+    return FailureChangesSinceRevision.RULE;
   }
 
   @Override
@@ -177,7 +178,7 @@ public final class FailureRegression implements RuleSource, Rule.OfDesign, Descr
   }
 
   @Override
-  public boolean isAbout(Subject subject) {
+  public boolean isAbout(RuleSubject subject) {
     return false;
   }
 
@@ -187,7 +188,7 @@ public final class FailureRegression implements RuleSource, Rule.OfDesign, Descr
   }
 
   @Override
-  public Outcome judge(Design design) {
-    return Outcome.notApplicable("it compares two revisions; use --since");
+  public RuleOutcome judge(Design design) {
+    return RuleOutcome.notApplicable("it compares two revisions; use --since");
   }
 }

@@ -1,6 +1,6 @@
 package godmode.engine;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlReader;
 import java.util.List;
@@ -23,12 +23,12 @@ final class GitlabPipeline {
 
   GitlabPipeline(String text) {
     // A header document with 'spec:' may precede the pipeline.
-    List<ConfigNode> documents = YamlReader.read(Place.startOf(FILE), text).roots();
+    List<ConfigNode> documents = YamlReader.read(SourceLocation.startOf(FILE), text).roots();
     this.parsed = !documents.isEmpty();
     this.root =
         parsed
             ? documents.get(documents.size() - 1)
-            : ConfigNode.mapping(Place.startOf(FILE), List.of());
+            : ConfigNode.mapping(SourceLocation.startOf(FILE), List.of());
   }
 
   /** A stage that the pipeline is known to have; GitLab rejects a job in any other. */

@@ -2,12 +2,12 @@ package godmode.engine;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Acceptance;
 import godmode.core.review.Finding;
-import godmode.core.review.Notice;
 import godmode.core.review.Rule;
 import godmode.core.review.Rules;
+import godmode.core.review.RunNotice;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * @param acceptances in the order of the files and lines
  * @param notices about malformed acceptance comments
  */
-record InlineAcceptances(List<Acceptance> acceptances, List<Notice> notices) {
+record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) {
   private static final Pattern MARK =
       Pattern.compile("(?:#|//|/\\*|\\*|<!--|!)\\s*godmode:accept\\b(.*)$");
   private static final Pattern FORM =
@@ -38,11 +38,11 @@ record InlineAcceptances(List<Acceptance> acceptances, List<Notice> notices) {
 
   /** Reads the acceptances in the files that findings point at. */
   static InlineAcceptances of(
-      RepositorySnapshot snapshot, List<Finding> findings, RuleNames rules) {
+      RepositorySnapshot snapshot, List<Finding> findings, RuleNameResolver rules) {
     SortedSet<String> files = new TreeSet<>();
     findings.forEach(finding -> finding.places().forEach(place -> files.add(place.file())));
     List<Acceptance> acceptances = new ArrayList<>();
-    List<Notice> notices = new ArrayList<>();
+    List<RunNotice> notices = new ArrayList<>();
     for (String file : files) {
       snapshot
           .file(file)
@@ -56,21 +56,21 @@ record InlineAcceptances(List<Acceptance> acceptances, List<Notice> notices) {
   private static void read(
       String file,
       String text,
-      RuleNames rules,
+      RuleNameResolver rules,
       List<Acceptance> acceptances,
-      List<Notice> notices) {
+      List<RunNotice> notices) {
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       Matcher mark = MARK.matcher(lines.get(i));
       if (mark.find()) {
-        Place at = new Place(file, i + 1, mark.start() + 1);
+        SourceLocation at = new SourceLocation(file, i + 1, mark.start() + 1);
         Matcher form = FORM.matcher(mark.group(1));
         if (form.matches()) {
           boolean alone = lines.get(i).substring(0, mark.start()).isBlank();
           int line = alone ? next(lines, i) : i + 1;
           accept(form, at, line, rules, acceptances, notices);
         } else {
-          notices.add(new Notice(at + ": this accepts nothing; " + EXAMPLE, false));
+          notices.add(new RunNotice(at + ": this accepts nothing; " + EXAMPLE, false));
         }
       }
     }
@@ -78,14 +78,14 @@ record InlineAcceptances(List<Acceptance> acceptances, List<Notice> notices) {
 
   private static void accept(
       Matcher form,
-      Place at,
+      SourceLocation at,
       int line,
-      RuleNames rules,
+      RuleNameResolver rules,
       List<Acceptance> acceptances,
-      List<Notice> notices) {
+      List<RunNotice> notices) {
     Optional<Rule> rule = rules.find(form.group(1));
     if (rule.isEmpty()) {
-      notices.add(new Notice(at + ": " + rules.unknown(form.group(1)), false));
+      notices.add(new RunNotice(at + ": " + rules.unknown(form.group(1)), false));
       return;
     }
     Optional<LocalDate> until;
@@ -93,7 +93,7 @@ record InlineAcceptances(List<Acceptance> acceptances, List<Notice> notices) {
       until = Optional.ofNullable(form.group(2)).map(LocalDate::parse);
     } catch (DateTimeException noDay) {
       notices.add(
-          new Notice(at + ": '" + form.group(2) + "' is no day; write it as 2027-01-31", false));
+          new RunNotice(at + ": '" + form.group(2) + "' is no day; write it as 2027-01-31", false));
       return;
     }
     acceptances.add(

@@ -1,9 +1,9 @@
 package godmode.engine;
 
 import godmode.core.consistency.ConflictingAnswers;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.core.requirement.Requirements;
 import godmode.core.review.Finding;
 import godmode.core.review.OpenDecision;
@@ -20,7 +20,7 @@ import godmode.interview.advice.DecisionTable;
 import godmode.interview.advice.Recommendation;
 import godmode.record.AnswersTemplate;
 import godmode.record.DesignRecordSchema;
-import godmode.record.RecordWriter.Note;
+import godmode.record.DesignRecordWriter.Note;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class Interview {
           "survives\\..*|operations\\..*\\.duplicates|data\\..*\\.(rpo|rto|survives|reads|partition)");
 
   private final Session session;
-  private final List<DesignPart> parts;
+  private final List<ReviewSection> parts;
   private final int roundsMax;
   private final Runnable kept;
   private final InterviewAgenda agenda;
@@ -57,19 +57,19 @@ public final class Interview {
    * @param parts what to ask about; empty for the whole design
    * @param roundsMax how many questions may be put, those put again included
    */
-  public Interview(Session session, List<DesignPart> parts, int roundsMax) {
+  public Interview(Session session, List<ReviewSection> parts, int roundsMax) {
     this(session, parts, roundsMax, () -> {});
   }
 
   /**
    * @param kept runs after each answer, so that nothing is lost by what comes next
    */
-  public Interview(Session session, List<DesignPart> parts, int roundsMax, Runnable kept) {
+  public Interview(Session session, List<ReviewSection> parts, int roundsMax, Runnable kept) {
     this(session, parts, roundsMax, kept, false);
   }
 
   private Interview(
-      Session session, List<DesignPart> parts, int roundsMax, Runnable kept, boolean each) {
+      Session session, List<ReviewSection> parts, int roundsMax, Runnable kept, boolean each) {
     this.session = session;
     this.parts = List.copyOf(parts);
     this.roundsMax = roundsMax;
@@ -163,7 +163,7 @@ public final class Interview {
     if (reply instanceof Reply.Answered said) {
       take(question, said.said(), people);
     } else if (reply.equals(Reply.NOT_KNOWN)) {
-      take(question, ReplyValues.safe(question), people);
+      take(question, RepliesToRecordValues.safe(question), people);
     } else if (reply.equals(Reply.BACK)) {
       if (agenda.isAtStart(question)) {
         people.confirmMap();
@@ -221,7 +221,7 @@ public final class Interview {
       screen.put(path, given.text());
       Map<String, String> said = new LinkedHashMap<>();
       Map<String, Note> notes = new LinkedHashMap<>();
-      ReplyValues.expand(question, path, given, said, notes);
+      RepliesToRecordValues.expand(question, path, given, said, notes);
       session.remember(said, notes);
       kept.run();
     }
@@ -233,7 +233,8 @@ public final class Interview {
     Set<String> found = refusals.now();
     Map<String, String> said = new LinkedHashMap<>();
     Map<String, Note> notes = new LinkedHashMap<>();
-    given.forEach((path, value) -> ReplyValues.expand(question, path, value, said, notes));
+    given.forEach(
+        (path, value) -> RepliesToRecordValues.expand(question, path, value, said, notes));
     if (said.isEmpty()) {
       agenda.leave(question);
     } else {
@@ -267,12 +268,12 @@ public final class Interview {
             .filter(path -> session.answered().containsKey(path) && !kept.contains(path))
             .collect(Collectors.toSet());
     Session.State state = session.state();
-    Map<String, Declarations.Declared> declared = new LinkedHashMap<>(state.declared().all());
+    Map<String, DeclaredValues.Declared> declared = new LinkedHashMap<>(state.declared().all());
     Stream.of(declared, state.answered(), state.notes())
         .forEach(it -> it.keySet().removeAll(stale));
     session.restore(
         new Session.State(
-            Declarations.of(declared), state.review(), state.answered(), state.notes()));
+            DeclaredValues.of(declared), state.review(), state.answered(), state.notes()));
   }
 
   /** Drafts that were accepted bring what belongs to them. */
@@ -361,7 +362,9 @@ public final class Interview {
         .run(
             (question, progress) -> {
               boolean first = found.putIfAbsent(question.id(), question) == null;
-              return first ? new Reply.Answered(ReplyValues.likely(question)) : Reply.ENOUGH;
+              return first
+                  ? new Reply.Answered(RepliesToRecordValues.likely(question))
+                  : Reply.ENOUGH;
             });
     session.restore(state);
     // Example names of operations would open questions that the file does not have.

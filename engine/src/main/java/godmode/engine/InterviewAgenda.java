@@ -1,8 +1,8 @@
 package godmode.engine;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.OpenDecision;
-import godmode.interview.Consequences;
+import godmode.interview.AnswerConsequences;
 import godmode.interview.Question;
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField;
@@ -45,7 +45,7 @@ final class InterviewAgenda {
           QuestionTopic.CONFLICTS);
 
   private final Session session;
-  private final List<DesignPart> parts;
+  private final List<ReviewSection> parts;
   private final boolean each;
   private final Deque<Question> past = new ArrayDeque<>();
   private final Set<String> left = new LinkedHashSet<>();
@@ -58,7 +58,7 @@ final class InterviewAgenda {
    * @param parts what to ask about; empty for the whole design
    * @param each whether every question is asked by itself
    */
-  InterviewAgenda(Session session, List<DesignPart> parts, boolean each) {
+  InterviewAgenda(Session session, List<ReviewSection> parts, boolean each) {
     this.session = session;
     this.parts = List.copyOf(parts);
     this.each = each;
@@ -101,8 +101,8 @@ final class InterviewAgenda {
   /** The CAP analysis asks a person for the failure domain, but can do without it. */
   private boolean needsSurvival() {
     return parts.isEmpty()
-        || parts.contains(DesignPart.PARTITION)
-        || parts.contains(DesignPart.CONSENSUS);
+        || parts.contains(ReviewSection.PARTITION)
+        || parts.contains(ReviewSection.CONSENSUS);
   }
 
   /** The questions that are still to be put, in their order. */
@@ -156,7 +156,8 @@ final class InterviewAgenda {
   private boolean isAlone(Question question) {
     return ALONE.contains(question.topic())
         || (question.topic() == QuestionTopic.EXPERIMENTS
-            && (parts.contains(DesignPart.PARTITION) || !question.consequences().today().isEmpty()))
+            && (parts.contains(ReviewSection.PARTITION)
+                || !question.consequences().today().isEmpty()))
         || question.fields().stream()
             .anyMatch(field -> field.paths().stream().anyMatch(again::contains))
         || question.fields().stream()
@@ -179,7 +180,7 @@ final class InterviewAgenda {
               ? field
               : field.proposing(Optional.of(new Proposal(before, "your earlier answer"))));
     }
-    Consequences offer = question.consequences();
+    AnswerConsequences offer = question.consequences();
     int chosen =
         IntStream.range(0, offer.options().size())
             .filter(
@@ -195,7 +196,8 @@ final class InterviewAgenda {
     return question
         .with(fields)
         .with(
-            new Consequences(offer.today(), isContradicted ? List.of() : offer.options(), chosen));
+            new AnswerConsequences(
+                offer.today(), isContradicted ? List.of() : offer.options(), chosen));
   }
 
   /** How many questions are ahead, as far as can be told: some open others. */

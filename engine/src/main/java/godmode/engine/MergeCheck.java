@@ -1,6 +1,6 @@
 package godmode.engine;
 
-import godmode.core.report.RevisionChanges;
+import godmode.core.report.FailureChangesSinceRevision;
 import godmode.core.review.Finding;
 import godmode.core.review.MergeGate;
 import godmode.core.review.PreviousFindings;
@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *
  * @param review with the findings about the changes
  */
-public record MergeCheck(Review review, MergeGate gate, Optional<RevisionChanges> changes) {
+public record MergeCheck(
+    Review review, MergeGate gate, Optional<FailureChangesSinceRevision> changes) {
 
   /**
    * The options of a check.
@@ -31,7 +32,7 @@ public record MergeCheck(Review review, MergeGate gate, Optional<RevisionChanges
    */
   public record Options(
       Optional<String> failOn,
-      Optional<KnownFindings> baseline,
+      Optional<BaselineFile> baseline,
       Optional<String> since,
       boolean preview) {}
 
@@ -62,22 +63,24 @@ public record MergeCheck(Review review, MergeGate gate, Optional<RevisionChanges
             .filter(finding -> !options.preview && !visibility.shows(finding))
             .map(Finding::fingerprint)
             .collect(Collectors.toSet());
-    Optional<RevisionChanges> changes = revision.map(RevisionComparison::changes);
+    Optional<FailureChangesSinceRevision> changes = revision.map(RevisionComparison::changes);
     return new MergeCheck(
         changes.map(it -> withRegressions(session, review, it)).orElse(review),
         new MergeGate(failOn, previous, hidden),
         changes);
   }
 
-  private static Review withRegressions(Session session, Review review, RevisionChanges changes) {
-    PolicyReviewer reviewer = session.reviewer();
-    Severity severity = reviewer.capped(RevisionChanges.RULE, session.config().regressions());
+  private static Review withRegressions(
+      Session session, Review review, FailureChangesSinceRevision changes) {
+    AcceptanceApplyingReviewer reviewer = session.reviewer();
+    Severity severity =
+        reviewer.capped(FailureChangesSinceRevision.RULE, session.config().regressions());
     return reviewer.adding(review, FailureRegression.findings(changes.changes(), severity));
   }
 
   /** The current names of the rules that the configuration mentions. */
   private static Set<String> enabledRules(Session session) {
-    RuleNames rules = session.engine().rules();
+    RuleNameResolver rules = session.engine().rules();
     Config config = session.config();
     return Stream.of(config.preview(), List.copyOf(config.severities().keySet()))
         .flatMap(List::stream)

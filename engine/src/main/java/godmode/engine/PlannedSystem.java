@@ -1,25 +1,25 @@
 package godmode.engine;
 
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
-import godmode.core.design.Declarations;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
+import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.ObservedValue;
-import godmode.core.evidence.Platform;
-import godmode.core.evidence.Presence;
-import godmode.core.evidence.SystemClassification;
+import godmode.core.evidence.SourceFileKind;
 import godmode.core.evidence.Topology;
 import godmode.core.evidence.TopologyAssembler;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
-import godmode.core.review.RequirementScope;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
+import godmode.core.review.RequirementEnvironments;
 import godmode.core.vocabulary.ReplicationFamily;
 import godmode.core.vocabulary.Storage;
 import java.util.ArrayList;
@@ -33,20 +33,20 @@ import java.util.Set;
  * and who uses what.
  */
 final class PlannedSystem {
-  private static final String DETECTOR = RequirementScope.PLAN;
+  private static final String DETECTOR = RequirementEnvironments.PLAN;
 
   private static final int ZONES = 3;
   private static final int COPIES = 3;
 
-  private final Declarations declared;
-  private final Technologies known;
-  private final Place start;
+  private final DeclaredValues declared;
+  private final TechnologyLookup known;
+  private final SourceLocation start;
   private final List<Evidence> evidence = new ArrayList<>();
 
-  PlannedSystem(String system, Declarations declared, Technologies known) {
+  PlannedSystem(String system, DeclaredValues declared, TechnologyLookup known) {
     this.declared = declared;
     this.known = known;
-    this.start = Place.startOf(ProjectFiles.FOLDER + "/" + system + ".design.yaml");
+    this.start = SourceLocation.startOf(DotGodmodeFolder.FOLDER + "/" + system + ".design.yaml");
   }
 
   /** The components and connections; empty if the record names no store and no service. */
@@ -62,7 +62,10 @@ final class PlannedSystem {
       say(
           DesignRecordKey.of("services.*", service),
           new Claim.ComponentSeen(
-              service, Optional.of(ComponentType.SERVICE), Optional.empty(), Presence.DEPLOYED));
+              service,
+              Optional.of(ComponentType.SERVICE),
+              Optional.empty(),
+              ExistenceEvidenceKind.DEPLOYED));
       uses(service).stream().filter(stores::contains).forEach(store -> use(service, store));
     }
     Topology found =
@@ -88,7 +91,7 @@ final class PlannedSystem {
         declared
             .text(DesignRecordKey.of("stores.*.technology", name))
             .or(() -> Optional.of(name))
-            .flatMap(it -> StoreProducts.find(it, known));
+            .flatMap(it -> StoreProductNames.find(it, known));
     say(
         DesignRecordKey.of("stores.*", name),
         new Claim.ComponentSeen(
@@ -99,7 +102,7 @@ final class PlannedSystem {
                     .filter(ComponentType::keepsState)
                     .orElse(ComponentType.DATABASE)),
             technology.map(Technology::id),
-            Presence.DEPLOYED));
+            ExistenceEvidenceKind.DEPLOYED));
     String nodes =
         DesignRecordKey.of(
             declared.text(DesignRecordKey.of("stores.*.nodes", name)).isPresent()
@@ -117,7 +120,9 @@ final class PlannedSystem {
     settings(name, technology, members.orElse(1));
   }
 
-  /** The settings that the plan stands for. {@code PlanSettings} lists them for the reader. */
+  /**
+   * The settings that the plan stands for. {@code PlannedStoreSettings} lists them for the reader.
+   */
   private void settings(String name, Optional<Technology> product, int members) {
     boolean persists = product.filter(it -> !it.stateful()).isEmpty();
     state(name, Attributes.STORAGE, persists ? Storage.NETWORK : Storage.MEMORY);
@@ -142,7 +147,7 @@ final class PlannedSystem {
   }
 
   private void replication(String name, Technology product, int members) {
-    Optional<ReplicationFamily> family = StoreProducts.family(product);
+    Optional<ReplicationFamily> family = StoreProductNames.family(product);
     int copies =
         declared
             .text(DesignRecordKey.of(Attributes.REPLICATION_FACTOR.record(), name))
@@ -156,7 +161,7 @@ final class PlannedSystem {
     if (product.id().equals("kafka")) {
       state(name, Attributes.MIN_INSYNC_REPLICAS, copies >= COPIES ? 2 : 1);
     }
-    if (StoreProducts.canReplicateSynchronously(product)) {
+    if (StoreProductNames.canReplicateSynchronously(product)) {
       state(name, Attributes.FENCED, true);
     }
   }
@@ -189,12 +194,12 @@ final class PlannedSystem {
             claim,
             place(path),
             DETECTOR,
-            Directness.STATED,
-            new Evidence.Source(start.file(), Platform.APPLICATION, Environment.DEFAULT)));
+            InferenceLevel.STATED,
+            new Evidence.Source(start.file(), SourceFileKind.APPLICATION, Environment.DEFAULT)));
   }
 
   /** Where the record declares something at or below a path; its start for what was just said. */
-  private Place place(String path) {
+  private SourceLocation place(String path) {
     return declared.all().entrySet().stream()
         .filter(entry -> entry.getKey().equals(path) || entry.getKey().startsWith(path + "."))
         .flatMap(entry -> entry.getValue().origin().place().stream())
@@ -214,7 +219,7 @@ final class PlannedSystem {
     return replicated.isEmpty()
         ? found
         : new Topology(
-            new SystemClassification(
+            new ArchitectureStyle(
                 "microservices",
                 "the design plans several members of " + String.join(", ", replicated)),
             found.components(),

@@ -31,7 +31,7 @@ final class PreCommitHook {
    *
    * @param directory to review, from the root of the repository; empty for all of it
    */
-  static List<String> lines(String configuration, Release from, String directory) {
+  static List<String> lines(String configuration, PinnedRelease from, String directory) {
     Matcher repository = REPOSITORY.matcher(configuration);
     boolean isFirst = !repository.find();
     String indent = isFirst ? "  " : repository.group(1);

@@ -7,7 +7,7 @@ import godmode.interview.QuestionField.Role;
 import godmode.interview.QuestionTopic;
 import godmode.interview.Reply.FieldValue;
 import godmode.interview.Reply.Provenance;
-import godmode.record.RecordWriter.Note;
+import godmode.record.DesignRecordWriter.Note;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,7 @@ final class ProposedAnswersFile {
           fields.put(field.path(), field.proposing(proposal));
           from.put(question.id(), question);
           texts.put(field.path(), proposal.get().value());
-          ReplyValues.expand(
+          RepliesToRecordValues.expand(
               question,
               field.path(),
               new FieldValue(proposal.get().value(), Provenance.CONFIRMED, ""),

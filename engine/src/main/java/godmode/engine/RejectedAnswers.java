@@ -1,6 +1,6 @@
 package godmode.engine;
 
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
 import godmode.core.review.Finding;
 import godmode.core.review.Severity;
 import java.util.Collection;
@@ -79,7 +79,7 @@ final class RejectedAnswers {
     return finding.rule() + " " + finding.subject();
   }
 
-  private Optional<String> answeredAt(Origin origin) {
+  private Optional<String> answeredAt(FactOrigin origin) {
     return origin.match(
         declared -> Optional.empty(),
         detected -> Optional.empty(),

@@ -6,8 +6,8 @@ import godmode.core.review.Finding;
 import godmode.core.review.Severity;
 import godmode.record.AtomicFile;
 import godmode.record.Config;
-import godmode.record.RecordFile;
-import godmode.templates.UntrustedText;
+import godmode.record.UserWrittenFile;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +51,7 @@ public final class RepositoryInitializer {
           "bitbucket-pipelines.yml");
 
   private final Session session;
-  private final Optional<Release> release;
+  private final Optional<PinnedRelease> release;
   private final Path top;
   private final String below;
   private final List<Step> steps = new ArrayList<>();
@@ -83,12 +83,13 @@ public final class RepositoryInitializer {
   /**
    * @param release from which CI jobs take the program; without one no CI file is planned
    */
-  public RepositoryInitializer(Session session, Optional<Release> release) throws IOException {
+  public RepositoryInitializer(Session session, Optional<PinnedRelease> release)
+      throws IOException {
     this.session = session;
     this.release = release;
     Path root = session.root();
-    Optional<WorkTree> tree = WorkTree.around(root);
-    this.top = tree.map(WorkTree::top).orElse(root);
+    Optional<GitWorkTree> tree = GitWorkTree.around(root);
+    this.top = tree.map(GitWorkTree::top).orElse(root);
     this.below = tree.map(found -> found.below(root)).orElse("");
     plan();
   }
@@ -97,15 +98,15 @@ public final class RepositoryInitializer {
     boolean configured = session.baseline().isPresent();
     boolean fresh = isFree(below + Config.FILE);
     file(below + Config.FILE, "configuration of the review", configuration());
-    String baseline = below + session.baseline().orElse(KnownFindings.FILE);
-    file(baseline, known(), KnownFindings.text(session.reviewForBaseline()));
+    String baseline = below + session.baseline().orElse(BaselineFile.FILE);
+    file(baseline, known(), BaselineFile.text(session.reviewForBaseline()));
     if (!fresh && !configured) {
       steps.add(
           new Step(
               Status.MANUAL,
               below + Config.FILE,
               "add this line, so that known findings do not fail",
-              List.of("baseline: " + KnownFindings.FILE)));
+              List.of("baseline: " + BaselineFile.FILE)));
     }
     if (fresh && !likelyProduction().isEmpty()) {
       manual(
@@ -156,7 +157,7 @@ public final class RepositoryInitializer {
 
   private static String names(List<Environment> environments) {
     return environments.stream()
-        .map(it -> yamlScalar(UntrustedText.line(it.name())))
+        .map(it -> yamlScalar(UntrustedTextEscaper.line(it.name())))
         .collect(Collectors.joining(", "));
   }
 
@@ -212,13 +213,13 @@ public final class RepositoryInitializer {
 
   /** The beginning of a file, in whichever encoding it has. */
   private String content(String path) throws IOException {
-    Path file = RootBoundary.resolve(top, path);
+    Path file = PathContainmentCheck.resolve(top, path);
     if (!Files.isRegularFile(file)) {
       return "";
     }
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(CONTENT_MAX);
-      RecordFile decoded = RecordFile.decode(bytes, path);
+      UserWrittenFile decoded = UserWrittenFile.decode(bytes, path);
       return decoded.problems().isEmpty()
           ? decoded.withoutBom()
           : new String(bytes, StandardCharsets.ISO_8859_1);
@@ -272,18 +273,18 @@ public final class RepositoryInitializer {
   }
 
   private boolean exists(String path) throws IOException {
-    return Files.exists(RootBoundary.resolve(top, path));
+    return Files.exists(PathContainmentCheck.resolve(top, path));
   }
 
   private boolean isFree(String path) throws IOException {
-    return !Files.exists(RootBoundary.resolve(top, path), LinkOption.NOFOLLOW_LINKS);
+    return !Files.exists(PathContainmentCheck.resolve(top, path), LinkOption.NOFOLLOW_LINKS);
   }
 
   private void file(String path, String what, String text) throws IOException {
     boolean free = isFree(path);
     steps.add(new Step(free ? Status.WRITTEN : Status.KEPT, path, what, List.of()));
     if (free) {
-      files.put(RootBoundary.resolve(top, path), text);
+      files.put(PathContainmentCheck.resolve(top, path), text);
     }
   }
 
@@ -307,7 +308,7 @@ public final class RepositoryInitializer {
     steps.add(new Step(Status.MANUAL, path, what, List.of(lines)));
   }
 
-  private String filled(String template, Release from) throws IOException {
+  private String filled(String template, PinnedRelease from) throws IOException {
     return template
         .replace("@FETCH@", from.action().isPresent() ? "" : text("github-fetch.yml"))
         .replace("@ACTION@", from.action().orElse("./.git/godmode"))

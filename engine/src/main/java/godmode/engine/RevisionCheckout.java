@@ -52,7 +52,7 @@ final class RevisionCheckout implements AutoCloseable {
    * @throws UserError if the input is in no repository, or the revision does not exist
    */
   static RevisionCheckout of(SessionRequest request, String name) throws IOException {
-    GitSettings.useNone();
+    GitConfigIsolation.useNone();
     RevisionCheckout revision =
         new RevisionCheckout(name, Files.createTempDirectory("godmode-since-"));
     try {
@@ -80,7 +80,7 @@ final class RevisionCheckout implements AutoCloseable {
 
   /** The Git directories that hold the history of a directory; none outside a repository. */
   static List<Path> gitDirectories(Path directory) throws IOException {
-    GitSettings.useNone();
+    GitConfigIsolation.useNone();
     FileRepositoryBuilder builder = new FileRepositoryBuilder().findGitDir(directory.toFile());
     if (builder.getGitDir() == null) {
       return List.of();
@@ -127,7 +127,7 @@ final class RevisionCheckout implements AutoCloseable {
   }
 
   private Path mirror(Path path) throws IOException {
-    if (Snapshots.isStandardInput(path)
+    if (SnapshotFactory.isStandardInput(path)
         || !(Files.isDirectory(path) || Files.isRegularFile(path))) {
       throw new UserError("--since cannot compare piped input; name a file or a directory");
     }

@@ -3,10 +3,10 @@ package godmode.engine;
 import godmode.core.design.Design;
 import godmode.core.evidence.DetectionSite;
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Change;
 import godmode.core.failure.FailureModel;
-import godmode.core.report.RevisionChanges;
+import godmode.core.report.FailureChangesSinceRevision;
 import godmode.core.review.Finding;
 import godmode.core.review.PreviousFindings;
 import godmode.core.review.Review;
@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * @param previous the current findings that the revision had, too, and had not accepted
  * @param touched fingerprints of the current findings with evidence on a changed line
  */
-record RevisionComparison(PreviousFindings previous, RevisionChanges changes, Set<String> touched) {
+record RevisionComparison(
+    PreviousFindings previous, FailureChangesSinceRevision changes, Set<String> touched) {
   /** How many digits of a commit ID reports show. */
   private static final int SHORT_ID = 10;
 
@@ -54,7 +55,7 @@ record RevisionComparison(PreviousFindings previous, RevisionChanges changes, Se
           revision.matches("[0-9a-f]{40,64}") ? revision.substring(0, SHORT_ID) : revision;
       return new RevisionComparison(
           new PreviousFindings("revision " + name, BaselineMatch.of(found, now.findings()).known()),
-          new RevisionChanges(name, changes),
+          new FailureChangesSinceRevision(name, changes),
           now.findings().stream()
               .filter(finding -> finding.places().stream().anyMatch(lines::touches))
               .map(Finding::fingerprint)
@@ -80,7 +81,7 @@ record RevisionComparison(PreviousFindings previous, RevisionChanges changes, Se
   }
 
   private static Change atChangedLine(Change change, Review now, ChangedLines lines) {
-    List<Place> sightings =
+    List<SourceLocation> sightings =
         now.topology().component(change.component()).stream()
             .flatMap(component -> component.sightings().stream())
             .map(DetectionSite::at)

@@ -1,26 +1,26 @@
 package godmode.engine;
 
-import godmode.core.design.Channel;
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Guard;
-import godmode.core.design.Link;
-import godmode.core.design.Subject;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.RuleSubject;
 import godmode.core.evidence.Environment;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
 import godmode.core.review.Counterexample;
 import godmode.core.review.CounterexampleFinder;
 import godmode.core.review.CounterexampleFinder.Budget;
-import godmode.core.review.ModelRun;
+import godmode.core.review.CounterexampleSearchResult;
+import godmode.core.review.ModelCheckRun;
 import godmode.core.review.Review;
 import godmode.core.review.Rules;
-import godmode.core.review.SearchResult;
-import godmode.record.ProblemMessages;
+import godmode.record.ValidationMessages;
 import godmode.simulate.check.standalone.NamedModel;
-import godmode.simulate.check.standalone.StandaloneModels;
+import godmode.simulate.check.standalone.NamedModelRegistry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,10 +36,10 @@ public final class RuleSimulator {
   private final Review review;
   private final String rule;
   private final Design design;
-  private final Subject subject;
+  private final RuleSubject subject;
 
   private RuleSimulator(
-      CounterexampleFinder models, Review review, String rule, Design design, Subject subject) {
+      CounterexampleFinder models, Review review, String rule, Design design, RuleSubject subject) {
     this.models = models;
     this.review = review;
     this.rule = rule;
@@ -50,7 +50,7 @@ public final class RuleSimulator {
   /** Every model that has a name of its own, and what it is, sorted by name. */
   public static Map<String, String> named() {
     Map<String, String> all = new LinkedHashMap<>();
-    StandaloneModels.onClassPath().forEach(model -> all.put(model.name(), model.about()));
+    NamedModelRegistry.onClassPath().forEach(model -> all.put(model.name(), model.about()));
     return all;
   }
 
@@ -61,17 +61,17 @@ public final class RuleSimulator {
    * @param replay the token of an execution to replay instead of searching
    * @throws UserError if the parameters or the token are invalid
    */
-  public static ModelRun named(
+  public static ModelCheckRun named(
       String name, Map<String, String> numbers, Optional<String> replay, Budget budget) {
-    NamedModel model = StandaloneModels.named(name).orElseThrow();
+    NamedModel model = NamedModelRegistry.named(name).orElseThrow();
     try {
-      SearchResult end =
+      CounterexampleSearchResult end =
           replay.isPresent()
-              ? StandaloneModels.replay(model, numbers, replay.get())
-                  .<SearchResult>map(SearchResult.Found::new)
+              ? NamedModelRegistry.replay(model, numbers, replay.get())
+                  .<CounterexampleSearchResult>map(CounterexampleSearchResult.Found::new)
                   .orElseThrow(() -> noSchedule(replay.get(), name))
-              : StandaloneModels.search(model, numbers, budget);
-      return new ModelRun("", name, "", Environment.DEFAULT, end);
+              : NamedModelRegistry.search(model, numbers, budget);
+      return new ModelCheckRun("", name, "", Environment.DEFAULT, end);
     } catch (IllegalArgumentException impossible) {
       throw new UserError(name + ": " + impossible.getMessage());
     }
@@ -103,7 +103,7 @@ public final class RuleSimulator {
                 () ->
                     new UserError(
                         "unknown rule or model "
-                            + ProblemMessages.quote(asked)
+                            + ValidationMessages.quote(asked)
                             + "; "
                             + nearest(asked, modelled)
                             + "run 'godmode simulate --list' to see all"));
@@ -120,7 +120,7 @@ public final class RuleSimulator {
   private static String nearest(String asked, List<String> modelled) {
     List<String> names = new ArrayList<>(modelled);
     names.addAll(named().keySet());
-    return ProblemMessages.nearest(asked, names)
+    return ValidationMessages.nearest(asked, names)
         .map(near -> "did you mean " + near + "? ")
         .orElse("");
   }
@@ -139,11 +139,11 @@ public final class RuleSimulator {
     List<RuleSimulator> fitting = new ArrayList<>();
     List<String> refused = new ArrayList<>();
     for (Design design : review.designs()) {
-      for (Subject found : design.subjects()) {
+      for (RuleSubject found : design.subjects()) {
         if (on.isPresent() && !on.get().equals(found.id()) && !on.get().equals(found.component())) {
           continue;
         }
-        Subject subject = with(found, changed);
+        RuleSubject subject = with(found, changed);
         impossible(subject).ifPresent(refused::add);
         if (models.models(rule, subject, design)) {
           fitting.add(new RuleSimulator(models, review, rule, design, subject));
@@ -189,11 +189,11 @@ public final class RuleSimulator {
     return fitting.get(0);
   }
 
-  private static boolean isOf(Subject subject, String name) {
+  private static boolean isOf(RuleSubject subject, String name) {
     return subject.component().equals(name);
   }
 
-  private static Subject with(Subject subject, Map<String, String> changed) {
+  private static RuleSubject with(RuleSubject subject, Map<String, String> changed) {
     if (changed.isEmpty()) {
       return subject;
     }
@@ -212,14 +212,15 @@ public final class RuleSimulator {
           it.detected(),
           facts);
     }
-    if (subject instanceof Channel it) {
-      return new Channel(it.id(), it.broker(), facts);
+    if (subject instanceof MessageChannel it) {
+      return new MessageChannel(it.id(), it.broker(), facts);
     }
-    if (subject instanceof Guard it) {
-      return new Guard(it.id(), it.kind(), it.owner(), it.technology(), facts);
+    if (subject instanceof MutualExclusionGuard it) {
+      return new MutualExclusionGuard(it.id(), it.kind(), it.owner(), it.technology(), facts);
     }
-    if (subject instanceof Link it) {
-      return new Link(it.source(), it.target(), it.kind(), it.protocol(), facts, it.isNamed());
+    if (subject instanceof DependencyLink it) {
+      return new DependencyLink(
+          it.source(), it.target(), it.kind(), it.protocol(), facts, it.isNamed());
     }
     return subject;
   }
@@ -236,7 +237,7 @@ public final class RuleSimulator {
                             + Attributes.all().stream()
                                 .map(Attribute::name)
                                 .collect(Collectors.joining(", "))));
-    Origin origin = new Origin.Answered("--with " + name);
+    FactOrigin origin = new FactOrigin.Answered("--with " + name);
     if (attribute.type() == Integer.class) {
       add(said, attribute, number(name, text), origin);
     } else if (attribute.type() == Boolean.class) {
@@ -261,12 +262,12 @@ public final class RuleSimulator {
 
   @SuppressWarnings("unchecked") // the caller has looked at the type
   private static <T> void add(
-      Facts.Collector said, Attribute<T> attribute, Object value, Origin origin) {
+      Facts.Collector said, Attribute<T> attribute, Object value, FactOrigin origin) {
     said.add(attribute, (T) value, origin);
   }
 
   /** Finds invalid parameters: no nodes, or a quorum larger than the number of replicas. */
-  private static Optional<String> impossible(Subject subject) {
+  private static Optional<String> impossible(RuleSubject subject) {
     for (Attribute<Integer> count :
         List.of(
             Attributes.MEMBERS,
@@ -307,7 +308,7 @@ public final class RuleSimulator {
   }
 
   /** Searches. */
-  public ModelRun search(Budget budget) {
+  public ModelCheckRun search(Budget budget) {
     return ended(models.find(rule, subject, design, budget));
   }
 
@@ -322,12 +323,12 @@ public final class RuleSimulator {
         .orElseThrow(() -> noSchedule(token, rule + " on " + subject.id()));
   }
 
-  private ModelRun ended(SearchResult end) {
-    return new ModelRun(review.system(), rule, subject.id(), design.environment(), end);
+  private ModelCheckRun ended(CounterexampleSearchResult end) {
+    return new ModelCheckRun(review.system(), rule, subject.id(), design.environment(), end);
   }
 
   /** The result of a replayed execution. */
-  public ModelRun ofReplay(Counterexample again) {
-    return ended(new SearchResult.Found(again));
+  public ModelCheckRun ofReplay(Counterexample again) {
+    return ended(new CounterexampleSearchResult.Found(again));
   }
 }

@@ -1,15 +1,15 @@
 package godmode.engine;
 
-import godmode.core.catalog.Technologies;
-import godmode.core.design.Declarations;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.RepositorySnapshot;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
 import godmode.core.report.SourceLines;
-import godmode.core.review.Notice;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
+import godmode.core.review.RunNotice;
 import godmode.interview.ImpliedAnswers;
 import godmode.interview.Questionnaire;
 import godmode.interview.Reply;
@@ -18,7 +18,7 @@ import godmode.interview.advice.DecisionContext;
 import godmode.record.Config;
 import godmode.record.DesignRecord;
 import godmode.record.DesignRecordSchema;
-import godmode.record.RecordWriter;
+import godmode.record.DesignRecordWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -38,23 +38,23 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
   private static final String STORES = "data.*.stores";
   private static final String SYSTEM_NAME = "[A-Za-z0-9][A-Za-z0-9._-]*";
-  private static final RecordWriter.Note ASSUMED =
-      new RecordWriter.Note(Provenance.ASSUMED.word(), "", "", "");
+  private static final DesignRecordWriter.Note ASSUMED =
+      new DesignRecordWriter.Note(Provenance.ASSUMED.word(), "", "", "");
 
   private final Engine engine;
   private final SessionRequest request;
-  private final ProjectFiles project;
+  private final DotGodmodeFolder project;
   private final String inRepository;
   private final Config config;
   private final RepositorySnapshot files;
   private final Analysis analysis;
   private final String system;
-  private final PolicyReviewer reviewing;
-  private final List<Notice> remarks = new ArrayList<>();
-  private final SuppliedAnswers answers;
+  private final AcceptanceApplyingReviewer reviewing;
+  private final List<RunNotice> remarks = new ArrayList<>();
+  private final NonInteractiveAnswers answers;
   private final Map<String, String> answered = new LinkedHashMap<>();
-  private final Map<String, RecordWriter.Note> notes = new LinkedHashMap<>();
-  private Declarations declared;
+  private final Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>();
+  private DeclaredValues declared;
   private Review review;
   private @Nullable Review shown;
 
@@ -66,16 +66,17 @@ public final class Session {
   public Session(Engine engine, SessionRequest request) throws IOException {
     this.engine = engine;
     this.request = request;
-    List<Path> roots = Snapshots.roots(request.roots());
+    List<Path> roots = SnapshotFactory.roots(request.roots());
     Path root = roots.get(0);
-    this.inRepository = WorkTree.prefix(roots);
-    this.project = new ProjectFiles(root);
+    this.inRepository = GitWorkTree.prefix(roots);
+    this.project = new DotGodmodeFolder(root);
     // Piped input is not what the design record and the paths of the current directory describe.
     boolean piped = request.standardInput().isPresent();
     this.config = piped ? project.config().forAllPaths() : project.config();
-    this.files = Snapshots.of(request.roots(), request.standardInput(), request.valuesFiles());
+    this.files =
+        SnapshotFactory.of(request.roots(), request.standardInput(), request.valuesFiles());
     Analysis seen = engine.analyse(files, config, folder(root));
-    this.answers = SuppliedAnswers.of(request.answers(), request.settings());
+    this.answers = NonInteractiveAnswers.of(request.answers(), request.settings());
     Optional<String> asked = request.system().or(() -> answers.fromFile().text("system.name"));
     this.system =
         named(
@@ -83,8 +84,8 @@ public final class Session {
                 ? asked.orElse(seen.suggestedName())
                 : project.system(asked, seen.suggestedName()));
     DesignRecord.Reading record =
-        piped ? ProjectFiles.reading("", "", DesignRecord.Kind.PART) : project.recorded(system);
-    Declarations said = answers.fromFile().overriddenBy(settings());
+        piped ? DotGodmodeFolder.reading("", "", DesignRecord.Kind.PART) : project.recorded(system);
+    DeclaredValues said = answers.fromFile().overriddenBy(settings());
     Analysis found =
         seen.topology().isEmpty()
             ? engine.planned(seen, system, record.declarations().overriddenBy(said))
@@ -93,10 +94,11 @@ public final class Session {
         found
             .withNotices(project.upgrade(system, record))
             .withNotices(
-                Snapshots.isWholeDirectories(request.roots())
+                SnapshotFactory.isWholeDirectories(request.roots())
                     ? unknownProduction(found)
                     : List.of());
-    this.reviewing = PolicyReviewer.of(engine, request, project, config, inRepository, files);
+    this.reviewing =
+        AcceptanceApplyingReviewer.of(engine, request, project, config, inRepository, files);
     this.declared =
         record.declarations().overriddenBy(said).overriddenBy(stores(record.declarations(), said));
     this.review = reviewed(declared);
@@ -109,13 +111,13 @@ public final class Session {
   }
 
   /** A misspelled name would silently leave production under weaker checks. */
-  private List<Notice> unknownProduction(Analysis found) {
+  private List<RunNotice> unknownProduction(Analysis found) {
     return config.production().stream()
         .filter(
             it -> !it.equals(Environment.DEFAULT) && !found.topology().environments().contains(it))
         .map(
             it ->
-                new Notice(
+                new RunNotice(
                     Config.FILE + ": production: no environment '" + it + "' was found", false))
         .toList();
   }
@@ -128,14 +130,14 @@ public final class Session {
     return system;
   }
 
-  private Declarations settings() {
-    Map<String, Declarations.Declared> said = new LinkedHashMap<>();
+  private DeclaredValues settings() {
+    Map<String, DeclaredValues.Declared> said = new LinkedHashMap<>();
     answers.settings().forEach((path, text) -> said.putAll(answer(path, text)));
-    return Declarations.of(said);
+    return DeclaredValues.of(said);
   }
 
   /** Adds the answers that the supplied ones imply, and safe values for those marked as unknown. */
-  private void complete(Declarations record, Declarations said) {
+  private void complete(DeclaredValues record, DeclaredValues said) {
     Map<String, String> further = new LinkedHashMap<>();
     said.all().forEach((path, value) -> further.putAll(ImpliedAnswers.of(path, value.text())));
     further.keySet().removeIf(path -> declared.text(path).isPresent());
@@ -157,15 +159,15 @@ public final class Session {
     }
     boolean more = true;
     while (more) {
-      Map<String, String> safe = AssumedAnswers.of(review, answers.notKnown());
-      Map<String, RecordWriter.Note> how = new LinkedHashMap<>();
+      Map<String, String> safe = FallbackAnswers.of(review, answers.notKnown());
+      Map<String, DesignRecordWriter.Note> how = new LinkedHashMap<>();
       safe.keySet().forEach(path -> how.put(path, ASSUMED));
       if (!safe.isEmpty()) {
         answer(safe, how);
       }
       more = !safe.isEmpty();
     }
-    List<Notice> rest = AssumedAnswers.rest(review, answers.notKnown());
+    List<RunNotice> rest = FallbackAnswers.rest(review, answers.notKnown());
     if (!rest.isEmpty()) {
       remarks.addAll(rest);
       review = reviewed(declared);
@@ -173,26 +175,26 @@ public final class Session {
   }
 
   /** Reviews the declarations with the project's acceptances. */
-  private Review reviewed(Declarations said) {
+  private Review reviewed(DeclaredValues said) {
     return reviewing.of(analysis.withNotices(remarks), system, said);
   }
 
-  private Map<String, Declarations.Declared> answer(String path, String text) {
-    Map<String, Declarations.Declared> said = new LinkedHashMap<>();
+  private Map<String, DeclaredValues.Declared> answer(String path, String text) {
+    Map<String, DeclaredValues.Declared> said = new LinkedHashMap<>();
     DesignRecordSchema.expand(path, text)
         .forEach(
             (field, value) ->
-                said.put(field, new Declarations.Declared(value, new Origin.Answered(path))));
+                said.put(field, new DeclaredValues.Declared(value, new FactOrigin.Answered(path))));
     answered.put(path, text);
     return said;
   }
 
   /** A snapshot of the answers, so that the user can go back. */
   record State(
-      Declarations declared,
+      DeclaredValues declared,
       Review review,
       Map<String, String> answered,
-      Map<String, RecordWriter.Note> notes) {}
+      Map<String, DesignRecordWriter.Note> notes) {}
 
   State state() {
     return new State(declared, review, new LinkedHashMap<>(answered), new LinkedHashMap<>(notes));
@@ -215,15 +217,15 @@ public final class Session {
    * @param said by their paths
    * @param how how each of them came about; what is not in it is said on the way
    */
-  void answer(Map<String, String> said, Map<String, RecordWriter.Note> how) {
-    Map<String, Declarations.Declared> scalars = new LinkedHashMap<>();
+  void answer(Map<String, String> said, Map<String, DesignRecordWriter.Note> how) {
+    Map<String, DeclaredValues.Declared> scalars = new LinkedHashMap<>();
     said.forEach(
         (path, text) -> {
           scalars.putAll(answer(path, text));
           dataClass(path).ifPresent(data -> scalars.putAll(stores(data, storesOf(data), declared)));
         });
     notes.putAll(how);
-    declared = declared.overriddenBy(Declarations.of(scalars));
+    declared = declared.overriddenBy(DeclaredValues.of(scalars));
     review = reviewed(declared);
     shown = null;
   }
@@ -232,11 +234,12 @@ public final class Session {
   public void markAsProposals(Set<String> paths) {
     paths.forEach(
         path ->
-            notes.put(path, new RecordWriter.Note(Reply.Provenance.CONFIRMED.word(), "", "", "")));
+            notes.put(
+                path, new DesignRecordWriter.Note(Reply.Provenance.CONFIRMED.word(), "", "", "")));
   }
 
   /** Keeps answers of a screen that is not finished, without a review. */
-  void remember(Map<String, String> said, Map<String, RecordWriter.Note> how) {
+  void remember(Map<String, String> said, Map<String, DesignRecordWriter.Note> how) {
     answered.putAll(said);
     notes.putAll(how);
   }
@@ -254,8 +257,8 @@ public final class Session {
   }
 
   /** Adds a proposed data class to the record, with its stores. */
-  private Map<String, Declarations.Declared> stores(
-      String dataClass, List<String> holders, Declarations said) {
+  private Map<String, DeclaredValues.Declared> stores(
+      String dataClass, List<String> holders, DeclaredValues said) {
     String path = DesignRecordKey.of(STORES, dataClass);
     List<String> stores = new ArrayList<>(said.list(path));
     holders.stream()
@@ -272,19 +275,19 @@ public final class Session {
   }
 
   /** Does the same for data classes that options or the answers file give without stores. */
-  private Declarations stores(Declarations record, Declarations said) {
+  private DeclaredValues stores(DeclaredValues record, DeclaredValues said) {
     List<String> without =
         said.keys("data").stream()
             .filter(
                 name -> record.overriddenBy(said).list(DesignRecordKey.of(STORES, name)).isEmpty())
             .toList();
-    Declarations stores = Declarations.NONE;
+    DeclaredValues stores = DeclaredValues.NONE;
     if (!without.isEmpty()) {
       Review before = reviewed(record.overriddenBy(said));
       DecisionContext situation = new DecisionContext(before.designs(), before.declared());
       for (String name : without) {
         List<String> holders = situation.storesOf(name).stream().map(store -> store.id()).toList();
-        stores = stores.overriddenBy(Declarations.of(stores(name, holders, stores)));
+        stores = stores.overriddenBy(DeclaredValues.of(stores(name, holders, stores)));
       }
     }
     return stores;
@@ -306,7 +309,7 @@ public final class Session {
   }
 
   private Review withCounterexamples(Review plain) {
-    return request.counterexamples() ? Counterexamples.shown(plain, engine.models()) : plain;
+    return request.counterexamples() ? CounterexampleRunner.shown(plain, engine.models()) : plain;
   }
 
   /**
@@ -318,7 +321,7 @@ public final class Session {
         || !analysis.topology().environments().contains(Environment.CLUSTER_MODE)) {
       return review;
     }
-    return PolicyReviewer.of(
+    return AcceptanceApplyingReviewer.of(
             engine, request.withClusterMode(true), project, config, inRepository, files)
         .of(analysis.withNotices(remarks), system, declared);
   }
@@ -333,17 +336,17 @@ public final class Session {
 
   /** The review of other contents of the same files, with the same options and answers. */
   public Review reviewWith(RepositorySnapshot edited) throws IOException {
-    return PolicyReviewer.of(engine, request, project, config, inRepository, edited)
+    return AcceptanceApplyingReviewer.of(engine, request, project, config, inRepository, edited)
         .of(engine.analyse(edited, config, folder()), system, declared);
   }
 
   /** What is known about products. */
-  public Technologies catalog() {
+  public TechnologyLookup catalog() {
     return engine.known();
   }
 
   /** The rules that are applied. */
-  public RuleNames rules() {
+  public RuleNameResolver rules() {
     return engine.rules();
   }
 
@@ -352,7 +355,7 @@ public final class Session {
     return files;
   }
 
-  PolicyReviewer reviewer() {
+  AcceptanceApplyingReviewer reviewer() {
     return reviewing;
   }
 
@@ -412,16 +415,16 @@ public final class Session {
    */
   public SourceLines sources() {
     SourceLines lines = new SnapshotLines(files);
-    Optional<String> answers = request.answers().map(StandardInput::name);
+    Optional<String> answers = request.answers().map(BufferedStandardInput::name);
     return file -> answers.equals(Optional.of(file)) ? List.of() : lines.of(file);
   }
 
-  ProjectFiles project() {
+  DotGodmodeFolder project() {
     return project;
   }
 
   /** What the answers file says. */
-  Declarations fromFile() {
+  DeclaredValues fromFile() {
     return answers.fromFile();
   }
 
@@ -436,17 +439,17 @@ public final class Session {
   }
 
   /** The origin of each answer, by its path in the record. */
-  Map<String, RecordWriter.Note> notes() {
+  Map<String, DesignRecordWriter.Note> notes() {
     return notes;
   }
 
   /** What is declared so far. */
-  Declarations declared() {
+  DeclaredValues declared() {
     return declared;
   }
 
   /** The review with what the record holds now that it is written. */
-  Review reviewOf(Declarations written) {
+  Review reviewOf(DeclaredValues written) {
     return withCounterexamples(reviewed(written));
   }
 
@@ -456,13 +459,13 @@ public final class Session {
    *
    * @param today the same with what counts today
    */
-  Review documented(Declarations written, Review today) throws IOException {
+  Review documented(DeclaredValues written, Review today) throws IOException {
     if (!reviewing.hasExpired()) {
       return today;
     }
     SessionRequest undated = request.on(LocalDate.MIN);
     return withCounterexamples(
-        PolicyReviewer.of(engine, undated, project, config, inRepository, files)
+        AcceptanceApplyingReviewer.of(engine, undated, project, config, inRepository, files)
             .of(analysis.withNotices(remarks), system, written));
   }
 }

@@ -1,12 +1,12 @@
 package godmode.engine;
 
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
 import godmode.record.AtomicFile;
 import godmode.record.DesignRecord;
 import godmode.record.DesignRecordSchema;
-import godmode.record.RecordWriter;
-import godmode.record.RecordWriter.Note;
+import godmode.record.DesignRecordWriter;
+import godmode.record.DesignRecordWriter.Note;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * session can resume. While it is open, no other session for the same system can start.
  */
 public final class SessionDraft implements AutoCloseable {
-  private static final String CACHE = ProjectFiles.FOLDER + "/cache";
+  private static final String CACHE = DotGodmodeFolder.FOLDER + "/cache";
 
   private final Session session;
   private final Path file;
@@ -45,7 +45,7 @@ public final class SessionDraft implements AutoCloseable {
       throws IOException {
     this.session = session;
     this.path = CACHE + "/" + session.system() + ".session.yaml";
-    this.file = RootBoundary.resolve(session.root(), path);
+    this.file = PathContainmentCheck.resolve(session.root(), path);
     this.user = user;
     this.now = now;
     this.channel = channel;
@@ -59,9 +59,9 @@ public final class SessionDraft implements AutoCloseable {
    */
   public static SessionDraft open(Session session, String user, Instant now) throws IOException {
     String name = CACHE + "/" + session.system() + ".lock";
-    Path file = RootBoundary.resolve(session.root(), name);
+    Path file = PathContainmentCheck.resolve(session.root(), name);
     try {
-      Files.createDirectories(RootBoundary.resolve(session.root(), CACHE));
+      Files.createDirectories(PathContainmentCheck.resolve(session.root(), CACHE));
       ignore(session);
       FileChannel channel =
           FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -79,13 +79,13 @@ public final class SessionDraft implements AutoCloseable {
     } catch (FileSystemException refused) {
       throw new UserError(
           "cannot write below "
-              + session.root().resolve(ProjectFiles.FOLDER)
+              + session.root().resolve(DotGodmodeFolder.FOLDER)
               + ": the disk refuses it; check its permissions, or add --dry-run to look only");
     }
   }
 
   private static void ignore(Session session) throws IOException {
-    Path file = RootBoundary.resolve(session.root(), CACHE + "/.gitignore");
+    Path file = PathContainmentCheck.resolve(session.root(), CACHE + "/.gitignore");
     if (!Files.exists(file)) {
       AtomicFile.write(file, "*\n");
     }
@@ -110,13 +110,13 @@ public final class SessionDraft implements AutoCloseable {
    * @return how many there are
    */
   int resume() throws IOException {
-    Optional<Declarations> kept = kept();
+    Optional<DeclaredValues> kept = kept();
     if (kept.isEmpty()) {
       return 0;
     }
     Map<String, String> said = new LinkedHashMap<>();
     Map<String, Note> notes = new LinkedHashMap<>();
-    RecordWriter.values(kept.get())
+    DesignRecordWriter.values(kept.get())
         .forEach(
             (field, text) -> {
               if (!field.equals("schema") && !field.startsWith("decided.")) {
@@ -145,7 +145,7 @@ public final class SessionDraft implements AutoCloseable {
   }
 
   /** The operations as they were answered: {@code pay on orders, browse}. */
-  private static String operations(Declarations kept) {
+  private static String operations(DeclaredValues kept) {
     return kept.keys("operations").stream()
         .map(
             name ->
@@ -156,7 +156,7 @@ public final class SessionDraft implements AutoCloseable {
         .collect(Collectors.joining(", "));
   }
 
-  private Optional<Declarations> kept() throws IOException {
+  private Optional<DeclaredValues> kept() throws IOException {
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
@@ -167,10 +167,11 @@ public final class SessionDraft implements AutoCloseable {
 
   /** Saves the answers so far. */
   public void keep() {
-    RecordWriter.Author author =
-        new RecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC));
+    DesignRecordWriter.Author author =
+        new DesignRecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC));
     try {
-      AtomicFile.write(file, RecordWriter.apply("", session.answered(), author, session.notes()));
+      AtomicFile.write(
+          file, DesignRecordWriter.apply("", session.answered(), author, session.notes()));
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

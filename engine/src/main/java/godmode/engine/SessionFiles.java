@@ -1,13 +1,13 @@
 package godmode.engine;
 
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
 import godmode.interview.advice.DecisionContext;
 import godmode.record.AtomicFile;
 import godmode.record.DesignRecord;
+import godmode.record.DesignRecordWriter;
 import godmode.record.ExclusiveLock;
-import godmode.record.RecordWriter;
 import godmode.templates.document.Document;
 import godmode.templates.document.DocumentRequest;
 import godmode.templates.document.Documents;
@@ -34,7 +34,7 @@ import java.util.Set;
  * repository and record give the same bytes. Each file appears whole or not at all.
  */
 public final class SessionFiles {
-  private static final String LOG = ProjectFiles.FOLDER + "/distributed-results.tsv";
+  private static final String LOG = DotGodmodeFolder.FOLDER + "/distributed-results.tsv";
 
   private final Session session;
   private final Path root;
@@ -83,7 +83,7 @@ public final class SessionFiles {
     String path = session.project().recordPath(session.system());
     Optional<String> before = session.project().text(path);
     String after = recorded(DesignRecord.upgraded(path, before.orElse("")));
-    Declarations written = ProjectFiles.declarations(path, after, DesignRecord.Kind.RECORD);
+    DeclaredValues written = DotGodmodeFolder.declarations(path, after, DesignRecord.Kind.RECORD);
     Review review = session.reviewOf(written);
     List<Document> files = new ArrayList<>();
     files.add(new Document(path, after));
@@ -98,34 +98,35 @@ public final class SessionFiles {
     if (before.isEmpty()) {
       given.put("system.name", session.system());
     }
-    given.putAll(RecordWriter.values(session.fromFile()));
+    given.putAll(DesignRecordWriter.values(session.fromFile()));
     String after =
-        RecordWriter.apply(
-            RecordWriter.apply(before, given),
+        DesignRecordWriter.apply(
+            DesignRecordWriter.apply(before, given),
             session.answered(),
-            new RecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC)),
+            new DesignRecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC)),
             notes());
     Set<String> said = new LinkedHashSet<>(session.answered().keySet());
     said.addAll(given.keySet());
     Review review = session.review();
     String path = session.project().recordPath(session.system());
-    return RecordWriter.stale(
+    return DesignRecordWriter.stale(
         after,
         StaleDecisions.of(
-            ProjectFiles.declarations(path, before, DesignRecord.Kind.PART),
-            ProjectFiles.declarations(path, after, DesignRecord.Kind.RECORD),
+            DotGodmodeFolder.declarations(path, before, DesignRecord.Kind.PART),
+            DotGodmodeFolder.declarations(path, after, DesignRecord.Kind.RECORD),
             new DecisionContext(review.designs(), review.declared()),
             said));
   }
 
   /** A decision that neither a person nor an option gave follows from another answer. */
-  private Map<String, RecordWriter.Note> notes() {
-    Map<String, RecordWriter.Note> notes = new LinkedHashMap<>(session.notes());
+  private Map<String, DesignRecordWriter.Note> notes() {
+    Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>(session.notes());
     session.answered().keySet().stream()
         .filter(
             path ->
-                RecordWriter.isDecision(path) && !session.request().settings().containsKey(path))
-        .forEach(path -> notes.putIfAbsent(path, ReplyValues.IMPLIED));
+                DesignRecordWriter.isDecision(path)
+                    && !session.request().settings().containsKey(path))
+        .forEach(path -> notes.putIfAbsent(path, RepliesToRecordValues.IMPLIED));
     return notes;
   }
 
@@ -156,10 +157,11 @@ public final class SessionFiles {
       Map<Path, String> changed = new LinkedHashMap<>();
       for (Document file : plan.files()) {
         if (!present(file.path()).equals(Optional.of(file.text()))) {
-          changed.put(RootBoundary.resolve(root, file.path()), file.text());
+          changed.put(PathContainmentCheck.resolve(root, file.path()), file.text());
         }
       }
-      Path attributes = RootBoundary.resolve(root, ProjectFiles.FOLDER + "/.gitattributes");
+      Path attributes =
+          PathContainmentCheck.resolve(root, DotGodmodeFolder.FOLDER + "/.gitattributes");
       if (!Files.exists(attributes)) {
         changed.put(attributes, "distributed-results.tsv merge=union\n");
       }
@@ -227,10 +229,11 @@ public final class SessionFiles {
   }
 
   private Path log(String path) throws IOException {
-    Path file = RootBoundary.resolve(root, path);
-    Path folder = root.resolve(ProjectFiles.FOLDER);
+    Path file = PathContainmentCheck.resolve(root, path);
+    Path folder = root.resolve(DotGodmodeFolder.FOLDER);
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
-      throw new UserError(ProjectFiles.FOLDER + " is no folder; move it, so that one can be made");
+      throw new UserError(
+          DotGodmodeFolder.FOLDER + " is no folder; move it, so that one can be made");
     }
     if (Files.exists(file) && !(Files.isRegularFile(file) && Files.isWritable(file))) {
       throw new UserError(path + " cannot be written; put a file in its place");

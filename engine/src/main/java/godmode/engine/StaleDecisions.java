@@ -1,9 +1,9 @@
 package godmode.engine;
 
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.Operation;
 import godmode.interview.advice.DecisionContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ final class StaleDecisions {
     String data = "data." + DesignRecordKey.key(dataClass) + ".";
     List<String> paths = new ArrayList<>();
     List.of("else", "conflicts.strategy", "rpo", "rto").forEach(f -> paths.add(data + f));
-    for (Operation operation : it.operations()) {
+    for (BusinessOperation operation : it.operations()) {
       if (operation.dataClass().equals(dataClass)) {
         paths.add(DesignRecordKey.of("operations.*.consistency", operation.id()));
       }
@@ -44,7 +44,7 @@ final class StaleDecisions {
    * @param said the answers of this session, which are not stale
    */
   static Map<String, String> of(
-      Declarations before, Declarations after, DecisionContext it, Set<String> said) {
+      DeclaredValues before, DeclaredValues after, DecisionContext it, Set<String> said) {
     Map<String, String> marks = new LinkedHashMap<>();
     for (String dataClass : it.classes()) {
       for (String field : List.of("reads", "partition")) {

@@ -2,7 +2,7 @@ package godmode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.core.requirement.Requirements;
 import godmode.core.review.ChecklistRow;
 import godmode.core.review.Review;
@@ -52,7 +52,7 @@ class CapPageTest {
   private static String page(Shop shop, String... settings) throws IOException {
     return Documents.of(
             shop.session(settings).review(),
-            new DocumentRequest("docs", List.of(DesignPart.CAP), Set.of()),
+            new DocumentRequest("docs", List.of(ReviewSection.CAP), Set.of()),
             path -> Optional.empty())
         .get(0)
         .text()

@@ -2,7 +2,7 @@ package godmode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.MemorySnapshot;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,8 +15,8 @@ class ChangedLinesTest {
         new MemorySnapshot().with("a.yaml", after.replace(' ', '\n')));
   }
 
-  private static Place at(int line) {
-    return new Place("a.yaml", line, 1);
+  private static SourceLocation at(int line) {
+    return new SourceLocation("a.yaml", line, 1);
   }
 
   private static List<Integer> touched(String before, String after) {

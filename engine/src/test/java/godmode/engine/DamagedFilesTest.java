@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Evidence;
-import godmode.detectors.Detectors;
+import godmode.detectors.DetectorRunner;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ParallelExecutor;
 import godmode.formats.ParsedRepository;
@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Whatever stands in a file, the other files are reviewed. */
 @Tag("once")
 class DamagedFilesTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
   private static final int COPIES = 15;
 
   private static List<Evidence> found(String path, String text) {
     MemorySnapshot repository = new MemorySnapshot();
     DamagedFiles.CHART.forEach(repository::with);
-    return Detectors.run(
-        Detectors.onClassPath(),
+    return DetectorRunner.run(
+        DetectorRunner.onClassPath(),
         ParsedRepository.of(repository.with(path, text)),
         KNOWN,
         new ParallelExecutor(1));

@@ -3,25 +3,25 @@ package godmode.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.design.Cluster;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.Design;
 import godmode.core.design.DesignBuilder;
-import godmode.core.design.Guard;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.DetectionSite;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.Platform;
-import godmode.core.evidence.Presence;
-import godmode.core.evidence.SystemClassification;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.SourceFileKind;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.record.DesignRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,10 +34,11 @@ import org.junit.jupiter.api.Test;
 
 /** What is shown and what is declared, put together with the real catalog. */
 class DesignsTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
-  private static final Origin SEEN =
-      new Origin.Detected(new Place("compose.yaml", 3, 1), "compose", Directness.STATED);
+  private static final FactOrigin SEEN =
+      new FactOrigin.Detected(
+          new SourceLocation("compose.yaml", 3, 1), "compose", InferenceLevel.STATED);
 
   @Test
   void a_store_takes_the_decisions_of_the_class_of_data_that_names_it() {
@@ -54,7 +55,7 @@ class DesignsTest {
     assertThat(cluster.fact(Attributes.READS).value()).contains("latest");
     assertThat(cluster.fact(Attributes.RPO).value()).contains(Duration.ofMinutes(5));
     assertThat(cluster.fact(Attributes.READS).origins())
-        .containsExactly(new Origin.Declared(new Place("record.yaml", 2, 40)));
+        .containsExactly(new FactOrigin.Declared(new SourceLocation("record.yaml", 2, 40)));
     assertThat(cluster.detected().get(Attributes.READS).value()).isEmpty();
   }
 
@@ -96,7 +97,7 @@ class DesignsTest {
 
     assertThat(etcd.fact(Attributes.PARTITION).value()).contains("refuse");
     assertThat(etcd.fact(Attributes.PARTITION).origins())
-        .allSatisfy(origin -> assertThat(origin).isInstanceOf(Origin.VendorDefault.class));
+        .allSatisfy(origin -> assertThat(origin).isInstanceOf(FactOrigin.VendorDefault.class));
   }
 
   @Test
@@ -136,7 +137,7 @@ class DesignsTest {
 
   @Test
   void locks_and_leaders_of_the_record_are_guards_with_their_mechanism() {
-    List<Guard> guards =
+    List<MutualExclusionGuard> guards =
         design(
                 """
                 locks:
@@ -146,7 +147,8 @@ class DesignsTest {
                 """)
             .guards();
 
-    assertThat(guards.stream().map(Guard::id)).containsExactly("stock-lock", "publisher");
+    assertThat(guards.stream().map(MutualExclusionGuard::id))
+        .containsExactly("stock-lock", "publisher");
     assertThat(guards.get(0).technology().orElseThrow().id()).isEqualTo("redis");
     assertThat(guards.get(0).fact(Attributes.FENCING_TOKEN).value()).contains("none");
     assertThat(guards.get(1).fact(Attributes.PURPOSE).value()).isEmpty();
@@ -191,14 +193,15 @@ class DesignsTest {
 
     assertThat(design.fact(Attributes.VOTERS).value()).contains(5);
     assertThat(design.fact(Attributes.VOTERS).origins())
-        .containsExactly(new Origin.Declared(new Place("record.yaml", 3, 38)));
+        .containsExactly(new FactOrigin.Declared(new SourceLocation("record.yaml", 3, 38)));
     Cluster etcd = design.cluster("etcd").orElseThrow();
     assertThat(etcd.declared().get(Attributes.MEMBERS).value()).contains(5);
     assertThat(etcd.detected().get(Attributes.MEMBERS).value()).contains(3);
     assertThat(etcd.declared().get(Attributes.TECHNOLOGY).value()).contains("consul");
     assertThat(etcd.detected().get(Attributes.TECHNOLOGY).origins())
         .containsExactly(
-            new Origin.Detected(new Place("compose.yaml", 2, 3), "compose", Directness.STATED));
+            new FactOrigin.Detected(
+                new SourceLocation("compose.yaml", 2, 3), "compose", InferenceLevel.STATED));
   }
 
   @Test
@@ -222,7 +225,7 @@ class DesignsTest {
     assertThat(design.fact(Attributes.RECORDED_STORES).value()).contains(2);
     assertThat(design.fact(Attributes.UNRESOLVED_NAMES).value()).contains("order-db");
     assertThat(design.fact(Attributes.UNRESOLVED_NAMES).origins())
-        .containsExactly(new Origin.Declared(new Place("record.yaml", 1, 54)));
+        .containsExactly(new FactOrigin.Declared(new SourceLocation("record.yaml", 1, 54)));
   }
 
   private static Design design(String record, Component... components) {
@@ -230,7 +233,7 @@ class DesignsTest {
   }
 
   private static List<Design> designs(String record, Component... components) {
-    Declarations declared =
+    DeclaredValues declared =
         DesignRecord.read("record.yaml", record, DesignRecord.Kind.ANSWERS).declarations();
     List<Environment> environments = new ArrayList<>();
     for (Component component : components) {
@@ -240,7 +243,7 @@ class DesignsTest {
     }
     Topology topology =
         new Topology(
-            new SystemClassification("microservices", "of the test"),
+            new ArchitectureStyle("microservices", "of the test"),
             Arrays.asList(components),
             List.of(),
             List.of(),
@@ -257,11 +260,11 @@ class DesignsTest {
         List.of(id),
         type,
         Optional.of(technology),
-        Presence.DEPLOYED,
+        ExistenceEvidenceKind.DEPLOYED,
         List.of(),
         new TreeMap<>(
             Map.of(environment, Facts.about(id).add(Attributes.MEMBERS, 3, SEEN).facts())),
-        new TreeMap<>(Map.of(environment, List.of(Platform.COMPOSE))),
-        List.of(new DetectionSite(new Place("compose.yaml", 2, 3), "compose")));
+        new TreeMap<>(Map.of(environment, List.of(SourceFileKind.COMPOSE))),
+        List.of(new DetectionSite(new SourceLocation("compose.yaml", 2, 3), "compose")));
   }
 }

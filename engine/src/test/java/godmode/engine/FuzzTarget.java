@@ -1,9 +1,9 @@
 package godmode.engine;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.detectors.Detector;
-import godmode.detectors.Detectors;
+import godmode.detectors.DetectorRunner;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ParallelExecutor;
 import godmode.formats.ParsedRepository;
@@ -19,8 +19,8 @@ import java.util.Map;
  * says how. The first byte says which file the others are the text of.
  */
 public final class FuzzTarget {
-  private static final Technologies KNOWN = Catalog.load();
-  private static final List<Detector> DETECTORS = Detectors.onClassPath();
+  private static final TechnologyLookup KNOWN = Catalog.load();
+  private static final List<Detector> DETECTORS = DetectorRunner.onClassPath();
   private static final List<String> PATHS = List.copyOf(DamagedFiles.WHOLE.keySet());
 
   private FuzzTarget() {}
@@ -34,7 +34,7 @@ public final class FuzzTarget {
     DamagedFiles.CHART.forEach(repository::with);
     String path = PATHS.get(Math.floorMod(input[0], PATHS.size()));
     repository.with(path, new String(input, 1, input.length - 1, StandardCharsets.UTF_8));
-    Detectors.run(DETECTORS, ParsedRepository.of(repository), KNOWN, new ParallelExecutor(1));
+    DetectorRunner.run(DETECTORS, ParsedRepository.of(repository), KNOWN, new ParallelExecutor(1));
   }
 
   /** Writes what a fuzzer begins with into a folder. */

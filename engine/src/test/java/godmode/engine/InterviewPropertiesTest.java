@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import godmode.core.design.Cluster;
 import godmode.core.design.DecisionOrigin;
 import godmode.core.fact.Attributes;
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.core.requirement.Requirement;
 import godmode.core.requirement.Requirements;
-import godmode.core.review.PartFindings;
 import godmode.core.review.Review;
+import godmode.core.review.SectionFindingFilter;
 import godmode.core.review.Severity;
 import godmode.core.review.Verdict;
+import godmode.interview.AnswerConsequences;
 import godmode.interview.AnswerSource;
 import godmode.interview.AnswerSource.Progress;
-import godmode.interview.Consequences;
 import godmode.interview.Question;
 import godmode.interview.QuestionField;
 import godmode.interview.Questionnaire;
@@ -159,7 +159,7 @@ class InterviewPropertiesTest {
       seen.add(question.sentence());
       seen.addAll(question.consequences().today());
       Map<String, FieldValue> said = new LinkedHashMap<>();
-      List<Consequences.Option> options = question.consequences().options();
+      List<AnswerConsequences.Option> options = question.consequences().options();
       if (options.isEmpty()) {
         question.fields().forEach(field -> answer(question, field, said));
       } else {
@@ -265,7 +265,7 @@ class InterviewPropertiesTest {
       assertThat(review.verdict()).as("%s", setup).isNotEqualTo(Verdict.SOUND);
     }
     assertThat(
-            PartFindings.of(review, DesignPart.CAP.items()).stream()
+            SectionFindingFilter.of(review, ReviewSection.CAP.items()).stream()
                 .filter(it -> it.severity() == Severity.ERROR)
                 .count())
         .as("errors of --cap for %s", setup)

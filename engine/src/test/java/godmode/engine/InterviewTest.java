@@ -2,11 +2,11 @@ package godmode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.OpenDecision;
 import godmode.interview.AnswerSource;
 import godmode.interview.AnswerSource.Progress;
-import godmode.interview.DesignAspects;
+import godmode.interview.DesignAspectStatuses;
 import godmode.interview.Question;
 import godmode.interview.QuestionField;
 import godmode.interview.Reply;
@@ -204,11 +204,11 @@ class InterviewTest {
         .containsExactly(
             "The session ends here because more than 5 answers in a row have problems. Your"
                 + " answers are kept; the problems are listed below.");
-    assertThat(DesignAspects.of(session.review()).get(0))
+    assertThat(DesignAspectStatuses.of(session.review()).get(0))
         .isEqualTo(
-            new DesignAspects.Aspect(
+            new DesignAspectStatuses.Aspect(
                 "cap",
-                DesignAspects.State.CRASH,
+                DesignAspectStatuses.State.CRASH,
                 "pay cannot be linearizable while reads from db may return old data (any)."));
   }
 
@@ -249,7 +249,7 @@ class InterviewTest {
         .asString()
         .startsWith("Problem: the lock stock cannot stop a stale holder: no fencing token. ")
         .endsWith("Or keep the answer.");
-    assertThat(DesignAspects.of(locking.review()))
+    assertThat(DesignAspectStatuses.of(locking.review()))
         .extracting(aspect -> aspect.state() + " " + aspect.name())
         .contains("KEEP sharding", "DISCARD leader");
   }
@@ -266,7 +266,7 @@ class InterviewTest {
             (progress.remark().startsWith("Problem") ? then : first).ask(question, progress));
 
     assertThat(asked).filteredOn("locks"::equals).hasSize(2);
-    assertThat(DesignAspects.of(locking.review()))
+    assertThat(DesignAspectStatuses.of(locking.review()))
         .extracting(aspect -> aspect.state() + " " + aspect.name())
         .contains("KEEP leader");
     assertThat(interview.hasQuestions()).isFalse();
@@ -274,7 +274,7 @@ class InterviewTest {
 
   @Test
   void accepted_experiments_get_their_commands_and_no_failure_mode_is_drafted() {
-    new Interview(session, List.of(DesignPart.PARTITION), ENOUGH).run(people(Map.of()));
+    new Interview(session, List.of(ReviewSection.PARTITION), ENOUGH).run(people(Map.of()));
 
     assertThat(session.answered()).containsKeys("experiments.0.command", "experiments.0.must-hold");
     assertThat(session.declared().keys("failure-modes")).isEmpty();
@@ -285,7 +285,7 @@ class InterviewTest {
     Session single = Shop.in(folder.resolve("single")).session();
     Deque<String> choices = new ArrayDeque<>(List.of("durable", "back", "yes"));
 
-    new Interview(single, List.of(DesignPart.CAP), 3)
+    new Interview(single, List.of(ReviewSection.CAP), 3)
         .run(
             (question, progress) -> {
               String name = choices.remove();
@@ -321,7 +321,7 @@ class InterviewTest {
 
   @Test
   void a_part_needs_its_own_decisions_and_the_gate() {
-    assertThat(new Interview(session, List.of(DesignPart.SHARD), ENOUGH).open())
+    assertThat(new Interview(session, List.of(ReviewSection.SHARD), ENOUGH).open())
         .extracting(OpenDecision::path)
         .containsExactly(
             "data.cache.reads",
@@ -333,7 +333,7 @@ class InterviewTest {
 
   @Test
   void a_part_asks_what_its_recommendations_need_and_no_more() {
-    Interview interview = new Interview(session, List.of(DesignPart.SHARD), ENOUGH);
+    Interview interview = new Interview(session, List.of(ReviewSection.SHARD), ENOUGH);
 
     interview.run(people(Map.of()));
 

@@ -4,24 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.consistency.ConflictingAnswers;
-import godmode.core.consistency.ConsistencyModel;
-import godmode.core.design.Declarations;
-import godmode.core.design.Declarations.Declared;
+import godmode.core.consistency.SystemConsistency;
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.DeclaredValues.Declared;
 import godmode.core.design.DesignBuilder;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.Connection;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
-import godmode.core.report.DesignPart;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ReportRequest;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.Finding;
 import godmode.core.review.FindingPolicy;
 import godmode.core.review.Review;
@@ -54,10 +54,10 @@ import org.junit.jupiter.api.Test;
  * none.
  */
 class OneConsistencyModelTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static final long SEED = 20_261_223;
-  private static final Place AT = new Place(".godmode/plan.design.yaml", 3, 1);
+  private static final SourceLocation AT = new SourceLocation(".godmode/plan.design.yaml", 3, 1);
   private static final List<String> NEED_CONTACT =
       List.of("linearizable", "sequential", "bounded-staleness");
 
@@ -65,7 +65,7 @@ class OneConsistencyModelTest {
 
   private record Case(
       Technology technology, int members, String reads, String partition, String normally) {
-    Declarations declared() {
+    DeclaredValues declared() {
       Map<String, Declared> said = new LinkedHashMap<>();
       say(said, "stores.store.technology", technology.id());
       say(said, "stores.store.nodes", Integer.toString(members));
@@ -75,11 +75,11 @@ class OneConsistencyModelTest {
       say(said, "data.records.reads", reads);
       say(said, "data.records.partition", partition);
       say(said, "data.records.else", normally);
-      return Declarations.of(said);
+      return DeclaredValues.of(said);
     }
 
     private static void say(Map<String, Declared> said, String path, String text) {
-      said.put(path, new Declared(text, new Origin.Declared(AT)));
+      said.put(path, new Declared(text, new FactOrigin.Declared(AT)));
     }
   }
 
@@ -115,8 +115,9 @@ class OneConsistencyModelTest {
           List.of("all", "leader", "none").get(random.nextInt(3)));
     }
 
-    private static final Origin SEEN =
-        new Origin.Detected(new Place("compose.yaml", 7, 1), "test", Directness.STATED);
+    private static final FactOrigin SEEN =
+        new FactOrigin.Detected(
+            new SourceLocation("compose.yaml", 7, 1), "test", InferenceLevel.STATED);
 
     Topology in(Topology plan) {
       return new Topology(
@@ -184,7 +185,7 @@ class OneConsistencyModelTest {
 
   private static Topology nothing() {
     return new Topology(
-        new godmode.core.evidence.SystemClassification("unknown", "no file"),
+        new godmode.core.evidence.ArchitectureStyle("unknown", "no file"),
         List.of(),
         List.of(),
         List.of(),
@@ -198,19 +199,19 @@ class OneConsistencyModelTest {
     int accepted = 0;
     int refused = 0;
     String last = "";
-    ConsistencyModel model = null;
+    SystemConsistency model = null;
     for (Case one : cases()) {
       String store = one.technology() + " " + one.members();
       if (model == null || !store.equals(last)) {
         Analysis plan =
             engine.planned(new Analysis("plan", nothing(), 0, List.of()), "plan", one.declared());
         model =
-            ConsistencyModel.of(
+            SystemConsistency.of(
                 new DesignBuilder("plan", plan.topology(), one.declared(), KNOWN).designs(),
                 one.declared());
         last = store;
       }
-      ConsistencyModel answered =
+      SystemConsistency answered =
           model.with(
               Map.of(
                   "data.records.reads", one.reads(),
@@ -255,7 +256,7 @@ class OneConsistencyModelTest {
   private Optional<List<String>> losses(Case one, Shown shown) {
     Review review = review(one, shown);
     List<ConflictingAnswers> contradictions =
-        ConsistencyModel.of(review.designs(), review.declared()).contradictions();
+        SystemConsistency.of(review.designs(), review.declared()).contradictions();
     String told = one + "\n" + SessionSummary.of(review, ReportRequest.WHOLE);
 
     assertThat(refused(review)).as(told).isEqualTo(!contradictions.isEmpty());
@@ -271,7 +272,7 @@ class OneConsistencyModelTest {
     String page =
         Documents.of(
                 review,
-                new DocumentRequest("docs", List.of(DesignPart.CAP), Set.of()),
+                new DocumentRequest("docs", List.of(ReviewSection.CAP), Set.of()),
                 path -> Optional.empty())
             .get(0)
             .text();

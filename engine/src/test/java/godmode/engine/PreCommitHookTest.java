@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PreCommitHookTest {
-  private static final Release FROM = Release.of("acme/godmode@v1.2", Optional.empty());
+  private static final PinnedRelease FROM = PinnedRelease.of("acme/godmode@v1.2", Optional.empty());
 
   private static String added(String configuration, String directory) {
     return String.join("\n", PreCommitHook.lines(configuration, FROM, directory)) + "\n";

@@ -4,22 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
 import godmode.core.catalog.Technology;
-import godmode.core.consistency.ConsistencyModel;
-import godmode.core.consistency.DataGuarantee;
-import godmode.core.consistency.StoreReplicas;
+import godmode.core.consistency.DataClassGuarantee;
+import godmode.core.consistency.StoreReplicationSummary;
+import godmode.core.consistency.SystemConsistency;
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Link;
 import godmode.core.design.Service;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.SystemClassification;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,11 +27,12 @@ import org.junit.jupiter.api.Test;
 
 /** Which stores take part in the CAP choice of a system: those that the application uses. */
 class StoresAsideTest {
-  private static final Origin SEEN =
-      new Origin.Detected(new Place("compose.yaml", 3, 1), "compose", Directness.STATED);
+  private static final FactOrigin SEEN =
+      new FactOrigin.Detected(
+          new SourceLocation("compose.yaml", 3, 1), "compose", InferenceLevel.STATED);
 
   private final List<Cluster> stores = new ArrayList<>();
-  private final List<Link> links = new ArrayList<>();
+  private final List<DependencyLink> links = new ArrayList<>();
 
   private StoresAsideTest store(String id, String technology, int voters) {
     Technology known = Catalog.load().byId(technology).orElseThrow();
@@ -54,11 +55,11 @@ class StoresAsideTest {
   }
 
   private StoresAsideTest link(String source, String target, ConnectionKind kind) {
-    links.add(new Link(source, target, kind, "", Facts.none(source)));
+    links.add(new DependencyLink(source, target, kind, "", Facts.none(source)));
     return this;
   }
 
-  private ConsistencyModel model() {
+  private SystemConsistency model() {
     List<Service> services =
         Stream.of("orders", "jaeger")
             .map(
@@ -70,11 +71,11 @@ class StoresAsideTest {
                         false,
                         Facts.none(id)))
             .toList();
-    return ConsistencyModel.of(
+    return SystemConsistency.of(
         new Design(
             "shop",
             Environment.DEFAULT,
-            new SystemClassification("event-driven", "a service and a broker"),
+            new ArchitectureStyle("event-driven", "a service and a broker"),
             stores,
             services,
             List.of(),
@@ -86,9 +87,9 @@ class StoresAsideTest {
 
   private List<String> deciding() {
     return model().data().stream()
-        .map(DataGuarantee::stores)
+        .map(DataClassGuarantee::stores)
         .flatMap(List::stream)
-        .map(StoreReplicas::store)
+        .map(StoreReplicationSummary::store)
         .toList();
   }
 

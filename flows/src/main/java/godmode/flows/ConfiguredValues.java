@@ -5,8 +5,8 @@ import godmode.code.program.JavaType;
 import godmode.code.program.StringValue;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.design.Quantities;
-import godmode.core.evidence.FlowStep;
+import godmode.core.design.QuantityWithUnitParser;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.flows.trace.ModuleTypes;
 import godmode.formats.ParsedRepository;
 import godmode.formats.spring.SpringApplication;
@@ -42,10 +42,10 @@ public final class ConfiguredValues {
   }
 
   /** A value and the settings that it comes from; none for a literal. */
-  public record Value(String text, List<FlowStep> from) {}
+  public record Value(String text, List<CodeFlowStep> from) {}
 
   /** A time, and the settings that it comes from. */
-  public record Time(Duration duration, List<FlowStep> from) {}
+  public record Time(Duration duration, List<CodeFlowStep> from) {}
 
   /** The configuration of the module of a type. A library of one service is configured with it. */
   public Optional<SpringConfiguration> settings(JavaType type) {
@@ -63,11 +63,12 @@ public final class ConfiguredValues {
     }
     SpringConfiguration known = settings(type).orElseGet(() -> defaults(type));
     String value = known.replaced(text.text()).strip();
-    List<FlowStep> from =
+    List<CodeFlowStep> from =
         known.namedIn(text.text()).stream()
             .filter(one -> one.value().isScalar())
             .limit(STEPS_MAX)
-            .map(one -> new FlowStep(one.key() + " is " + one.value().written(), one.keyPlace()))
+            .map(
+                one -> new CodeFlowStep(one.key() + " is " + one.value().written(), one.keyPlace()))
             .toList();
     return value.contains("${") ? Optional.empty() : Optional.of(new Value(value, from));
   }
@@ -112,7 +113,7 @@ public final class ConfiguredValues {
     try {
       return text.startsWith("p")
           ? Optional.of(Duration.parse(text))
-          : Quantities.duration(text.matches("\\d+") ? text + unit : text);
+          : QuantityWithUnitParser.duration(text.matches("\\d+") ? text + unit : text);
     } catch (DateTimeParseException e) {
       return Optional.empty();
     }

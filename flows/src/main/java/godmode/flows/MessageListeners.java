@@ -4,7 +4,7 @@ import godmode.code.libraries.LibraryNames;
 import godmode.code.program.AnnotationUse;
 import godmode.code.program.JavaType;
 import godmode.code.program.JavaType.Method;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.flows.trace.TypeReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,9 +84,10 @@ public final class MessageListeners {
   }
 
   /** The step of a message that starts a method, and the settings that name its channels. */
-  public static List<FlowStep> arrival(TracedMethod method, AnnotationUse listener) {
-    List<FlowStep> steps = new ArrayList<>();
-    steps.add(new FlowStep(message(method, listener) + " starts " + method.name(), listener.at()));
+  public static List<CodeFlowStep> arrival(TracedMethod method, AnnotationUse listener) {
+    List<CodeFlowStep> steps = new ArrayList<>();
+    steps.add(
+        new CodeFlowStep(message(method, listener) + " starts " + method.name(), listener.at()));
     channels(method, listener).forEach(value -> steps.addAll(value.from()));
     return steps;
   }

@@ -6,10 +6,10 @@ import godmode.code.program.AnnotationUse;
 import godmode.code.program.JavaType.Variable;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -29,7 +29,7 @@ public final class MutualExclusion {
   private MutualExclusion() {}
 
   /** A guard, by the call or annotation as it is written. */
-  public record Guard(String what, Place at) {}
+  public record Guard(String what, SourceLocation at) {}
 
   /** The guard that a method acquires itself or is annotated with. */
   public static Optional<Guard> of(TracedMethod method) {
@@ -37,7 +37,7 @@ public final class MutualExclusion {
   }
 
   /** The guard on the path to an effect. Rows locked after the effect do not protect it. */
-  public static Optional<Guard> of(TracedMethod from, TracedEffect event) {
+  public static Optional<Guard> of(TracedMethod from, TracedSideEffect event) {
     return from.callChain(event).stream()
         .flatMap(next -> of(next.in(), act -> next.in().isBefore(act, next.act())).stream())
         .findFirst();
@@ -68,7 +68,7 @@ public final class MutualExclusion {
     boolean claims = name.matches("(claim|lock)([A-Z]\\w*)?") && act.isResultUsed();
     return TAKING.contains(name)
         || locksRows(method, act, 0)
-        || (claims && method.leadsTo(act, effect -> effect.is(Effect.Kind.DATABASE)));
+        || (claims && method.leadsTo(act, effect -> effect.is(SideEffect.Kind.DATABASE)));
   }
 
   /** Whether work is handed to a method that takes a lock: {@code alone("mail", this::send)}. */

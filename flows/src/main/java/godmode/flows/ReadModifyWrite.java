@@ -4,10 +4,10 @@ import godmode.code.libraries.LibraryNames;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.code.values.ArithmeticExpressions;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
 import godmode.flows.trace.Program;
+import godmode.flows.trace.SideEffect;
 import godmode.flows.trace.TypeReference;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ public record ReadModifyWrite(
       operands(method, set).stream()
           .filter(old -> !old.variable().equals("this") && isOfSameRow(method, old, set))
           .filter(
-              old -> set.property().equals(VERSION) || StoredRows.isRead(method, old.variable()))
+              old -> set.property().equals(VERSION) || EntityTracker.isRead(method, old.variable()))
           .findFirst()
           .flatMap(old -> method.typeOf(old.object()))
           .filter(entity -> !isText(method.program(), entity, set.property()))
@@ -52,7 +52,8 @@ public record ReadModifyWrite(
             .findFirst()
             .filter(
                 name ->
-                    !StoredRows.origins(method, row).isEmpty() && StoredRows.isRead(method, row))
+                    !EntityTracker.origins(method, row).isEmpty()
+                        && EntityTracker.isRead(method, row))
             .flatMap(
                 name ->
                     method.typeOf(object).flatMap(own -> of(method, own, name, act.call(), row)))
@@ -70,7 +71,7 @@ public record ReadModifyWrite(
 
   /** The reads of the same property in the sums and differences that a new value is made of. */
   private static List<PropertyAccess> operands(TracedMethod method, PropertyAccess set) {
-    Place use = set.value().at();
+    SourceLocation use = set.value().at();
     List<AstNode> sums = new ArrayList<>();
     for (AstNode value : method.values().definitionsBefore(List.of(set.value()), use)) {
       sums.addAll(
@@ -123,8 +124,8 @@ public record ReadModifyWrite(
 
   /** The numeric properties that a call makes an object update: {@code stock.decrease(n)}. */
   private static Stream<String> changed(TracedMethod method, CallSite act, String row, int calls) {
-    List<StoredRows.PassedObject> all =
-        calls == 0 ? List.of() : StoredRows.passedTo(method, act, row);
+    List<EntityTracker.PassedObject> all =
+        calls == 0 ? List.of() : EntityTracker.passedTo(method, act, row);
     return all.stream().flatMap(handed -> changed(handed.to(), handed.as(), calls));
   }
 
@@ -149,7 +150,7 @@ public record ReadModifyWrite(
   /** A changed object is written by a later call that is given it, or by its transaction. */
   private static Optional<ReadModifyWrite> of(
       TracedMethod method, TypeReference entity, String property, AstNode change, String row) {
-    Set<String> holders = row.isEmpty() ? Set.of() : StoredRows.holders(method, row);
+    Set<String> holders = row.isEmpty() ? Set.of() : EntityTracker.holders(method, row);
     for (CallSite act : method.callSites()) {
       AstNode call = act.call();
       boolean later = change.isBefore(call) && !change.has(call);
@@ -160,12 +161,13 @@ public record ReadModifyWrite(
           later
               && act.has(effect -> effect.target().equals(entity.simple()))
               && (call.receiver().is(Kind.NAME, row) || isNextInChain(method, call, change));
-      if ((given || own) && method.leadsTo(act, Effect::changesDatabase)) {
+      if ((given || own) && method.leadsTo(act, SideEffect::changesDatabase)) {
         return Optional.of(new ReadModifyWrite(entity, property, change, call));
       }
     }
     return Optional.of(new ReadModifyWrite(entity, property, change, change))
-        .filter(unused -> StoredRows.isManaged(method, entity) && StoredRows.isRead(method, row));
+        .filter(
+            unused -> EntityTracker.isManaged(method, entity) && EntityTracker.isRead(method, row));
   }
 
   /** {@code .doOnNext(item -> item.setCount(…)).flatMap(items::save)}. */

@@ -7,15 +7,15 @@ import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.code.values.BranchCondition;
 import godmode.code.values.VariableDefinitions;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.app.modules.Modules;
 import godmode.flows.trace.CallSite;
 import godmode.flows.trace.CallTracer;
-import godmode.flows.trace.Effect;
 import godmode.flows.trace.ModuleTypes;
 import godmode.flows.trace.Program;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import godmode.flows.trace.TypeReference;
 import godmode.formats.ParsedRepository;
 import godmode.formats.properties.Property;
@@ -157,26 +157,26 @@ public final class TracedMethod {
   }
 
   /** Its effects, also those of the methods that it calls. */
-  public List<TracedEffect> tracedEffects() {
+  public List<TracedSideEffect> tracedEffects() {
     return tracer.effects(declared);
   }
 
   /** The same, and those one call further away. */
-  public List<TracedEffect> distantEffects() {
+  public List<TracedSideEffect> distantEffects() {
     return tracer.distantEffects(declared);
   }
 
-  public Stream<TracedEffect> tracedEffects(Predicate<TracedEffect> test) {
+  public Stream<TracedSideEffect> tracedEffects(Predicate<TracedSideEffect> test) {
     return tracedEffects().stream().filter(test);
   }
 
   /** Whether it has an effect of a kind, directly or transitively. */
-  public boolean has(Effect.Kind kind) {
+  public boolean has(SideEffect.Kind kind) {
     return tracedEffects().stream().anyMatch(event -> event.effect().is(kind));
   }
 
   /** Its matching effects, except those that occur only after a failure. */
-  public List<TracedEffect> normalEffects(Predicate<Effect> test) {
+  public List<TracedSideEffect> normalEffects(Predicate<SideEffect> test) {
     return tracedEffects(
             event ->
                 test.test(event.effect())
@@ -190,11 +190,11 @@ public final class TracedMethod {
         ? Stream.of(act)
         : act.targets().stream()
             .flatMap(target -> tracer.effects(target).stream())
-            .map(TracedEffect::callSite);
+            .map(TracedSideEffect::callSite);
   }
 
   /** Whether one of its calls has such an effect, directly or transitively. */
-  public boolean leadsTo(CallSite act, Predicate<Effect> test) {
+  public boolean leadsTo(CallSite act, Predicate<SideEffect> test) {
     return effects(act).anyMatch(last -> last.has(test));
   }
 
@@ -204,14 +204,14 @@ public final class TracedMethod {
   }
 
   /** The methods on the path to one of its effects, itself first. */
-  public List<TracedMethod> path(TracedEffect event) {
+  public List<TracedMethod> path(TracedSideEffect event) {
     return event.path().stream().map(this::other).toList();
   }
 
   /** The calls on the path to one of its effects, its own first. */
-  public List<Call> callChain(TracedEffect event) {
+  public List<CallChainStep> callChain(TracedSideEffect event) {
     return IntStream.range(0, event.acts().size())
-        .mapToObj(i -> new Call(other(event.path().get(i)), event.acts().get(i)))
+        .mapToObj(i -> new CallChainStep(other(event.path().get(i)), event.acts().get(i)))
         .toList();
   }
 
@@ -320,12 +320,12 @@ public final class TracedMethod {
   }
 
   /** Begins to describe a flow that starts here and is named after it. */
-  public FoundFlow flow(FlowKind kind) {
-    return new FoundFlow(type(), name(), kind);
+  public CodeFlowMatch flow(CodeFlowKind kind) {
+    return new CodeFlowMatch(type(), name(), kind);
   }
 
   /** The same, with its first step. */
-  public FoundFlow flow(FlowKind kind, String step, AstNode at) {
+  public CodeFlowMatch flow(CodeFlowKind kind, String step, AstNode at) {
     return flow(kind).step(step, at);
   }
 }

@@ -3,7 +3,7 @@ package godmode.flows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.flows.calls.CallInTransactionDetector;
-import godmode.flows.consistency.UpdateDetector;
+import godmode.flows.consistency.LostUpdateDetector;
 import godmode.flows.coordination.LockDetector;
 import godmode.flows.messages.DualWriteDetector;
 import java.util.List;
@@ -152,16 +152,18 @@ class PositiveEvidenceTest {
         }
         """;
 
-    assertThat(retryJob("").by(new UpdateDetector()))
+    assertThat(retryJob("").by(new LostUpdateDetector()))
         .singleElement()
         .asString()
         .contains("nothing");
-    assertThat(retryJob("@DisallowConcurrentExecution").by(new UpdateDetector()))
+    assertThat(retryJob("@DisallowConcurrentExecution").by(new LostUpdateDetector()))
         .singleElement()
         .asString()
         .contains("a job that cannot overlap");
     assertThat(
-            retryJob("@DisallowConcurrentExecution").with("Reset", other).by(new UpdateDetector()))
+            retryJob("@DisallowConcurrentExecution")
+                .with("Reset", other)
+                .by(new LostUpdateDetector()))
         .singleElement()
         .asString()
         .contains("nothing");

@@ -32,10 +32,10 @@ public final class DirectorySnapshot implements RepositorySnapshot {
 
   private final List<SourceFile> listed;
 
-  private final SkippedList skipped;
+  private final SkippedFileList skipped;
 
   private DirectorySnapshot(
-      Map<String, Path> roots, Map<String, SourceFile> files, SkippedList skipped) {
+      Map<String, Path> roots, Map<String, SourceFile> files, SkippedFileList skipped) {
     this.roots = roots;
     this.files = files;
     this.listed = List.copyOf(files.values());
@@ -54,7 +54,7 @@ public final class DirectorySnapshot implements RepositorySnapshot {
   /** Lists the files of several directories, as described above. */
   public static DirectorySnapshot of(List<Path> roots) throws IOException {
     Map<String, Path> named = named(roots);
-    SkippedList skipped = new SkippedList();
+    SkippedFileList skipped = new SkippedFileList();
     DirectoryWalk walk = new DirectoryWalk(List.copyOf(named.values()), skipped);
     for (Map.Entry<String, Path> root : named.entrySet()) {
       walk.walk(root.getValue(), root.getKey());

@@ -46,7 +46,7 @@ final class DirectoryWalk {
       "is neither a file nor a directory and was skipped; remove it";
 
   private final List<Path> roots;
-  private final SkippedList skipped;
+  private final SkippedFileList skipped;
   private final int filesMax;
   private final AtomicLong room = new AtomicLong(KEPT_BYTES_MAX);
   private final TreeMap<String, TextFile> files = new TreeMap<>();
@@ -54,11 +54,11 @@ final class DirectoryWalk {
   private volatile Optional<Set<String>> tracked = Optional.empty();
   private volatile String rootName = "";
 
-  DirectoryWalk(List<Path> roots, SkippedList skipped) {
+  DirectoryWalk(List<Path> roots, SkippedFileList skipped) {
     this(roots, skipped, FILES_MAX);
   }
 
-  DirectoryWalk(List<Path> roots, SkippedList skipped, int filesMax) {
+  DirectoryWalk(List<Path> roots, SkippedFileList skipped, int filesMax) {
     this.roots = roots;
     this.skipped = skipped;
     this.filesMax = filesMax;
@@ -116,7 +116,7 @@ final class DirectoryWalk {
    * own: it is part of a chart, or the target is in a folder that readers leave out.
    */
   private boolean addsFiles(String link, String target, NavigableMap<String, TextFile> walked) {
-    if (!DeployedPaths.isDeployed(link + "/")) {
+    if (!DeployablePathFilter.isDeployed(link + "/")) {
       return false;
     }
     if (walked.subMap(target + "/", target + "0").isEmpty()) {
@@ -131,7 +131,7 @@ final class DirectoryWalk {
         return true;
       }
     }
-    return !DeployedPaths.isDeployed(target + "/");
+    return !DeployablePathFilter.isDeployed(target + "/");
   }
 
   /**

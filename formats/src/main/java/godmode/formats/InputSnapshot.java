@@ -23,7 +23,7 @@ public final class InputSnapshot implements RepositorySnapshot {
 
   private final DirectorySnapshot directories;
   private final Path base;
-  private final SkippedList skipped = new SkippedList();
+  private final SkippedFileList skipped = new SkippedFileList();
   private final Map<String, SourceFile> named = new TreeMap<>();
   private final Map<String, SourceFile> values = new HashMap<>();
   private final List<String> valuesFiles = new ArrayList<>();

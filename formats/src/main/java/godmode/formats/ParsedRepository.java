@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The parsed units of a snapshot. Each kind is read once, in advance or on first use. Thread-safe.
  */
 public final class ParsedRepository {
-  private final FileLedger snapshot;
+  private final ReadTrackingSnapshot snapshot;
   private final FileIndex files;
   private final Map<Class<?>, FormatReader<?>> readers = new HashMap<>();
   private final Map<Class<?>, Reading> ahead = new ConcurrentHashMap<>();
@@ -74,7 +74,7 @@ public final class ParsedRepository {
    */
   public ParsedRepository(
       RepositorySnapshot snapshot, Iterable<? extends FormatReader<?>> readers) {
-    this.snapshot = new FileLedger(OrphanModuleFilter.of(snapshot));
+    this.snapshot = new ReadTrackingSnapshot(OrphanModuleFilter.of(snapshot));
     this.files = new FileIndex(this.snapshot.files());
     for (FormatReader<?> reader : readers) {
       if (this.readers.put(reader.type(), reader) != null) {
@@ -102,7 +102,7 @@ public final class ParsedRepository {
   }
 
   /** The files themselves, without those of modules that no build includes. */
-  public FileLedger snapshot() {
+  public ReadTrackingSnapshot snapshot() {
     return snapshot;
   }
 

@@ -1,6 +1,6 @@
 package godmode.formats;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /**
  * Something in a file that a reader could not use.
@@ -8,10 +8,10 @@ import godmode.core.fact.Place;
  * @param what one line: what is wrong and what to do about it; it quotes no value of the file
  * @param isDetail whether it cannot hide a component, so that it does not withhold the verdict
  */
-public record ReadProblem(Place at, String what, boolean isDetail) {
+public record ReadProblem(SourceLocation at, String what, boolean isDetail) {
 
   /** A problem that may hide a component. */
-  public ReadProblem(Place at, String what) {
+  public ReadProblem(SourceLocation at, String what) {
     this(at, what, false);
   }
 

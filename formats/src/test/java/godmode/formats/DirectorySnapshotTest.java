@@ -208,7 +208,7 @@ final class DirectorySnapshotTest {
   void reads_a_file_anew_where_there_is_no_room_for_its_text() throws IOException {
     write("a.yml", "one: 1");
     TextFile file =
-        new TextFile("a.yml", disk.resolve("a.yml"), 6, new SkippedList(), new AtomicLong(5));
+        new TextFile("a.yml", disk.resolve("a.yml"), 6, new SkippedFileList(), new AtomicLong(5));
 
     assertThat(file.text()).contains("one: 1");
     write("a.yml", "two: 2");
@@ -233,7 +233,7 @@ final class DirectorySnapshotTest {
     write("a.yml", "");
     write("b.yml", "");
     write("c.yml", "");
-    SkippedList skipped = new SkippedList();
+    SkippedFileList skipped = new SkippedFileList();
     DirectoryWalk walk = new DirectoryWalk(List.of(disk), skipped, 2);
 
     walk.walk(disk, "");

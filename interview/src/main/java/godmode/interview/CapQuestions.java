@@ -44,7 +44,7 @@ final class CapQuestions {
     List<QuestionField> fields = new ArrayList<>();
     List<Cluster> stores = new ArrayList<>();
     for (String data : sheet.context().classes()) {
-      String path = path(Attributes.ELSE, data);
+      String path = path(Attributes.NORMAL_OPERATION_PRIORITY, data);
       if (sheet.isWanted(path)) {
         List<Cluster> holders = sheet.context().storesOf(data);
         stores.addAll(holders);
@@ -85,7 +85,7 @@ final class CapQuestions {
       if (sheet.isWanted(path)) {
         List<Cluster> holders = sheet.context().storesOf(data);
         stores.addAll(holders);
-        DataRisk risk = sheet.risk(data);
+        DataClassFailureRisk risk = sheet.risk(data);
         fields.add(
             sheet
                 .field(

@@ -1,6 +1,6 @@
 package godmode.interview;
 
-import godmode.core.evidence.GuardKind;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField.Role;
@@ -125,7 +125,7 @@ final class LoadQuestions {
                         .of(data, Attributes.CONFLICTS)
                         .filter("last-writer-wins"::equals)
                         .isPresent());
-    boolean leases = !sheet.context().guards(GuardKind.LEADER).isEmpty();
+    boolean leases = !sheet.context().guards(MutualExclusionKind.LEADER).isEmpty();
     if (!sheet.isMissing(CLOCKS) || (!lastWriter && !leases)) {
       return List.of();
     }

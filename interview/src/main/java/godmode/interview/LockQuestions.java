@@ -1,8 +1,8 @@
 package godmode.interview;
 
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.Guard;
-import godmode.core.evidence.GuardKind;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
 import godmode.core.review.SupportingFact;
 import godmode.interview.QuestionField.Condition;
@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class LockQuestions {
   private LockQuestions() {}
 
-  private static String path(Guard guard, String field) {
+  private static String path(MutualExclusionGuard guard, String field) {
     return guard.kind().section() + "." + DesignRecordKey.key(guard.id()) + "." + field;
   }
 
   static List<Question> locks(QuestionContext sheet) {
     List<QuestionField> fields = new ArrayList<>();
-    List<Guard> asked = new ArrayList<>();
-    for (Guard lock : sheet.context().guards(GuardKind.LOCK)) {
+    List<MutualExclusionGuard> asked = new ArrayList<>();
+    for (MutualExclusionGuard lock : sheet.context().guards(MutualExclusionKind.LOCK)) {
       int before = fields.size();
       lock(sheet, lock, fields);
       if (fields.size() > before) {
@@ -44,20 +44,24 @@ final class LockQuestions {
                 fields));
   }
 
-  private static String names(List<Guard> guards) {
-    return guards.stream().map(Guard::id).distinct().collect(Collectors.joining(", "));
+  private static String names(List<MutualExclusionGuard> guards) {
+    return guards.stream()
+        .map(MutualExclusionGuard::id)
+        .distinct()
+        .collect(Collectors.joining(", "));
   }
 
-  private static List<SupportingFact> seen(List<Guard> guards) {
+  private static List<SupportingFact> seen(List<MutualExclusionGuard> guards) {
     Set<SupportingFact> seen = new LinkedHashSet<>();
-    for (Guard guard : guards) {
+    for (MutualExclusionGuard guard : guards) {
       QuestionContext.grounds(guard.id(), guard.facts().get(Attributes.MECHANISM), seen);
       QuestionContext.grounds(guard.id(), guard.facts().get(Attributes.FENCING_TOKEN), seen);
     }
     return List.copyOf(seen);
   }
 
-  private static void lock(QuestionContext sheet, Guard lock, List<QuestionField> fields) {
+  private static void lock(
+      QuestionContext sheet, MutualExclusionGuard lock, List<QuestionField> fields) {
     String purpose = path(lock, "purpose");
     String resource = path(lock, "resource");
     boolean correct =
@@ -98,7 +102,7 @@ final class LockQuestions {
    */
   private static void token(
       QuestionContext sheet,
-      Guard guard,
+      MutualExclusionGuard guard,
       @Nullable Condition condition,
       List<QuestionField> fields) {
     String token = path(guard, "fencing.token");
@@ -128,14 +132,15 @@ final class LockQuestions {
     }
   }
 
-  private static boolean isUnknown(Guard guard, QuestionContext sheet, String token) {
+  private static boolean isUnknown(
+      MutualExclusionGuard guard, QuestionContext sheet, String token) {
     return sheet.isMissing(token) && guard.fact(Attributes.FENCING_TOKEN).value().isEmpty();
   }
 
   static List<Question> leaders(QuestionContext sheet) {
     List<QuestionField> fields = new ArrayList<>();
-    List<Guard> asked = new ArrayList<>();
-    for (Guard leader : sheet.context().guards(GuardKind.LEADER)) {
+    List<MutualExclusionGuard> asked = new ArrayList<>();
+    for (MutualExclusionGuard leader : sheet.context().guards(MutualExclusionKind.LEADER)) {
       int before = fields.size();
       String two = path(leader, "two-at-once");
       if (sheet.isMissing(two)) {
@@ -168,7 +173,7 @@ final class LockQuestions {
   }
 
   /** The fencing token that the product behind a lock provides. */
-  private static Optional<Question.Proposal> token(Guard guard) {
+  private static Optional<Question.Proposal> token(MutualExclusionGuard guard) {
     return guard
         .technology()
         .flatMap(

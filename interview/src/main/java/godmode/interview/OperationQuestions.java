@@ -1,10 +1,10 @@
 package godmode.interview;
 
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.Operation;
-import godmode.core.requirement.ConsistencyClaim;
-import godmode.core.requirement.Phrases;
-import godmode.interview.CodeOperations.Found;
+import godmode.core.requirement.ConsistencyRequirement;
+import godmode.core.requirement.SharedPhrases;
+import godmode.interview.OperationsFoundInCode.Found;
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField.Role;
 import java.util.ArrayList;
@@ -29,7 +29,8 @@ final class OperationQuestions {
     if (!context.isWanted("operations")) {
       return List.of();
     }
-    List<Found> found = CodeOperations.of(context.context()).stream().limit(LISTED_MAX).toList();
+    List<Found> found =
+        OperationsFoundInCode.of(context.context()).stream().limit(LISTED_MAX).toList();
     QuestionField field = found.isEmpty() ? freeText(context) : checklist(context, found);
     return List.of(
         context.question(
@@ -83,12 +84,12 @@ final class OperationQuestions {
 
   /** What a retry does, and which consistency each needs where its data has replicas. */
   static List<Question> levels(QuestionContext context) {
-    List<Operation> open =
+    List<BusinessOperation> open =
         context.context().operations().stream()
             .filter(it -> context.isWanted(path(it, ".consistency")) || isNew(context, it))
             .toList();
     List<QuestionField> fields = new ArrayList<>();
-    for (Operation operation : open) {
+    for (BusinessOperation operation : open) {
       if (context.isWanted(path(operation, ".consistency"))) {
         fields.add(consistency(context, operation));
       }
@@ -99,7 +100,7 @@ final class OperationQuestions {
     if (fields.isEmpty()) {
       return List.of();
     }
-    List<String> names = open.stream().map(Operation::id).toList();
+    List<String> names = open.stream().map(BusinessOperation::id).toList();
     return List.of(
         context.question(
             "consistency",
@@ -108,10 +109,10 @@ final class OperationQuestions {
                 ? fields.get(0).sentence()
                 : "What "
                     + (open.size() == 1 ? "does " : "do ")
-                    + Phrases.some(names, 3)
+                    + SharedPhrases.some(names, 3)
                     + " need?",
             List.of("invariant"),
-            CodeOperations.of(context.context()).stream()
+            OperationsFoundInCode.of(context.context()).stream()
                 .filter(it -> names.contains(it.name()))
                 .map(Found::ground)
                 .toList(),
@@ -119,16 +120,16 @@ final class OperationQuestions {
   }
 
   /** Whether it was named in this session. */
-  private static boolean isNew(QuestionContext context, Operation operation) {
+  private static boolean isNew(QuestionContext context, BusinessOperation operation) {
     return Stream.of("", ".data", ".consistency")
         .anyMatch(it -> context.isFresh(path(operation, it)));
   }
 
-  private static String path(Operation operation, String field) {
+  private static String path(BusinessOperation operation, String field) {
     return DesignRecordKey.of("operations.*" + field, operation.id());
   }
 
-  private static QuestionField consistency(QuestionContext context, Operation operation) {
+  private static QuestionField consistency(QuestionContext context, BusinessOperation operation) {
     String name = operation.id();
     Optional<Proposal> ofData =
         context
@@ -137,7 +138,8 @@ final class OperationQuestions {
             .map(
                 reads ->
                     new Proposal(
-                        ConsistencyClaim.level(reads), "it follows from the reads of its data"));
+                        ConsistencyRequirement.level(reads),
+                        "it follows from the reads of its data"));
     return context
         .field(path(operation, ".consistency"), name, "Which consistency does " + name + " need?")
         .of(AnswerChoices.CONSISTENCY)
@@ -159,7 +161,7 @@ final class OperationQuestions {
   }
 
   /** Nothing is proposed: only a person knows whether the code handles duplicates. */
-  private static QuestionField duplicates(QuestionContext context, Operation operation) {
+  private static QuestionField duplicates(QuestionContext context, BusinessOperation operation) {
     String name = operation.id();
     return context
         .field(

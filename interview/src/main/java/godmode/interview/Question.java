@@ -28,7 +28,7 @@ public record Question(
     List<SupportingFact> detected,
     List<QuestionField> fields,
     List<Recommendation> advice,
-    Consequences consequences) {
+    AnswerConsequences consequences) {
   public Question {
     rules = List.copyOf(rules);
     rows = List.copyOf(rows);
@@ -47,11 +47,11 @@ public record Question(
       List<SupportingFact> detected,
       List<QuestionField> fields,
       List<Recommendation> advice) {
-    this(id, topic, sentence, rules, rows, detected, fields, advice, Consequences.NONE);
+    this(id, topic, sentence, rules, rows, detected, fields, advice, AnswerConsequences.NONE);
   }
 
   /** The same question with other consequences. */
-  public Question with(Consequences others) {
+  public Question with(AnswerConsequences others) {
     return new Question(id, topic, sentence, rules, rows, detected, fields, advice, others);
   }
 

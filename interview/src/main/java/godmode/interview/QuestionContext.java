@@ -1,15 +1,15 @@
 package godmode.interview;
 
 import godmode.core.catalog.Technology;
+import godmode.core.design.CitedLocationChooser;
 import godmode.core.design.Cluster;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.PrimaryLocations;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.DetectionSite;
-import godmode.core.fact.Directness;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
@@ -40,7 +40,7 @@ final class QuestionContext {
   private final DecisionContext situation;
   private final Predicate<String> again;
   private final List<ReviewedStore> stores;
-  private final Map<String, DataRisk> risks = new HashMap<>();
+  private final Map<String, DataClassFailureRisk> risks = new HashMap<>();
 
   QuestionContext(Review review, Predicate<String> again) {
     this.review = review;
@@ -54,10 +54,12 @@ final class QuestionContext {
   }
 
   /** What failures do to a class of data. */
-  DataRisk risk(String data) {
+  DataClassFailureRisk risk(String data) {
     List<String> ids = situation.storesOf(data).stream().map(Cluster::id).toList();
     return risks.computeIfAbsent(
-        data, unused -> new DataRisk(stores.stream().filter(it -> ids.contains(it.id())).toList()));
+        data,
+        unused ->
+            new DataClassFailureRisk(stores.stream().filter(it -> ids.contains(it.id())).toList()));
   }
 
   DecisionContext context() {
@@ -107,7 +109,7 @@ final class QuestionContext {
     return review
         .declared()
         .at(path)
-        .filter(it -> it.origin() instanceof Origin.Answered)
+        .filter(it -> it.origin() instanceof FactOrigin.Answered)
         .isPresent();
   }
 
@@ -165,12 +167,12 @@ final class QuestionContext {
   /** The main place that shows a component. */
   Optional<SupportingFact> component(String id, String what) {
     return review.topology().component(id).map(Component::sightings).orElse(List.of()).stream()
-        .min(Comparator.comparing(DetectionSite::at, PrimaryLocations.FIRST))
+        .min(Comparator.comparing(DetectionSite::at, CitedLocationChooser.FIRST))
         .map(
             at ->
                 new SupportingFact(
                     id + ": " + what,
-                    new Origin.Detected(at.at(), at.detector(), Directness.STATED)));
+                    new FactOrigin.Detected(at.at(), at.detector(), InferenceLevel.STATED)));
   }
 
   static void grounds(String subject, Fact<?> fact, Set<SupportingFact> seen) {

@@ -1,114 +1,114 @@
 package godmode.interview;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import java.util.List;
 
 /** What questions are about, in the order in which they are asked. */
 public enum QuestionTopic {
   CONTEXT(
-      "Regions and availability decide how much replication is worth its cost.", DesignPart.CAP),
+      "Regions and availability decide how much replication is worth its cost.", ReviewSection.CAP),
   CAP(
       "CAP: during a network partition, a store with replicas either stays consistent (CP) or keeps"
           + " accepting writes on both sides (AP). PACELC adds the choice in normal operation:"
           + " consistency (EC) or latency (EL). RPO is how much recent data may be lost. Later"
           + " decisions depend on this one, so it cannot be skipped.",
-      DesignPart.CAP),
+      ReviewSection.CAP),
   STORES(
       "Your answer becomes a requirement, which every later review compares with the files. RPO is"
           + " how much recent data may be lost. Without replicas, CAP leaves nothing to choose.",
-      DesignPart.CAP,
-      DesignPart.PARTITION),
+      ReviewSection.CAP,
+      ReviewSection.PARTITION),
 
   OPERATIONS(
       "Consistency is needed per operation, not per database. Operations that are not listed "
           + "get the guarantees of their store.",
-      DesignPart.CAP,
-      DesignPart.CONSISTENCY),
+      ReviewSection.CAP,
+      ReviewSection.CONSISTENCY),
   CONSISTENCY(
       "Choose the weakest level that is sufficient. Clients and brokers do retry, so "
           + "duplicates will occur.",
-      DesignPart.CAP,
-      DesignPart.CONSISTENCY),
+      ReviewSection.CAP,
+      ReviewSection.CONSISTENCY),
   STALENESS(
       "Even without a partition, a read either waits for other replicas or may return older "
           + "data (PACELC).",
-      DesignPart.CAP,
-      DesignPart.CONSISTENCY),
+      ReviewSection.CAP,
+      ReviewSection.CONSISTENCY),
   LOCKS(
       "A lock that only saves work may fail occasionally. If it protects data, the store must"
           + " reject writes from a stale holder; a lock service alone cannot do that.",
-      DesignPart.LOCK),
+      ReviewSection.LOCK),
   LEADERS(
       "Two leaders can always overlap briefly, until the old one notices. The damage they can"
           + " do decides how much protection is needed.",
-      DesignPart.LEADER),
+      ReviewSection.LEADER),
   CONFLICTS(
       "The same item can be changed on both sides. A rule must decide the result.",
-      DesignPart.CAP,
-      DesignPart.CONSISTENCY),
+      ReviewSection.CAP,
+      ReviewSection.CONSISTENCY),
   SURVIVAL(
       "To survive f failures, a cluster that votes needs 2f + 1 members, with at most f in "
           + "one failure domain.",
-      DesignPart.CAP,
-      DesignPart.CONSENSUS,
-      DesignPart.PARTITION),
+      ReviewSection.CAP,
+      ReviewSection.CONSENSUS,
+      ReviewSection.PARTITION),
   OBJECTIVES(
       "RPO and RTO decide between synchronous and asynchronous replication, and what a "
           + "failover may do.",
-      DesignPart.PARTITION,
-      DesignPart.CONSISTENCY),
+      ReviewSection.PARTITION,
+      ReviewSection.CONSISTENCY),
   DEPENDENCIES(
       "Every call can fail. Decide the behavior now, or a timeout decides it during an "
           + "incident.",
-      DesignPart.PARTITION),
+      ReviewSection.PARTITION),
   CRASH(
       "No transaction spans a database and a broker. A crash between the writes leaves only "
           + "one of them.",
-      DesignPart.CONSISTENCY),
+      ReviewSection.CONSISTENCY),
   MESSAGES(
       "Brokers redeliver after a crash and keep order only within a partition or queue.",
-      DesignPart.CONSISTENCY),
+      ReviewSection.CONSISTENCY),
   LOAD(
       "Shard only when one server and its replicas cannot carry the load; until then sharding"
           + " only adds cost.",
-      DesignPart.SHARD),
+      ReviewSection.SHARD),
   SHARDING(
       "The shard key decides which shard gets hot and which queries touch all shards. It is "
           + "very hard to change later.",
-      DesignPart.SHARD),
+      ReviewSection.SHARD),
   CLOCKS(
       "Leases and last-writer-wins are only as reliable as the clocks.",
-      DesignPart.CONSISTENCY,
-      DesignPart.LOCK,
-      DesignPart.LEADER),
+      ReviewSection.CONSISTENCY,
+      ReviewSection.LOCK,
+      ReviewSection.LEADER),
   PLAN(
       "These are proposals, drafted from your answers and the failure analysis. Accept them, or "
           + "change a line and say why.",
-      DesignPart.CONSENSUS,
-      DesignPart.PARTITION,
-      DesignPart.SHARD,
-      DesignPart.CONSISTENCY,
-      DesignPart.LEADER),
+      ReviewSection.CONSENSUS,
+      ReviewSection.PARTITION,
+      ReviewSection.SHARD,
+      ReviewSection.CONSISTENCY,
+      ReviewSection.LEADER),
   EXPERIMENTS(
       "A partition plan is only an assumption until it has been tested. godmode never runs an experiment itself.",
-      DesignPart.PARTITION),
+      ReviewSection.PARTITION),
   PROPOSALS(
       "These are proposals, not findings. The design record marks them as such if you accept them.",
-      DesignPart.CAP,
-      DesignPart.CONSENSUS,
-      DesignPart.LOCK,
-      DesignPart.SHARD,
-      DesignPart.CONSISTENCY,
-      DesignPart.LEADER,
-      DesignPart.PARTITION),
-  OTHER("A rule needs this decision.", DesignPart.VALIDATE);
+      ReviewSection.CAP,
+      ReviewSection.CONSENSUS,
+      ReviewSection.LOCK,
+      ReviewSection.SHARD,
+      ReviewSection.CONSISTENCY,
+      ReviewSection.LEADER,
+      ReviewSection.PARTITION),
+  OTHER("A rule needs this decision.", ReviewSection.VALIDATE);
 
   private final String explanation;
 
   @SuppressWarnings("ImmutableEnumChecker") // made by List.of
-  private final List<DesignPart> parts;
+  private final List<ReviewSection> parts;
 
-  QuestionTopic(String explanation, DesignPart... parts) {
+  QuestionTopic(String explanation, ReviewSection... parts) {
     this.explanation = explanation;
     this.parts = List.of(parts);
   }
@@ -124,7 +124,7 @@ public enum QuestionTopic {
   }
 
   /** Whether one of these parts of a design needs it; the gate and no part at all need all. */
-  public boolean isFor(List<DesignPart> asked) {
+  public boolean isFor(List<ReviewSection> asked) {
     return isGate() || asked.isEmpty() || asked.stream().anyMatch(parts::contains);
   }
 }

@@ -19,23 +19,23 @@ public final class Questionnaire {
   private static final List<Function<QuestionContext, List<Question>>> TOPICS =
       List.of(
           StoreQuestions::open,
-          SurvivalQuestions::survival,
+          FaultToleranceQuestions::survival,
           CapQuestions::conflicts,
           OperationQuestions::operations,
           OperationQuestions::levels,
           LockQuestions::locks,
           LockQuestions::leaders,
-          ContextQuestions::context,
+          SystemContextQuestions::context,
           CapQuestions::staleness,
-          SurvivalQuestions::objectives,
-          FlowQuestions::dependencies,
-          FlowQuestions::crashes,
-          FlowQuestions::messages,
+          FaultToleranceQuestions::objectives,
+          DependencyAndMessageQuestions::dependencies,
+          DependencyAndMessageQuestions::crashes,
+          DependencyAndMessageQuestions::messages,
           LoadQuestions::load,
           LoadQuestions::sharding,
           LoadQuestions::clocks,
-          PlanQuestions::plan,
-          ExperimentQuestions::experiments);
+          PartitionPlanQuestions::plan,
+          ChaosExperimentQuestions::experiments);
 
   private Questionnaire() {}
 
@@ -54,7 +54,7 @@ public final class Questionnaire {
     for (OpenDecision decision : review.open()) {
       if (questions.stream().noneMatch(asked -> asked.field(decision.path()).isPresent())
           && !isAnotherTopics(decision)) {
-        questions.add(RuleQuestions.of(decision, sheet));
+        questions.add(MissingFactQuestions.of(decision, sheet));
       }
     }
     return questions;
@@ -67,12 +67,12 @@ public final class Questionnaire {
    */
   public static Map<String, String> accepted(Review review, Predicate<String> now) {
     return review.declared().has("experiments")
-        ? ExperimentQuestions.details(new QuestionContext(review, path -> false), now)
+        ? ChaosExperimentQuestions.details(new QuestionContext(review, path -> false), now)
         : Map.of();
   }
 
   /** The plan waits until the answers are there from which it is drafted. */
   private static boolean isAnotherTopics(OpenDecision decision) {
-    return PlanQuestions.covers(decision.path());
+    return PartitionPlanQuestions.covers(decision.path());
   }
 }

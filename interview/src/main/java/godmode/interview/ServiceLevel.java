@@ -2,7 +2,7 @@ package godmode.interview;
 
 import godmode.core.design.Pacelc;
 import godmode.core.failure.Loss;
-import godmode.core.requirement.Phrases;
+import godmode.core.requirement.SharedPhrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ record ServiceLevel(int failures, Loss loss, boolean serves, boolean staleReads,
   /** The same values in the terms that people look up. */
   String terms(boolean replicated) {
     List<String> terms = new ArrayList<>();
-    terms.add("tolerates " + Phrases.count(failures, "failure"));
+    terms.add("tolerates " + SharedPhrases.count(failures, "failure"));
     terms.add(loss == Loss.ALL ? "no RPO" : "RPO " + (loss == Loss.NONE ? "0s" : recent));
     if (replicated) {
       terms.add(staleReads ? "stale reads" : "latest reads");

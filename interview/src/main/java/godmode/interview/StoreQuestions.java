@@ -3,9 +3,9 @@ package godmode.interview;
 import godmode.core.design.Cluster;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.failure.Loss;
-import godmode.core.requirement.Phrases;
 import godmode.core.requirement.ReviewedStore;
-import godmode.interview.Consequences.Option;
+import godmode.core.requirement.SharedPhrases;
+import godmode.interview.AnswerConsequences.Option;
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField.Role;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class StoreQuestions {
   private final QuestionContext context;
   private final String data;
-  private final DataRisk risk;
+  private final DataClassFailureRisk risk;
   private final boolean isGate;
   private final boolean replicated;
 
@@ -74,7 +74,7 @@ final class StoreQuestions {
             ? option(preferred, Objects.requireNonNull(levels.get(preferred))).values()
             : options.get(proposed).values();
     List<Cluster> stores = risk.stores().stream().map(ReviewedStore::cluster).toList();
-    String names = Phrases.some(stores.stream().map(Cluster::id).toList(), 3);
+    String names = SharedPhrases.some(stores.stream().map(Cluster::id).toList(), 3);
     return context
         .question(
             "cap " + data,
@@ -85,7 +85,7 @@ final class StoreQuestions {
             List.of("one-copy", "invariant", "latest", "bounded"),
             context.brief(stores),
             fields(stores.size() == 1 ? names : data, names, values))
-        .with(new Consequences(risk.sentences(), options, proposed));
+        .with(new AnswerConsequences(risk.sentences(), options, proposed));
   }
 
   /** Today's level under the name "yes", then the others that the stores could reach. */

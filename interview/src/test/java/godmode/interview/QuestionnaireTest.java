@@ -3,7 +3,7 @@ package godmode.interview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.evidence.ConnectionKind;
-import godmode.core.evidence.GuardKind;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.interview.Question.Proposal;
@@ -219,11 +219,11 @@ class QuestionnaireTest {
   void methods_are_called_as_people_call_them() {
     assertThat(
             List.of(
-                CodeOperations.name("OrderController.placeOrder"),
-                CodeOperations.name("OrderController.create"),
-                CodeOperations.name("ConsumerController.create"),
-                CodeOperations.name("PaidListener.onMessage"),
-                CodeOperations.name("UserResource.saveOTP")))
+                OperationsFoundInCode.name("OrderController.placeOrder"),
+                OperationsFoundInCode.name("OrderController.create"),
+                OperationsFoundInCode.name("ConsumerController.create"),
+                OperationsFoundInCode.name("PaidListener.onMessage"),
+                OperationsFoundInCode.name("UserResource.saveOTP")))
         .containsExactly(
             "place-order", "create-order", "create-consumer", "on-message-paid", "save-otp");
   }
@@ -244,7 +244,10 @@ class QuestionnaireTest {
   void a_leader_is_asked_what_two_of_it_do_and_fenced_on_the_same_screen() {
     Question question =
         Questionnaire.open(
-                new DesignFixture().database(1).guard(GuardKind.LEADER, "billing").review(),
+                new DesignFixture()
+                    .database(1)
+                    .guard(MutualExclusionKind.LEADER, "billing")
+                    .review(),
                 path -> false)
             .stream()
             .filter(asked -> asked.topic() == QuestionTopic.LEADERS)
@@ -267,7 +270,7 @@ class QuestionnaireTest {
             ids(
                 new DesignFixture()
                     .database(1)
-                    .waits("system.growth", Attributes.CONSENSUS_BECAUSE, "x")))
+                    .waits("system.growth", Attributes.CONSENSUS_RATIONALE, "x")))
         .contains("system.growth");
   }
 

@@ -32,7 +32,7 @@ class CodeGeneratorTest {
     Generated known = WHOLE.get(flavour);
     if (known == null) {
       List<CodeGenerator.SourceFile> files = new ArrayList<>();
-      for (Pattern pattern : Patterns.in(flavour)) {
+      for (Pattern pattern : PatternRegistry.in(flavour)) {
         files.addAll(CodeGenerator.in(PACKAGE, 3).of(pattern, flavour));
       }
       assertThat(files).hasSizeGreaterThanOrEqualTo(flavour == Flavour.JAVA ? 30 : 20);
@@ -45,7 +45,7 @@ class CodeGeneratorTest {
   @ParameterizedTest
   @EnumSource(names = {"JAVA", "SPRING"})
   void every_pattern_passes_the_tests_that_come_with_it(Flavour flavour) throws Exception {
-    for (Pattern pattern : Patterns.in(flavour)) {
+    for (Pattern pattern : PatternRegistry.in(flavour)) {
       TestExecutionSummary summary = whole(flavour).run(PACKAGE, tests(pattern, flavour));
       StringWriter failures = new StringWriter();
       summary.printFailuresTo(new PrintWriter(failures));
@@ -59,7 +59,7 @@ class CodeGeneratorTest {
   void without_any_of_its_mechanisms_a_pattern_fails_its_tests(Flavour flavour) throws Exception {
     Installed.once();
     Map<Mutant, Generated> mutants = new LinkedHashMap<>();
-    for (Pattern pattern : Patterns.in(flavour)) {
+    for (Pattern pattern : PatternRegistry.in(flavour)) {
       List<CodeGenerator.SourceFile> unhurt = CodeGenerator.in(PACKAGE, 3).of(pattern, flavour);
       for (String mechanism : Mechanisms.tried(pattern, flavour)) {
         Mutant mutant = new Mutant(pattern, mechanism);
@@ -81,7 +81,7 @@ class CodeGeneratorTest {
 
   @Test
   void templates_leave_no_trace_of_how_they_were_filled() {
-    for (Pattern pattern : Patterns.in(Flavour.JAVA)) {
+    for (Pattern pattern : PatternRegistry.in(Flavour.JAVA)) {
       for (CodeGenerator.SourceFile file :
           CodeGenerator.in("com.example", 3).of(pattern, Flavour.JAVA)) {
         assertThat(file.path()).startsWith("src/").contains("/com/example/");

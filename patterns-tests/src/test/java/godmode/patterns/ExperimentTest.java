@@ -149,7 +149,7 @@ class ExperimentTest {
   private Trial trial(String pattern, int members, Set<String> leftOut) throws IOException {
     return Trial.of(
         folder.resolve("trial" + trials++),
-        Patterns.named(pattern).orElseThrow(),
+        PatternRegistry.named(pattern).orElseThrow(),
         new CodeGenerator("com.example", members, leftOut));
   }
 
@@ -164,7 +164,7 @@ class ExperimentTest {
   @Test
   void what_a_mechanism_is_for_shows_when_it_is_left_out() throws IOException {
     int seen = 0;
-    for (Pattern pattern : Patterns.onClassPath()) {
+    for (Pattern pattern : PatternRegistry.onClassPath()) {
       for (Pattern.Mechanism one : pattern.mechanisms()) {
         if (pattern.theme() == Theme.EXPERIMENT) {
           Scenario scenario = scenario(pattern.name(), one.name());

@@ -57,7 +57,7 @@ class GoTest {
 
   @Test
   void every_pattern_is_well_formed_and_passes_its_tests() throws Exception {
-    List<Pattern> patterns = Patterns.in(Flavour.GO);
+    List<Pattern> patterns = PatternRegistry.in(Flavour.GO);
     for (Pattern pattern : patterns) {
       for (CodeGenerator.SourceFile file :
           CodeGenerator.in("com.example", 3).of(pattern, Flavour.GO)) {
@@ -80,9 +80,9 @@ class GoTest {
     StringBuilder imports = new StringBuilder();
     StringBuilder suites = new StringBuilder();
     // It lacks nothing, and shows that this way of running tests lets them pass.
-    Mutant control = new Mutant(Patterns.named("saga").orElseThrow(), "no mechanism");
+    Mutant control = new Mutant(PatternRegistry.named("saga").orElseThrow(), "no mechanism");
     List<Mutant> mutants = new ArrayList<>(List.of(control));
-    for (Pattern pattern : Patterns.in(Flavour.GO)) {
+    for (Pattern pattern : PatternRegistry.in(Flavour.GO)) {
       Mechanisms.in(pattern, Flavour.GO).forEach(one -> mutants.add(new Mutant(pattern, one)));
     }
     for (Mutant mutant : mutants) {

@@ -76,7 +76,7 @@ class KubernetesSchemaTest {
   @Test
   void every_field_is_one_that_kubernetes_has() {
     int seen = 0;
-    for (Pattern pattern : Patterns.in(Flavour.DEPLOYMENT)) {
+    for (Pattern pattern : PatternRegistry.in(Flavour.DEPLOYMENT)) {
       CodeGenerator code =
           new CodeGenerator("com.example", 5, Optional.of("shop"), Zones.of(3), Set.of());
       for (CodeGenerator.SourceFile file : code.of(pattern, Flavour.DEPLOYMENT)) {
@@ -93,7 +93,9 @@ class KubernetesSchemaTest {
   void a_field_that_is_misplaced_misspelt_or_of_another_type_is_refused() {
     CodeGenerator code = CodeGenerator.in("com.example", 3);
     String etcd =
-        code.of(Patterns.named("etcd-kubernetes").orElseThrow(), Flavour.DEPLOYMENT).get(0).text();
+        code.of(PatternRegistry.named("etcd-kubernetes").orElseThrow(), Flavour.DEPLOYMENT)
+            .get(0)
+            .text();
 
     assertThat(refused(etcd, "  maxUnavailable: 1", "  maxUnavailables: 1")).isTrue();
     assertThat(refused(etcd, "  serviceName: etcd", "  serviceNames: etcd")).isTrue();

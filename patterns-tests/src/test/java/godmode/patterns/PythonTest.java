@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("tools")
 @Tag("once")
 class PythonTest {
-  private static final List<Pattern> IN_PYTHON = Patterns.in(Flavour.PYTHON);
+  private static final List<Pattern> IN_PYTHON = PatternRegistry.in(Flavour.PYTHON);
 
   @TempDir private Path folder;
 

@@ -133,7 +133,7 @@ class RedisTest {
 
   private URLClassLoader compiled(Set<String> leftOut) throws IOException {
     Path root = Files.createDirectories(folder.resolve("run" + runs++));
-    Pattern pattern = Patterns.named("redis-lock").orElseThrow();
+    Pattern pattern = PatternRegistry.named("redis-lock").orElseThrow();
     Path source = root.resolve("RedisLock.java");
     for (CodeGenerator.SourceFile file :
         new CodeGenerator("com.example", 3, leftOut).of(pattern, Flavour.JAVA)) {

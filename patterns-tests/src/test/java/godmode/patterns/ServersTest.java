@@ -65,7 +65,7 @@ class ServersTest {
   private long passedWithDatabase() throws Exception {
     List<CodeGenerator.SourceFile> files = new ArrayList<>();
     List<String> tests = new ArrayList<>();
-    for (Pattern pattern : Patterns.in(Flavour.JAVA)) {
+    for (Pattern pattern : PatternRegistry.in(Flavour.JAVA)) {
       Pattern.Variant variant = pattern.in(Flavour.JAVA);
       if (variant.libraries().stream().anyMatch(one -> one.artifact().equals("postgresql"))) {
         for (CodeGenerator.SourceFile file :
@@ -109,7 +109,7 @@ class ServersTest {
     List<CodeGenerator.SourceFile> files =
         new ArrayList<>(
             CodeGenerator.in("com.example", 3)
-                .of(Patterns.named("etcd-lock").orElseThrow(), Flavour.JAVA));
+                .of(PatternRegistry.named("etcd-lock").orElseThrow(), Flavour.JAVA));
     files.add(
         new CodeGenerator.SourceFile(
             "src/test/java/com/example/EtcdServerTest.java", etcdServerTest()));

@@ -1,7 +1,7 @@
 package godmode.patterns;
 
 import freemarker.core.XMLOutputFormat;
-import godmode.templates.TemplateFolder;
+import godmode.templates.FreemarkerTemplateLoader;
 import godmode.templates.code.Flavour;
 import godmode.templates.code.Library;
 import godmode.templates.code.Pattern;
@@ -83,7 +83,7 @@ public record BuildFiles(boolean spring, List<Library> libraries) {
   }
 
   private String filled(String template, String packageName, String name) {
-    return new TemplateFolder(BuildFiles.class, XMLOutputFormat.INSTANCE)
+    return new FreemarkerTemplateLoader(BuildFiles.class, XMLOutputFormat.INSTANCE)
         .fill("project/" + template, new Facts(this, packageName, name));
   }
 

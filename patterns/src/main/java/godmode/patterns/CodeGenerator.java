@@ -1,7 +1,7 @@
 package godmode.patterns;
 
 import freemarker.core.UndefinedOutputFormat;
-import godmode.templates.TemplateFolder;
+import godmode.templates.FreemarkerTemplateLoader;
 import godmode.templates.code.Flavour;
 import godmode.templates.code.Pattern;
 import java.util.List;
@@ -127,8 +127,8 @@ public record CodeGenerator(
    * @param flavour one of the pattern's
    */
   public List<SourceFile> of(Pattern pattern, Flavour flavour) {
-    TemplateFolder templates =
-        new TemplateFolder(CodeGenerator.class, UndefinedOutputFormat.INSTANCE);
+    FreemarkerTemplateLoader templates =
+        new FreemarkerTemplateLoader(CodeGenerator.class, UndefinedOutputFormat.INSTANCE);
     return pattern.in(flavour).files().stream()
         .map(
             file ->

@@ -1,8 +1,8 @@
 package godmode.patterns;
 
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.templates.code.Pattern;
 import godmode.templates.code.Theme;
 import java.util.ArrayList;
@@ -21,14 +21,14 @@ public final class PatternSelector {
   private static final Set<Theme> CHOICES =
       EnumSet.of(Theme.DEPLOYMENT, Theme.CRDT, Theme.EXPERIMENT);
 
-  private final Declarations declared;
+  private final DeclaredValues declared;
 
-  private PatternSelector(Declarations declared) {
+  private PatternSelector(DeclaredValues declared) {
     this.declared = declared;
   }
 
   /** Looks at what people declared. */
-  public static PatternSelector of(Declarations declared) {
+  public static PatternSelector of(DeclaredValues declared) {
     return new PatternSelector(declared);
   }
 
@@ -39,7 +39,8 @@ public final class PatternSelector {
    * @param at where it stands, if in a file
    * @param patterns all of them; among deployments and among replicated types, any one is enough
    */
-  public record Followed(String path, String value, Optional<Place> at, List<Pattern> patterns) {
+  public record Followed(
+      String path, String value, Optional<SourceLocation> at, List<Pattern> patterns) {
     public Followed {
       patterns = List.copyOf(patterns);
     }
@@ -58,7 +59,7 @@ public final class PatternSelector {
    * @param members as declared; possibly an unsupported size
    * @param at where it is declared, if in a file
    */
-  public record Deployed(String name, Optional<String> members, Optional<Place> at) {}
+  public record Deployed(String name, Optional<String> members, Optional<SourceLocation> at) {}
 
   /**
    * Every value that asks for one of these patterns, in the order of the record; of a value first
@@ -106,12 +107,12 @@ public final class PatternSelector {
       String path = "stores." + DesignRecordKey.key(store);
       Optional<String> technology = declared.text(path + ".technology");
       if (technology.filter(one -> isMet(pattern, path + ".technology", one)).isPresent()) {
-        Optional<Declarations.Declared> nodes =
+        Optional<DeclaredValues.Declared> nodes =
             declared.at(path + ".nodes").or(() -> declared.at("consensus.members"));
         found.add(
             new Deployed(
                 label(store),
-                nodes.map(Declarations.Declared::text),
+                nodes.map(DeclaredValues.Declared::text),
                 nodes.flatMap(one -> one.origin().place())));
       }
     }

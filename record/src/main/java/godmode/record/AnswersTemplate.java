@@ -95,7 +95,7 @@ public final class AnswersTemplate {
     spot.below.forEach(
         (name, below) -> {
           below.comments.forEach(text -> comment(margin, text));
-          String key = items ? "- " : YamlScalars.key(name) + ":";
+          String key = items ? "- " : YamlScalarWriter.key(name) + ":";
           if (below.below.isEmpty()) {
             out.append(margin).append('#').append(key).append(items ? "" : " ");
             out.append(below.value.isEmpty() ? "{}" : below.value).append('\n');
@@ -112,7 +112,7 @@ public final class AnswersTemplate {
   private void first(Node item, String margin) {
     String mark = "- ";
     for (Map.Entry<String, Node> field : item.below.entrySet()) {
-      out.append(margin).append('#').append(mark).append(YamlScalars.key(field.getKey()));
+      out.append(margin).append('#').append(mark).append(YamlScalarWriter.key(field.getKey()));
       out.append(": ").append(field.getValue().value).append('\n');
       mark = "  ";
     }
@@ -121,14 +121,14 @@ public final class AnswersTemplate {
   /** The value as YAML: a number without quotes where the field is one. */
   private static String word(String path, String value) {
     return DesignRecordSchema.kindAt(path)
-        .map(kind -> value.isEmpty() ? value : YamlScalars.value(kind, value))
-        .orElseGet(() -> value.isEmpty() ? value : YamlScalars.text(value));
+        .map(kind -> value.isEmpty() ? value : YamlScalarWriter.value(kind, value))
+        .orElseGet(() -> value.isEmpty() ? value : YamlScalarWriter.text(value));
   }
 
   private void comment(String margin, String text) {
     String indent = text.startsWith("  ") ? "    " : "  ";
     StringBuilder line = new StringBuilder(margin + "# ");
-    for (String word : YamlScalars.comment(text).split(" ", -1)) {
+    for (String word : YamlScalarWriter.comment(text).split(" ", -1)) {
       if (line.length() + word.length() + 1 > COLUMNS && !line.toString().isBlank()) {
         out.append(line.toString().stripTrailing()).append('\n');
         line = new StringBuilder(margin + "#" + indent);

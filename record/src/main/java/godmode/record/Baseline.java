@@ -3,12 +3,12 @@ package godmode.record;
 import static godmode.record.FileSchema.required;
 import static godmode.record.FileSchema.row;
 
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.review.Finding;
 import godmode.interview.AnswerChoice;
-import godmode.record.ValueKind.OneOf;
-import godmode.record.ValueKind.Text;
-import godmode.record.ValueKind.WholeNumber;
+import godmode.record.ValueSchema.OneOf;
+import godmode.record.ValueSchema.Text;
+import godmode.record.ValueSchema.WholeNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.Locale;
  */
 public record Baseline(String system, int unread, List<Entry> entries) {
   private static final String SCHEMA = "godmode/baseline/1";
-  private static final ValueKind TEXT = new Text();
+  private static final ValueSchema TEXT = new Text();
 
   private static final FileSchema SHAPE =
       new FileSchema(
@@ -84,7 +84,7 @@ public record Baseline(String system, int unread, List<Entry> entries) {
   }
 
   /** The result of parsing the file. It is unusable if there are problems. */
-  public record Reading(Baseline baseline, List<RecordProblem> problems) {
+  public record Reading(Baseline baseline, List<ValidationError> problems) {
     public Reading {
       problems = List.copyOf(problems);
     }
@@ -92,8 +92,8 @@ public record Baseline(String system, int unread, List<Entry> entries) {
 
   /** Reads a text. */
   public static Reading read(String file, String text) {
-    SchemaReader.Read read = SchemaReader.read(file, text, SHAPE, true);
-    Declarations declared = read.declarations();
+    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, true);
+    DeclaredValues declared = read.declarations();
     List<Entry> entries = new ArrayList<>();
     for (String index : declared.keys("findings")) {
       String path = "findings." + index + ".";
@@ -109,7 +109,7 @@ public record Baseline(String system, int unread, List<Entry> entries) {
     return new Reading(new Baseline(text(declared, "system"), unread, entries), read.problems());
   }
 
-  private static String text(Declarations declared, String path) {
+  private static String text(DeclaredValues declared, String path) {
     return declared.text(path).orElse("");
   }
 

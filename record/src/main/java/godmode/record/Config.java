@@ -3,18 +3,18 @@ package godmode.record;
 import static godmode.record.FileSchema.required;
 import static godmode.record.FileSchema.row;
 
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.FilePattern;
 import godmode.core.review.Severity;
 import godmode.interview.AnswerChoice;
-import godmode.record.ValueKind.FileInside;
-import godmode.record.ValueKind.OneOf;
-import godmode.record.ValueKind.PathPattern;
-import godmode.record.ValueKind.PathPatterns;
-import godmode.record.ValueKind.Text;
-import godmode.record.ValueKind.TextList;
-import godmode.record.ValueKind.Version;
+import godmode.record.ValueSchema.FileInside;
+import godmode.record.ValueSchema.OneOf;
+import godmode.record.ValueSchema.PathPattern;
+import godmode.record.ValueSchema.PathPatterns;
+import godmode.record.ValueSchema.Text;
+import godmode.record.ValueSchema.TextList;
+import godmode.record.ValueSchema.Version;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -124,7 +124,7 @@ public record Config(
   public record EnvironmentFiles(String files, Environment environment) {}
 
   /** The result of parsing the file. Settings with problems are omitted from the configuration. */
-  public record Reading(Config config, List<RecordProblem> problems) {
+  public record Reading(Config config, List<ValidationError> problems) {
     public Reading {
       problems = List.copyOf(problems);
     }
@@ -136,8 +136,8 @@ public record Config(
 
   /** Reads a text. */
   public static Reading read(String file, String text) {
-    SchemaReader.Read read = SchemaReader.read(file, text, SHAPE, true);
-    Declarations declared = read.declarations();
+    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, true);
+    DeclaredValues declared = read.declarations();
     List<EnvironmentFiles> environments = new ArrayList<>();
     for (String index : declared.keys("environments")) {
       Optional<String> files = declared.text("environments." + index + ".files");
@@ -147,7 +147,7 @@ public record Config(
       }
     }
     SortedMap<String, Severity> severities = new TreeMap<>();
-    for (Map.Entry<String, Declarations.Declared> entry : declared.all().entrySet()) {
+    for (Map.Entry<String, DeclaredValues.Declared> entry : declared.all().entrySet()) {
       if (entry.getKey().startsWith("severities.")) {
         Severity.ofWord(entry.getValue().text())
             .ifPresent(s -> severities.put(entry.getKey().substring("severities.".length()), s));

@@ -1,8 +1,8 @@
 package godmode.record;
 
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -33,9 +33,9 @@ public final class DesignRecord {
    * @param schema the version of the format that the text has
    */
   public record Reading(
-      Declarations declarations,
-      List<RecordProblem> problems,
-      Map<String, Place> notKnown,
+      DeclaredValues declarations,
+      List<ValidationError> problems,
+      Map<String, SourceLocation> notKnown,
       int schema) {
     public Reading {
       problems = List.copyOf(problems);
@@ -49,34 +49,34 @@ public final class DesignRecord {
    * @param file what problems and origins call it
    */
   public static Reading read(String file, String text, Kind kind) {
-    RecordMigration upgrade =
-        RecordMigration.of(
+    DesignRecordMigration upgrade =
+        DesignRecordMigration.of(
             file, text, kind == Kind.RECORD && !text.isBlank() ? 0 : DesignRecordSchema.VERSION);
     if (upgrade.problem().isPresent()) {
       return new Reading(
-          Declarations.NONE, List.of(upgrade.problem().get()), Map.of(), upgrade.from());
+          DeclaredValues.NONE, List.of(upgrade.problem().get()), Map.of(), upgrade.from());
     }
-    SchemaReader.Read read =
-        SchemaReader.read(
+    ValidatingReader.Read read =
+        ValidatingReader.read(
             file,
             upgrade.text(),
             DesignRecordSchema.shape(),
             kind == Kind.RECORD,
             kind == Kind.ANSWERS);
-    List<RecordProblem> problems = new ArrayList<>(read.problems());
+    List<ValidationError> problems = new ArrayList<>(read.problems());
     decided(read.declarations(), problems);
-    problems.sort(Comparator.comparing(RecordProblem::at));
+    problems.sort(Comparator.comparing(ValidationError::at));
     return new Reading(
         upgrade.placed(read.declarations(), text), problems, read.notKnown(), upgrade.from());
   }
 
   /** The text of a record in today's format; comments and order stay. A blank one stays blank. */
   public static String upgraded(String file, String text) {
-    return text.isBlank() ? text : RecordMigration.of(file, text, 0).text();
+    return text.isBlank() ? text : DesignRecordMigration.of(file, text, 0).text();
   }
 
   /** What was decided has to be a field; {@code orders.partition} is one of a class of data. */
-  private static void decided(Declarations declarations, List<RecordProblem> problems) {
+  private static void decided(DeclaredValues declarations, List<ValidationError> problems) {
     for (String field : declarations.keys("decided")) {
       if (DesignRecordSchema.kindAt(field).isEmpty()
           && DesignRecordSchema.kindAt("data." + field).isEmpty()) {
@@ -85,14 +85,14 @@ public final class DesignRecord {
             .filter(entry -> entry.getKey().startsWith(path))
             .flatMap(entry -> entry.getValue().origin().place().stream())
             .findFirst()
-            .ifPresent(at -> problems.add(new RecordProblem(at, path, unknown(field))));
+            .ifPresent(at -> problems.add(new ValidationError(at, path, unknown(field))));
       }
     }
   }
 
   private static String unknown(String field) {
     return "decided names "
-        + ProblemMessages.quote(field)
+        + ValidationMessages.quote(field)
         + ", which is no field"
         + nearest(field).map(near -> "; did you mean " + near + "?").orElse("; take it out");
   }

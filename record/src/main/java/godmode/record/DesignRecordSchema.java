@@ -6,17 +6,17 @@ import static godmode.record.FileSchema.row;
 import godmode.core.design.DesignRecordKey;
 import godmode.interview.AnswerChoice;
 import godmode.interview.AnswerChoices;
-import godmode.record.ValueKind.Day;
-import godmode.record.ValueKind.Duration;
-import godmode.record.ValueKind.Entries;
-import godmode.record.ValueKind.OneOf;
-import godmode.record.ValueKind.Percentage;
-import godmode.record.ValueKind.Quantity;
-import godmode.record.ValueKind.Reads;
-import godmode.record.ValueKind.Text;
-import godmode.record.ValueKind.TextList;
-import godmode.record.ValueKind.Version;
-import godmode.record.ValueKind.WholeNumber;
+import godmode.record.ValueSchema.Day;
+import godmode.record.ValueSchema.Duration;
+import godmode.record.ValueSchema.Entries;
+import godmode.record.ValueSchema.OneOf;
+import godmode.record.ValueSchema.Percentage;
+import godmode.record.ValueSchema.Quantity;
+import godmode.record.ValueSchema.Reads;
+import godmode.record.ValueSchema.Text;
+import godmode.record.ValueSchema.TextList;
+import godmode.record.ValueSchema.Version;
+import godmode.record.ValueSchema.WholeNumber;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,23 +33,23 @@ public final class DesignRecordSchema {
   /** The version of the format. */
   public static final int VERSION = 1;
 
-  private static final ValueKind TEXT = new Text();
-  private static final ValueKind TEXTS = new TextList();
-  private static final ValueKind DURATION = new Duration();
-  private static final ValueKind COUNT = new WholeNumber(1, 10_000);
-  private static final ValueKind SIZE =
+  private static final ValueSchema TEXT = new Text();
+  private static final ValueSchema TEXTS = new TextList();
+  private static final ValueSchema DURATION = new Duration();
+  private static final ValueSchema COUNT = new WholeNumber(1, 10_000);
+  private static final ValueSchema SIZE =
       new Quantity(
           "a size with its unit",
           Pattern.compile("\\d{1,12}(\\.\\d{1,3})?\\s*(B|kB|MB|GB|TB|PB|KiB|MiB|GiB|TiB|PiB)"),
           "200GB");
-  private static final ValueKind GROWTH =
+  private static final ValueSchema GROWTH =
       new Quantity(
           "a size per day, month or year",
           Pattern.compile(
               "\\d{1,12}(\\.\\d{1,3})?\\s*(B|kB|MB|GB|TB|PB|KiB|MiB|GiB|TiB|PiB) per"
                   + " (day|month|year)"),
           "5GB per month");
-  private static final ValueKind RATIO =
+  private static final ValueSchema RATIO =
       new Quantity("reads to writes", Pattern.compile("\\d{1,9} ?: ?\\d{1,9}"), "100:1");
 
   /**
@@ -59,9 +59,9 @@ public final class DesignRecordSchema {
       Pattern.compile(
           "([\\p{L}\\p{N}][\\p{L}\\p{N}._/-]*)(?: on ([\\p{L}\\p{N}][\\p{L}\\p{N}._-]*))?");
 
-  private static final ValueKind OPERATIONS =
+  private static final ValueSchema OPERATIONS =
       new Entries(OPERATION, "reserve-stock on orders, show-catalog");
-  private static final ValueKind EXPERIMENTS =
+  private static final ValueSchema EXPERIMENTS =
       new Entries(Pattern.compile(".+"), "isolate the leader, stop one zone");
 
   private static final FileSchema SHAPE =
@@ -328,13 +328,13 @@ public final class DesignRecordSchema {
    * orders} saying which class of data one touches; {@code experiments} takes names.
    */
   public static Optional<String> check(String path, String text) {
-    Optional<ValueKind> kind = kindAt(path);
+    Optional<ValueSchema> kind = kindAt(path);
     if (kind.isEmpty()) {
       return Optional.of(unknown(path));
     }
     return kind.get()
         .fix(text.strip())
-        .map(fix -> path + " is " + ProblemMessages.quote(text) + "; " + fix);
+        .map(fix -> path + " is " + ValidationMessages.quote(text) + "; " + fix);
   }
 
   /** Whether something can be said at a path. */
@@ -349,7 +349,7 @@ public final class DesignRecordSchema {
 
   /** The closed list of legal values at a path; empty where there is none. */
   public static List<AnswerChoice> choices(String path) {
-    ValueKind kind = kindAt(path).orElse(TEXT);
+    ValueSchema kind = kindAt(path).orElse(TEXT);
     if (kind instanceof Reads) {
       return AnswerChoices.READS;
     }
@@ -362,7 +362,7 @@ public final class DesignRecordSchema {
    */
   public static Map<String, String> expand(String path, String text) {
     Map<String, String> scalars = new LinkedHashMap<>();
-    ValueKind kind =
+    ValueSchema kind =
         kindAt(path).orElseThrow(() -> new IllegalArgumentException(path + " was not checked"));
     if (kind.equals(OPERATIONS)) {
       for (String item : TextList.split(text)) {
@@ -394,7 +394,7 @@ public final class DesignRecordSchema {
   }
 
   /** What a value at a path must be. */
-  static Optional<ValueKind> kindAt(String path) {
+  static Optional<ValueSchema> kindAt(String path) {
     if (path.equals("operations")) {
       return Optional.of(OPERATIONS);
     }
@@ -406,10 +406,10 @@ public final class DesignRecordSchema {
 
   private static String unknown(String path) {
     if (SHAPE.at(path).isPresent()) {
-      return ProblemMessages.quote(path) + " is a group of fields; name one of them";
+      return ValidationMessages.quote(path) + " is a group of fields; name one of them";
     }
     return "the design record has no field "
-        + ProblemMessages.quote(path)
+        + ValidationMessages.quote(path)
         + SHAPE
             .nearest(path)
             .map(nearest -> "; did you mean " + nearest + "?")

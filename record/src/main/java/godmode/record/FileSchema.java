@@ -24,7 +24,7 @@ final class FileSchema {
    * @param required whether the mapping that may hold it must
    * @param meaning one clause for the JSON Schema
    */
-  record Row(String path, ValueKind kind, boolean required, String meaning) {
+  record Row(String path, ValueSchema kind, boolean required, String meaning) {
     List<String> names() {
       return List.of(path.split("\\."));
     }
@@ -32,8 +32,8 @@ final class FileSchema {
 
   /** An editor that keeps the fields of a text in the order of this schema. */
   YamlEditor editor(String text) {
-    YamlStyle style = new YamlStyle(2, true, false, YamlScalars::key);
-    return new YamlEditor(text, YamlText.read("", text).root(), new Shape(root), style);
+    YamlStyle style = new YamlStyle(2, true, false, YamlScalarWriter::key);
+    return new YamlEditor(text, LocatedYamlParser.read("", text).root(), new Shape(root), style);
   }
 
   private record Shape(Spot spot) implements YamlShape {
@@ -76,7 +76,7 @@ final class FileSchema {
     }
 
     /** What a value here must be. */
-    Optional<ValueKind> kind() {
+    Optional<ValueSchema> kind() {
       return row.stream().findFirst().map(Row::kind);
     }
 
@@ -126,11 +126,11 @@ final class FileSchema {
     }
   }
 
-  static Row row(String path, ValueKind kind, String meaning) {
+  static Row row(String path, ValueSchema kind, String meaning) {
     return new Row(path, kind, false, meaning);
   }
 
-  static Row required(String path, ValueKind kind, String meaning) {
+  static Row required(String path, ValueSchema kind, String meaning) {
     return new Row(path, kind, true, meaning);
   }
 
@@ -168,7 +168,7 @@ final class FileSchema {
         candidates.add(candidate);
       }
     }
-    return ProblemMessages.nearest(path, candidates);
+    return ValidationMessages.nearest(path, candidates);
   }
 
   /** Where a field of that name does belong, for the message about one that stands elsewhere. */

@@ -3,7 +3,7 @@ package godmode.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Acceptance;
 import godmode.core.review.Severity;
 import java.time.LocalDate;
@@ -16,8 +16,8 @@ class AcceptedAndConfigTest {
 
   @Test
   void reads_an_acceptance_with_its_place() {
-    AcceptedFile.Reading reading =
-        AcceptedFile.read(
+    AcceptedFindingsFile.Reading reading =
+        AcceptedFindingsFile.read(
             "accepted.yaml",
             """
             # what we live with
@@ -39,13 +39,13 @@ class AcceptedAndConfigTest {
                 "the nightly backup is enough for us",
                 "team-orders",
                 Optional.of(LocalDate.of(2026, 12, 31)),
-                new Place("accepted.yaml", 2, 9)));
+                new SourceLocation("accepted.yaml", 2, 9)));
   }
 
   @Test
   void refuses_an_acceptance_without_reason_owner_or_a_real_date_and_keeps_the_others() {
-    AcceptedFile.Reading reading =
-        AcceptedFile.read(
+    AcceptedFindingsFile.Reading reading =
+        AcceptedFindingsFile.read(
             "accepted.yaml",
             """
             - rule: single-copy
@@ -54,7 +54,7 @@ class AcceptedAndConfigTest {
             - {rule: even-membership, because: a witness comes in May, owner: ops}
             """);
 
-    assertThat(reading.problems().stream().map(RecordProblem::toString))
+    assertThat(reading.problems().stream().map(ValidationError::toString))
         .containsExactly(
             "accepted.yaml:1: item 1.because is missing; add it",
             "accepted.yaml:1: item 1.owner is missing; add it",
@@ -66,8 +66,8 @@ class AcceptedAndConfigTest {
 
   @Test
   void an_empty_file_accepts_nothing() {
-    assertThat(AcceptedFile.read("accepted.yaml", "# nothing yet\n"))
-        .isEqualTo(new AcceptedFile.Reading(List.of(), List.of()));
+    assertThat(AcceptedFindingsFile.read("accepted.yaml", "# nothing yet\n"))
+        .isEqualTo(new AcceptedFindingsFile.Reading(List.of(), List.of()));
   }
 
   @Test
@@ -130,7 +130,7 @@ class AcceptedAndConfigTest {
                     """)
                 .problems()
                 .stream()
-                .map(RecordProblem::toString))
+                .map(ValidationError::toString))
         .containsExactly(
             "config.yaml:1: schema is missing; add 'schema: 1'",
             "config.yaml:1: paths.ignore.0 is '[a'; close the brackets of the pattern: samples/**,"

@@ -49,11 +49,13 @@ class AtomicFileTest {
   void a_file_that_is_no_text_is_refused_with_its_line() throws IOException {
     Path file = Files.write(folder.resolve("a"), new byte[] {'a', '\n', (byte) 0xff, 'b'});
 
-    assertThat(RecordFile.read(file, "a.yaml").problems().stream().map(RecordProblem::toString))
-        .containsExactly("a.yaml:2: this line is not UTF-8; save the file as UTF-8");
-    assertThat(RecordFile.read(Files.writeString(file, "é"), "a.yaml").text()).isEqualTo("é");
     assertThat(
-            RecordFile.read(Files.write(file, new byte[RecordFile.BYTES_MAX + 1]), "a.yaml")
+            UserWrittenFile.read(file, "a.yaml").problems().stream().map(ValidationError::toString))
+        .containsExactly("a.yaml:2: this line is not UTF-8; save the file as UTF-8");
+    assertThat(UserWrittenFile.read(Files.writeString(file, "é"), "a.yaml").text()).isEqualTo("é");
+    assertThat(
+            UserWrittenFile.read(
+                    Files.write(file, new byte[UserWrittenFile.BYTES_MAX + 1]), "a.yaml")
                 .problems())
         .hasSize(1);
   }

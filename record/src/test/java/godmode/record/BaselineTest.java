@@ -61,6 +61,8 @@ class BaselineTest {
   }
 
   private static List<String> problems(String text) {
-    return Baseline.read("b.json", text).problems().stream().map(RecordProblem::toString).toList();
+    return Baseline.read("b.json", text).problems().stream()
+        .map(ValidationError::toString)
+        .toList();
   }
 }

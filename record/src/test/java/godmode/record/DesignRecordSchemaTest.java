@@ -2,7 +2,7 @@ package godmode.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.evidence.GuardKind;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.interview.AllowedAnswers;
@@ -19,14 +19,16 @@ class DesignRecordSchemaTest {
     for (Attribute<?> attribute : Attributes.all()) {
       for (String path : paths(attribute)) {
         assertThat(DesignRecordSchema.kindAt(path)).as(path).isPresent();
-        ValueKind kind = DesignRecordSchema.kindAt(path).orElseThrow();
+        ValueSchema kind = DesignRecordSchema.kindAt(path).orElseThrow();
         if (attribute.type() == java.time.Duration.class) {
-          assertThat(kind).as(path).isInstanceOf(ValueKind.Duration.class);
+          assertThat(kind).as(path).isInstanceOf(ValueSchema.Duration.class);
         } else if (attribute.type() == Integer.class) {
           assertThat(kind)
               .as(path)
               .isInstanceOfAny(
-                  ValueKind.WholeNumber.class, ValueKind.Entries.class, ValueKind.TextList.class);
+                  ValueSchema.WholeNumber.class,
+                  ValueSchema.Entries.class,
+                  ValueSchema.TextList.class);
         }
         fields++;
       }
@@ -121,7 +123,7 @@ class DesignRecordSchemaTest {
   private static List<String> paths(Attribute<?> attribute) {
     List<String> paths = new ArrayList<>();
     if (attribute.record().startsWith("guard.")) {
-      for (GuardKind kind : GuardKind.values()) {
+      for (MutualExclusionKind kind : MutualExclusionKind.values()) {
         paths.add(attribute.record().replace("guard.*", kind.section() + ".x"));
       }
     } else if (!attribute.record().isEmpty()) {

@@ -129,7 +129,7 @@ class DesignRecordTest {
 
     assertThat(answers.problems()).isEmpty();
     assertThat(answers.declarations().all()).containsOnlyKeys("schema", "operations.pay");
-    assertThat(RecordWriter.apply("", RecordWriter.values(answers.declarations())))
+    assertThat(DesignRecordWriter.apply("", DesignRecordWriter.values(answers.declarations())))
         .contains("pay: {}");
     assertThat(declared(text)).contains("r.yaml:3:9 locks.stock = ");
   }
@@ -231,7 +231,7 @@ class DesignRecordTest {
 
   private static List<String> problems(String text) {
     return DesignRecord.read("r.yaml", text, Kind.RECORD).problems().stream()
-        .map(RecordProblem::toString)
+        .map(ValidationError::toString)
         .toList();
   }
 

@@ -69,11 +69,11 @@ class RecordWriterPropertyTest {
         String text = record;
         for (int i = 0; i < EDITS; i++) {
           Map.Entry<String, String> edit = edit(random, text);
-          String edited = RecordWriter.apply(text, Map.of(edit.getKey(), edit.getValue()));
+          String edited = DesignRecordWriter.apply(text, Map.of(edit.getKey(), edit.getValue()));
 
           assertThat(texts(edited)).as("%s in%n%s", edit, text).isEqualTo(expected(text, edit));
           assertThat(lostLines(text, edited)).as("%s in%n%s", edit, text).isLessThan(3);
-          assertThat(RecordWriter.apply(edited, Map.of(edit.getKey(), edit.getValue())))
+          assertThat(DesignRecordWriter.apply(edited, Map.of(edit.getKey(), edit.getValue())))
               .isEqualTo(edited);
           changes += edited.equals(text) ? 0 : 1;
           text = edited;
@@ -102,23 +102,23 @@ class RecordWriterPropertyTest {
     return Map.entry(path, value(DesignRecordSchema.kindAt(path).orElseThrow(), random));
   }
 
-  private static String value(ValueKind kind, Random random) {
-    if (kind instanceof ValueKind.OneOf oneOf) {
+  private static String value(ValueSchema kind, Random random) {
+    if (kind instanceof ValueSchema.OneOf oneOf) {
       return oneOf.values().get(random.nextInt(oneOf.values().size()));
     }
-    if (kind instanceof ValueKind.Reads) {
+    if (kind instanceof ValueSchema.Reads) {
       return List.of("latest", "any", "stale-at-most 5s", "stale-at-most 2m")
           .get(random.nextInt(4));
     }
-    if (kind instanceof ValueKind.TextList) {
+    if (kind instanceof ValueSchema.TextList) {
       return List.of("a", "a, b", "orders-db, null, 07").get(random.nextInt(3));
     }
     for (String candidate : List.of("20ms", "99.5%", "3", "2026-01-31", "20GB", "1:9")) {
-      if (!(kind instanceof ValueKind.Text) && kind.fix(candidate).isEmpty()) {
+      if (!(kind instanceof ValueSchema.Text) && kind.fix(candidate).isEmpty()) {
         return candidate;
       }
     }
-    return kind instanceof ValueKind.Text
+    return kind instanceof ValueSchema.Text
         ? TEXTS.get(random.nextInt(TEXTS.size()))
         : "5GB per month";
   }
@@ -127,7 +127,7 @@ class RecordWriterPropertyTest {
     Map<String, String> expected = texts(text);
     boolean list =
         DesignRecordSchema.kindAt(edit.getKey())
-            .filter(ValueKind.TextList.class::isInstance)
+            .filter(ValueSchema.TextList.class::isInstance)
             .isPresent();
     expected.keySet().removeIf(path -> list && path.startsWith(edit.getKey() + "."));
     expected.putAll(DesignRecordSchema.expand(edit.getKey(), edit.getValue()));

@@ -1,14 +1,14 @@
 package godmode.reproduce;
 
-import godmode.core.design.Channel;
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Link;
-import godmode.core.design.Subject;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
-import godmode.core.failure.Derived;
+import godmode.core.failure.DerivedValue;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.Replication;
 import godmode.core.failure.StoreAnalysis;
@@ -102,9 +102,12 @@ final class Store {
    * @param subject a topic or a client whose own settings come first
    */
   Reading read(Product product, String subject) {
-    List<Subject> sources = new ArrayList<>();
-    Stream.<Subject>concat(design.channels().stream(), design.linksTo(id()).stream())
-        .filter(it -> it.id().equals(subject) && (it instanceof Channel || it instanceof Link))
+    List<RuleSubject> sources = new ArrayList<>();
+    Stream.<RuleSubject>concat(design.channels().stream(), design.linksTo(id()).stream())
+        .filter(
+            it ->
+                it.id().equals(subject)
+                    && (it instanceof MessageChannel || it instanceof DependencyLink))
         .forEach(sources::add);
     sources.add(cluster);
     Setup setup = new Setup(product);
@@ -132,7 +135,7 @@ final class Store {
     return new Reading(setup, ignored);
   }
 
-  private Optional<String> text(String name, List<Subject> sources) {
+  private Optional<String> text(String name, List<RuleSubject> sources) {
     if (name.startsWith(MODEL)) {
       return computed(name.substring(MODEL.length())).map(Object::toString);
     }
@@ -184,13 +187,13 @@ final class Store {
     };
   }
 
-  private static Optional<?> orUnreadable(Derived<?> derived) {
+  private static Optional<?> orUnreadable(DerivedValue<?> derived) {
     return derived.isKnown() ? derived.value() : Optional.of(UNREADABLE);
   }
 
   /** A server that writes nothing to disk may still have a volume. */
   private Optional<?> hasVolume() {
-    Derived<Storage> storage = analysis.storage();
+    DerivedValue<Storage> storage = analysis.storage();
     if (storage.is(Storage.MEMORY)) {
       return cluster.fact(Attributes.PERSISTENT).value();
     }
@@ -201,7 +204,7 @@ final class Store {
 
   private long pooledConnections() {
     return design.linksTo(id()).stream()
-        .map(Link::source)
+        .map(DependencyLink::source)
         .distinct()
         .flatMap(source -> design.service(source).stream())
         .mapToLong(

@@ -1,7 +1,7 @@
 package godmode.rules;
 
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
 import godmode.core.review.Severity;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public final class DisposableStores {
   private DisposableStores() {}
 
   /** Lowers a warning about such a store to a remark. */
-  public static Severity lower(Severity severity, Subject store, Design design) {
+  public static Severity lower(Severity severity, RuleSubject store, Design design) {
     boolean disposable =
         store.fact(Attribute.setting("storage", "type")).value().equals(Optional.of("ephemeral"))
             && !design.environment().isProduction()

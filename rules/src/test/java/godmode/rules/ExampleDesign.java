@@ -1,30 +1,30 @@
 package godmode.rules;
 
 import godmode.core.catalog.Technology;
-import godmode.core.design.Channel;
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
+import godmode.core.design.CodeFlow;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Flow;
-import godmode.core.design.Guard;
-import godmode.core.design.Link;
-import godmode.core.design.Operation;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.RuleSubject;
 import godmode.core.design.Service;
-import godmode.core.design.Subject;
+import godmode.core.evidence.ArchitectureStyle;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.FlowKind;
-import godmode.core.evidence.FlowStep;
-import godmode.core.evidence.GuardKind;
-import godmode.core.evidence.SystemClassification;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
-import godmode.core.review.Outcome;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Rule;
+import godmode.core.review.RuleOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,12 +71,12 @@ final class ExampleDesign {
   }
 
   /** Judges every subject of the kind that a rule is about, in the order of the input. */
-  static List<Outcome> judge(Rule rule, Design design) {
+  static List<RuleOutcome> judge(Rule rule, Design design) {
     if (rule instanceof Rule.OfDesign ofDesign) {
       return List.of(ofDesign.judge(design));
     }
-    List<Outcome> outcomes = new ArrayList<>();
-    for (Subject subject : judged(rule, design)) {
+    List<RuleOutcome> outcomes = new ArrayList<>();
+    for (RuleSubject subject : judged(rule, design)) {
       outcomes.add(judge(rule, subject, design));
     }
     return outcomes;
@@ -86,10 +86,10 @@ final class ExampleDesign {
   static List<String> subjects(Rule rule, Design design) {
     return rule instanceof Rule.OfDesign
         ? List.of("")
-        : judged(rule, design).stream().map(Subject::id).toList();
+        : judged(rule, design).stream().map(RuleSubject::id).toList();
   }
 
-  private static List<? extends Subject> judged(Rule rule, Design design) {
+  private static List<? extends RuleSubject> judged(Rule rule, Design design) {
     if (rule instanceof Rule.OfCluster) {
       return design.clusters();
     } else if (rule instanceof Rule.OfService) {
@@ -108,22 +108,23 @@ final class ExampleDesign {
     return design.links();
   }
 
-  private static Outcome judge(Rule rule, Subject subject, Design design) {
+  private static RuleOutcome judge(Rule rule, RuleSubject subject, Design design) {
     if (rule instanceof Rule.OfCluster of && subject instanceof Cluster cluster) {
       return of.judge(cluster, design);
     } else if (rule instanceof Rule.OfService of && subject instanceof Service service) {
       return of.judge(service, design);
     } else if (rule instanceof Rule.OfWorkload of) {
       return of.judge(subject, design);
-    } else if (rule instanceof Rule.OfChannel of && subject instanceof Channel channel) {
+    } else if (rule instanceof Rule.OfChannel of && subject instanceof MessageChannel channel) {
       return of.judge(channel, design);
-    } else if (rule instanceof Rule.OfGuard of && subject instanceof Guard guard) {
+    } else if (rule instanceof Rule.OfGuard of && subject instanceof MutualExclusionGuard guard) {
       return of.judge(guard, design);
-    } else if (rule instanceof Rule.OfOperation of && subject instanceof Operation operation) {
+    } else if (rule instanceof Rule.OfOperation of
+        && subject instanceof BusinessOperation operation) {
       return of.judge(operation, design);
-    } else if (rule instanceof Rule.OfLink of && subject instanceof Link link) {
+    } else if (rule instanceof Rule.OfLink of && subject instanceof DependencyLink link) {
       return of.judge(link, design);
-    } else if (rule instanceof Rule.OfFlow of && subject instanceof Flow flow) {
+    } else if (rule instanceof Rule.OfFlow of && subject instanceof CodeFlow flow) {
       return of.judge(flow, design);
     }
     throw new AssertionError(rule + " does not judge " + subject);
@@ -135,18 +136,18 @@ final class ExampleDesign {
     named("clusters").forEach((id, of) -> clusters.add(cluster(id, of)));
     List<Service> services = new ArrayList<>();
     named("services").forEach((id, of) -> services.add(service(id, of)));
-    List<Channel> channels = new ArrayList<>();
+    List<MessageChannel> channels = new ArrayList<>();
     named("channels").forEach((id, of) -> channels.add(channel(id, of, clusters)));
-    List<Guard> guards = new ArrayList<>();
+    List<MutualExclusionGuard> guards = new ArrayList<>();
     named("guards").forEach((id, of) -> guards.add(guard(id, of)));
-    List<Operation> operations = new ArrayList<>();
+    List<BusinessOperation> operations = new ArrayList<>();
     named("operations").forEach((id, of) -> operations.add(operation(id, of)));
     Map<String, Object> decisions = map(root.getOrDefault("design", Map.of()));
     String kind = text(decisions, "classification", "microservices");
     return new Design(
         system,
         Environment.named(text(root, "environment", "default")),
-        new SystemClassification(kind, "the example says so"),
+        new ArchitectureStyle(kind, "the example says so"),
         clusters,
         services,
         channels,
@@ -186,14 +187,14 @@ final class ExampleDesign {
 
   private static Facts declared(String owner, Map<String, Object> values) {
     Facts.Collector facts = Facts.about(owner);
-    Place at = new Place(".godmode/shop.design.yaml", 1, 1);
+    SourceLocation at = new SourceLocation(".godmode/shop.design.yaml", 1, 1);
     values.forEach((name, value) -> declare(facts, named(name, owner), value, at));
     return facts.facts();
   }
 
   private static <T> void declare(
-      Facts.Collector facts, Attribute<T> attribute, Object value, Place at) {
-    facts.add(attribute, typed(attribute, String.valueOf(value)), new Origin.Declared(at));
+      Facts.Collector facts, Attribute<T> attribute, Object value, SourceLocation at) {
+    facts.add(attribute, typed(attribute, String.valueOf(value)), new FactOrigin.Declared(at));
   }
 
   private static Optional<Technology> technology(String id) {
@@ -216,46 +217,48 @@ final class ExampleDesign {
     return new Service(id, names, type, false, facts(id, without(of, "type", "names")));
   }
 
-  private static Channel channel(String id, Map<String, Object> of, List<Cluster> clusters) {
+  private static MessageChannel channel(String id, Map<String, Object> of, List<Cluster> clusters) {
     String broker = text(of, "broker", "");
     Cluster cluster =
         clusters.stream()
             .filter(candidate -> candidate.id().equals(broker))
             .findFirst()
             .orElseThrow(() -> new AssertionError("no cluster is called " + broker));
-    return new Channel(id, cluster, facts(id, without(of, "broker")));
+    return new MessageChannel(id, cluster, facts(id, without(of, "broker")));
   }
 
-  private static Guard guard(String id, Map<String, Object> of) {
-    return new Guard(
+  private static MutualExclusionGuard guard(String id, Map<String, Object> of) {
+    return new MutualExclusionGuard(
         id,
-        GuardKind.valueOf(constant(text(of, "kind", "lock"))),
+        MutualExclusionKind.valueOf(constant(text(of, "kind", "lock"))),
         text(of, "owner", ""),
         ExampleTechnologies.byId(text(of, "mechanism", "")),
         facts(id, without(of, "kind", "owner")));
   }
 
-  private static Operation operation(String id, Map<String, Object> of) {
-    return new Operation(id, text(of, "data", ""), facts(id, without(of, "data")));
+  private static BusinessOperation operation(String id, Map<String, Object> of) {
+    return new BusinessOperation(id, text(of, "data", ""), facts(id, without(of, "data")));
   }
 
-  private List<Flow> flows() {
-    List<Flow> flows = new ArrayList<>();
+  private List<CodeFlow> flows() {
+    List<CodeFlow> flows = new ArrayList<>();
     named("flows")
         .forEach(
             (id, of) ->
                 flows.add(
-                    new Flow(
+                    new CodeFlow(
                         id,
-                        FlowKind.valueOf(constant(text(of, "kind", ""))),
+                        CodeFlowKind.valueOf(constant(text(of, "kind", ""))),
                         text(of, "owner", ""),
-                        List.of(new FlowStep(id + " begins", new Place("Example.java", 1, 1))),
+                        List.of(
+                            new CodeFlowStep(
+                                id + " begins", new SourceLocation("Example.java", 1, 1))),
                         facts(id, without(of, "kind", "owner")))));
     return flows;
   }
 
-  private List<Link> links() {
-    List<Link> links = new ArrayList<>();
+  private List<DependencyLink> links() {
+    List<DependencyLink> links = new ArrayList<>();
     if (root.get("links") instanceof List<?> list) {
       for (Object item : list) {
         Map<String, Object> of = map(item);
@@ -265,7 +268,7 @@ final class ExampleDesign {
         Map<String, Object> rest = without(of, "source", "target", "kind", "protocol", "named");
         Facts facts = facts(source + " -> " + target, rest);
         boolean named = Boolean.parseBoolean(text(of, "named", "true"));
-        links.add(new Link(source, target, kind, text(of, "protocol", ""), facts, named));
+        links.add(new DependencyLink(source, target, kind, text(of, "protocol", ""), facts, named));
       }
     }
     return links;
@@ -290,7 +293,7 @@ final class ExampleDesign {
       }
     } else if (value instanceof Map<?, ?> standard) {
       Object only = map(standard).get("vendor-default");
-      Origin origin = new Origin.VendorDefault("example", "https://example.org", true);
+      FactOrigin origin = new FactOrigin.VendorDefault("example", "https://example.org", true);
       facts.add(attribute, typed(attribute, String.valueOf(only)), origin);
     } else {
       add(facts, attribute, value, "compose.yml");
@@ -299,7 +302,8 @@ final class ExampleDesign {
 
   private static <T> void add(
       Facts.Collector facts, Attribute<T> attribute, Object value, String file) {
-    Origin origin = new Origin.Detected(new Place(file, 1, 1), "example", Directness.STATED);
+    FactOrigin origin =
+        new FactOrigin.Detected(new SourceLocation(file, 1, 1), "example", InferenceLevel.STATED);
     facts.add(attribute, typed(attribute, String.valueOf(value)), origin);
   }
 

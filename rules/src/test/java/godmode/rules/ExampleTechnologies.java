@@ -1,14 +1,14 @@
 package godmode.rules;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.ComponentType;
 import java.util.Optional;
 
 /** The technologies that examples may name: those of the real catalog. */
 final class ExampleTechnologies {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private ExampleTechnologies() {}
 

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import godmode.core.design.Design;
-import godmode.core.review.DescribedRule;
-import godmode.core.review.Grade;
-import godmode.core.review.Outcome;
+import godmode.core.review.DataDefinedRule;
+import godmode.core.review.EvidenceGrade;
 import godmode.core.review.Rule;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Rules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,9 +90,10 @@ class RulePageTest {
   /** Writes what the rule says now into its page. */
   private static void accept(Rule rule, ExamplePage.Example example, List<String> shown)
       throws IOException {
-    String name = rule.getClass().getName().replace('.', '/') + ".md";
+    String name =
+        rule.getClass().getPackageName().replace('.', '/') + "/" + Rules.name(rule) + ".md";
     Path page =
-        rule instanceof DescribedRule
+        rule instanceof DataDefinedRule
             ? Path.of("..", "catalog/src/main/resources/rules", Rules.name(rule) + ".md")
             : Path.of("src", "main", "resources").resolve(name);
     String text = Files.readString(page);
@@ -106,12 +107,12 @@ class RulePageTest {
             + text.substring(from + before.length()));
   }
 
-  private static String line(Outcome outcome, Design design) {
+  private static String line(RuleOutcome outcome, Design design) {
     return outcome.match(
         holds -> "holds: " + holds.because(),
         violated ->
             "violated ("
-                + violated.severity().atMost(Grade.of(violated, design).ceiling()).word()
+                + violated.severity().atMost(EvidenceGrade.of(violated, design).ceiling()).word()
                 + "): "
                 + violated.what(),
         undecided ->

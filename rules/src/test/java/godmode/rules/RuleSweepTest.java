@@ -3,9 +3,9 @@ package godmode.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.design.Design;
-import godmode.core.review.Outcome;
+import godmode.core.review.OverlappingFindingFilter;
 import godmode.core.review.Rule;
-import godmode.core.review.RuleOverlaps;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Rules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class RuleSweepTest {
     try (Stream<Path> files = Files.walk(SOURCES)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".java")).sorted().toList()) {
         String text = Files.readString(file);
-        if (text.contains("@AutoService(Rule.class)") && !text.contains("DescribedRule")) {
+        if (text.contains("@AutoService(Rule.class)") && !text.contains("DataDefinedRule")) {
           written.add(file.getFileName().toString().replace(".java", ""));
         }
       }
@@ -89,9 +89,9 @@ class RuleSweepTest {
       for (ExamplePage.Example example : page.examples()) {
         Design design = ExampleDesign.read(example.input());
         List<String> subjects = ExampleDesign.subjects(rule, design);
-        List<Outcome> outcomes = ExampleDesign.judge(rule, design);
+        List<RuleOutcome> outcomes = ExampleDesign.judge(rule, design);
         for (int i = 0; i < outcomes.size(); i++) {
-          if (outcomes.get(i) instanceof Outcome.Violated violated) {
+          if (outcomes.get(i) instanceof RuleOutcome.Violated violated) {
             checkProse(Rules.name(rule) + ": " + example.title(), subjects.get(i), violated);
             assertThat(violated.what()).contains(subjects.get(i));
             swept++;
@@ -119,11 +119,13 @@ class RuleSweepTest {
   void every_overlap_names_rules_that_exist() {
     List<String> names = Rules.onClassPath().stream().map(Rules::name).toList();
 
-    assertThat(names).containsAll(RuleOverlaps.REPLACED_BY.keySet());
-    RuleOverlaps.REPLACED_BY.values().forEach(specific -> assertThat(names).containsAll(specific));
+    assertThat(names).containsAll(OverlappingFindingFilter.REPLACED_BY.keySet());
+    OverlappingFindingFilter.REPLACED_BY
+        .values()
+        .forEach(specific -> assertThat(names).containsAll(specific));
   }
 
-  private static void checkProse(String where, String subject, Outcome.Violated violated) {
+  private static void checkProse(String where, String subject, RuleOutcome.Violated violated) {
     assertThat(violated.grounds()).as(where + ": facts to point at").isNotEmpty();
     String what = violated.what();
     assertThat(what).as(where).doesNotEndWith(".").doesNotContain("best practice");

@@ -13,7 +13,7 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import godmode.core.review.Rule;
 import godmode.core.review.Rules;
-import godmode.simulate.check.witness.WitnessFinder;
+import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -256,7 +256,7 @@ class ArchitectureTest {
   /** A rule without a model says on its page whose counterexample shows it, or why none does. */
   @Test
   void every_rule_has_a_model_or_its_page_says_why_there_is_no_counterexample() throws IOException {
-    List<String> modelled = WitnessFinder.onClassPath().rules();
+    List<String> modelled = ScenarioCounterexampleFinder.onClassPath().rules();
     List<String> silent = new ArrayList<>();
     int rules = 0;
     for (Rule rule : Rules.withPages()) {

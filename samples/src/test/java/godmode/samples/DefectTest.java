@@ -2,14 +2,14 @@ package godmode.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.review.ChecklistItem;
-import godmode.core.review.Outcome;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class DefectTest {
       sources = "none: it fails on purpose")
   public static final class BrokenRule implements Rule.OfCluster {
     @Override
-    public Outcome judge(Cluster cluster, Design design) {
+    public RuleOutcome judge(Cluster cluster, Design design) {
       throw new IllegalStateException("on purpose, at " + cluster.id());
     }
   }
@@ -45,11 +45,11 @@ class DefectTest {
     }
 
     @Override
-    public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+    public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
       again(units, known, sink);
     }
 
-    private void again(ParsedRepository units, Technologies known, EvidenceSink sink) {
+    private void again(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
       detect(units, known, sink);
     }
   }

@@ -1,34 +1,35 @@
 package godmode.samples;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
-import godmode.core.design.Channel;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Guard;
-import godmode.core.design.Link;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.RuleSubject;
 import godmode.core.design.Service;
-import godmode.core.design.Subject;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.GuardKind;
-import godmode.core.evidence.SystemClassification;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Small designs for sweeps: one subject with a few facts, and a service that uses it. */
 final class Designs {
-  private static final Technologies KNOWN = Catalog.load();
-  private static final Origin STATED =
-      new Origin.Detected(new Place("compose.yml", 1, 1), "test", Directness.STATED);
+  private static final TechnologyLookup KNOWN = Catalog.load();
+  private static final FactOrigin STATED =
+      new FactOrigin.Detected(
+          new SourceLocation("compose.yml", 1, 1), "test", InferenceLevel.STATED);
 
   private final Facts.Collector facts;
   private final String id;
@@ -79,25 +80,26 @@ final class Designs {
         facts.facts());
   }
 
-  Channel topic(Cluster broker) {
-    return new Channel(id, broker, facts.facts());
+  MessageChannel topic(Cluster broker) {
+    return new MessageChannel(id, broker, facts.facts());
   }
 
-  Guard guard(GuardKind kind, String technology) {
-    return new Guard(id, kind, "order-service", KNOWN.byId(technology), facts.facts());
+  MutualExclusionGuard guard(MutualExclusionKind kind, String technology) {
+    return new MutualExclusionGuard(
+        id, kind, "order-service", KNOWN.byId(technology), facts.facts());
   }
 
   /** What order-service says of its connection to a cluster. */
-  Link link(Cluster target) {
+  DependencyLink link(Cluster target) {
     ConnectionKind kind =
         target.type() == ComponentType.BROKER ? ConnectionKind.PUBLISH : ConnectionKind.DATA;
-    return new Link("order-service", target.id(), kind, "", facts.facts());
+    return new DependencyLink("order-service", target.id(), kind, "", facts.facts());
   }
 
   /** A design around a connection and the cluster it leads to. */
-  static Design around(Link link, Cluster target) {
+  static Design around(DependencyLink link, Cluster target) {
     Design users = around(target);
-    List<Link> links = new ArrayList<>(List.of(link));
+    List<DependencyLink> links = new ArrayList<>(List.of(link));
     users.links().stream().filter(other -> !other.id().equals(link.id())).forEach(links::add);
     return new Design(
         users.id(),
@@ -113,19 +115,19 @@ final class Designs {
   }
 
   /** A design around one subject, which order-service and report-service use. */
-  static Design around(Subject subject) {
+  static Design around(RuleSubject subject) {
     List<Cluster> clusters = new ArrayList<>();
-    List<Channel> channels = new ArrayList<>();
-    List<Guard> guards = new ArrayList<>();
+    List<MessageChannel> channels = new ArrayList<>();
+    List<MutualExclusionGuard> guards = new ArrayList<>();
     if (subject instanceof Cluster cluster) {
       clusters.add(cluster);
-    } else if (subject instanceof Channel topic) {
+    } else if (subject instanceof MessageChannel topic) {
       channels.add(topic);
       clusters.add(topic.broker());
-    } else if (subject instanceof Guard guard) {
+    } else if (subject instanceof MutualExclusionGuard guard) {
       guards.add(guard);
     }
-    List<Link> links = new ArrayList<>();
+    List<DependencyLink> links = new ArrayList<>();
     List<Service> services = new ArrayList<>();
     for (String name : List.of("order-service", "report-service")) {
       services.add(
@@ -133,7 +135,7 @@ final class Designs {
       clusters.forEach(
           cluster ->
               links.add(
-                  new Link(
+                  new DependencyLink(
                       name,
                       cluster.id(),
                       cluster.type() == ComponentType.BROKER
@@ -145,7 +147,7 @@ final class Designs {
     return new Design(
         "shop",
         Environment.DEFAULT,
-        new SystemClassification("microservices", "test"),
+        new ArchitectureStyle("microservices", "test"),
         clusters,
         services,
         channels,

@@ -7,7 +7,7 @@ import godmode.catalog.Concept;
 import godmode.catalog.Concepts;
 import godmode.core.catalog.Technology;
 import godmode.core.review.Rules;
-import godmode.patterns.Patterns;
+import godmode.patterns.PatternRegistry;
 import godmode.templates.code.Pattern;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +95,7 @@ class ExplainTest {
     List<Concept> decisions =
         Concepts.load().all().stream().filter(one -> one.page().contains("## Decide")).toList();
     assertThat(decisions).hasSizeGreaterThanOrEqualTo(9);
-    List<String> patterns = Patterns.onClassPath().stream().map(Pattern::name).toList();
+    List<String> patterns = PatternRegistry.onClassPath().stream().map(Pattern::name).toList();
     int named = 0;
     for (Concept decision : decisions) {
       assertThat(decision.page())

@@ -3,7 +3,7 @@ package godmode.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.patterns.CodeGenerator;
-import godmode.patterns.Patterns;
+import godmode.patterns.PatternRegistry;
 import godmode.patterns.Zones;
 import godmode.templates.code.Flavour;
 import godmode.templates.code.Pattern;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What we recommend is what we accept, and what we leave out is what we find. */
 class GeneratedManifestsTest {
   private static final Optional<String> SHOP = Optional.of("shop");
-  private static final List<Pattern> MANIFESTS = Patterns.in(Flavour.DEPLOYMENT);
+  private static final List<Pattern> MANIFESTS = PatternRegistry.in(Flavour.DEPLOYMENT);
 
   /** Experiments have a test of their own: what they lack is no fault of what they try. */
   private static final List<Pattern> DEPLOYED =
@@ -142,7 +142,8 @@ class GeneratedManifestsTest {
     }
     List<CodeGenerator.SourceFile> files = new ArrayList<>(code.of(pattern, Flavour.DEPLOYMENT));
     if (pattern.name().equals(FAULTS_ONLY)) {
-      files.addAll(code.of(Patterns.named("etcd-kubernetes").orElseThrow(), Flavour.DEPLOYMENT));
+      files.addAll(
+          code.of(PatternRegistry.named("etcd-kubernetes").orElseThrow(), Flavour.DEPLOYMENT));
     }
     for (CodeGenerator.SourceFile file : files) {
       Path path = root.resolve(file.path());

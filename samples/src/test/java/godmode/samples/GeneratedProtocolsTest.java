@@ -3,7 +3,7 @@ package godmode.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.patterns.CodeGenerator;
-import godmode.patterns.Patterns;
+import godmode.patterns.PatternRegistry;
 import godmode.simulate.timed.fault.Fault;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.fault.FaultMix;
@@ -186,7 +186,7 @@ class GeneratedProtocolsTest {
     List<Path> sources = new ArrayList<>();
     CodeGenerator code = new CodeGenerator(packageName, 3, leftOut);
     for (CodeGenerator.SourceFile file :
-        code.of(Patterns.named(protocol.pattern).orElseThrow(), Flavour.JAVA)) {
+        code.of(PatternRegistry.named(protocol.pattern).orElseThrow(), Flavour.JAVA)) {
       if (file.path().startsWith("src/main/")) {
         sources.add(written(file.path(), file.text()));
       }

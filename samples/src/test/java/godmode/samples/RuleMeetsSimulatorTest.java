@@ -2,20 +2,20 @@ package godmode.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.design.Channel;
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Guard;
-import godmode.core.design.Link;
-import godmode.core.design.Subject;
-import godmode.core.evidence.GuardKind;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
 import godmode.core.review.CounterexampleFinder.Budget;
-import godmode.core.review.Outcome;
+import godmode.core.review.CounterexampleSearchResult;
 import godmode.core.review.Rule;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Rules;
-import godmode.core.review.SearchResult;
-import godmode.simulate.check.witness.WitnessFinder;
+import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
  * wrong; and that it is unsound exactly where a schedule shows it.
  */
 class RuleMeetsSimulatorTest {
-  private static final WitnessFinder FINDER = WitnessFinder.onClassPath();
+  private static final ScenarioCounterexampleFinder FINDER =
+      ScenarioCounterexampleFinder.onClassPath();
   private static final Budget BUDGET = Budget.ofStates(200_000);
   private static final Set<String> SWEPT = new TreeSet<>();
 
@@ -138,17 +139,17 @@ class RuleMeetsSimulatorTest {
 
   @Test
   void unfenced_lock() {
-    fences("unfenced-lock", GuardKind.LOCK);
+    fences("unfenced-lock", MutualExclusionKind.LOCK);
     agree(5, 2);
   }
 
   @Test
   void unfenced_leader() {
-    fences("unfenced-leader", GuardKind.LEADER);
+    fences("unfenced-leader", MutualExclusionKind.LEADER);
     agree(5, 2);
   }
 
-  private void fences(String rule, GuardKind kind) {
+  private void fences(String rule, MutualExclusionKind kind) {
     for (String mechanism : List.of("etcd", "redis")) {
       for (String token : List.of("none", "counter")) {
         for (String checkedBy : List.of("nothing", "orders-db")) {
@@ -434,7 +435,8 @@ class RuleMeetsSimulatorTest {
   }
 
   private void waitsFor(String by, Cluster target) {
-    Link link = Designs.of("order-service").with(Attributes.ACKNOWLEDGED_BY, by).link(target);
+    DependencyLink link =
+        Designs.of("order-service").with(Attributes.ACKNOWLEDGED_BY, by).link(target);
     meet("unacknowledged-writes", link, Designs.around(link, target));
   }
 
@@ -449,28 +451,30 @@ class RuleMeetsSimulatorTest {
         .with(Attributes.MIN_INSYNC_REPLICAS, min);
   }
 
-  private void meet(String name, Subject subject) {
+  private void meet(String name, RuleSubject subject) {
     meet(name, subject, Designs.around(subject));
   }
 
-  private void meet(String name, Subject subject, Design design) {
+  private void meet(String name, RuleSubject subject, Design design) {
     SWEPT.add(name);
-    Outcome outcome = judge(name, subject, design);
-    SearchResult search = FINDER.find(name, subject, design, BUDGET);
+    RuleOutcome outcome = judge(name, subject, design);
+    CounterexampleSearchResult search = FINDER.find(name, subject, design, BUDGET);
     boolean agreed =
         outcome.match(
-            sound -> search instanceof SearchResult.Exhausted all && !all.reached().isEmpty(),
-            unsound -> search instanceof SearchResult.Found,
+            sound ->
+                search instanceof CounterexampleSearchResult.Exhausted all
+                    && !all.reached().isEmpty(),
+            unsound -> search instanceof CounterexampleSearchResult.Found,
             undecided -> false,
             notApplicable -> false);
-    violated += outcome instanceof Outcome.Violated ? 1 : 0;
-    holds += outcome instanceof Outcome.Holds ? 1 : 0;
+    violated += outcome instanceof RuleOutcome.Violated ? 1 : 0;
+    holds += outcome instanceof RuleOutcome.Holds ? 1 : 0;
     if (!agreed) {
       disagreements.add(subject.facts() + ": " + outcome + " but " + search);
     }
   }
 
-  private static Outcome judge(String name, Subject subject, Design design) {
+  private static RuleOutcome judge(String name, RuleSubject subject, Design design) {
     Rule rule =
         Rules.onClassPath().stream()
             .filter(known -> Rules.name(known).equals(name))
@@ -480,11 +484,11 @@ class RuleMeetsSimulatorTest {
       return of.judge(cluster, design);
     } else if (rule instanceof Rule.OfWorkload of) {
       return of.judge(subject, design);
-    } else if (rule instanceof Rule.OfChannel of && subject instanceof Channel topic) {
+    } else if (rule instanceof Rule.OfChannel of && subject instanceof MessageChannel topic) {
       return of.judge(topic, design);
-    } else if (rule instanceof Rule.OfGuard of && subject instanceof Guard guard) {
+    } else if (rule instanceof Rule.OfGuard of && subject instanceof MutualExclusionGuard guard) {
       return of.judge(guard, design);
-    } else if (rule instanceof Rule.OfLink of && subject instanceof Link link) {
+    } else if (rule instanceof Rule.OfLink of && subject instanceof DependencyLink link) {
       return of.judge(link, design);
     }
     throw new AssertionError(name + " does not judge " + subject);

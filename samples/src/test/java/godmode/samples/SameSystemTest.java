@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
-import godmode.core.design.Declarations;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignBuilder;
 import godmode.core.evidence.Topology;
 import godmode.core.evidence.TopologyAssembler;
@@ -15,7 +15,7 @@ import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.failure.Writes;
-import godmode.detectors.Detectors;
+import godmode.detectors.DetectorRunner;
 import godmode.formats.MemorySnapshot;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +36,7 @@ class SameSystemTest {
   /** Compose runs on one host and drains no nodes, so only these faults mean the same there. */
   private static final Set<Fault> ANYWHERE = Set.of(Fault.MEMBER, Fault.PARTITION, Fault.RESTART);
 
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static final String KEYSPACE =
       "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};";
@@ -197,10 +197,10 @@ class SameSystemTest {
     }
     Topology topology =
         new TopologyAssembler(id -> KNOWN.byId(id).map(Technology::type))
-            .assemble(Detectors.run(snapshot, KNOWN));
+            .assemble(DetectorRunner.run(snapshot, KNOWN));
     List<StoreAnalysis> stores =
         FailureModel.of(
-            new DesignBuilder("shop", topology, Declarations.NONE, KNOWN).designs().get(0));
+            new DesignBuilder("shop", topology, DeclaredValues.NONE, KNOWN).designs().get(0));
 
     assertThat(stores).as("the stores of %s", files).hasSize(1);
     Map<Fault, String> outcomes = new TreeMap<>();

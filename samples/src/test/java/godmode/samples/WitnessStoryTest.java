@@ -3,35 +3,37 @@ package godmode.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Link;
-import godmode.core.design.Subject;
-import godmode.core.evidence.GuardKind;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
 import godmode.core.review.Counterexample;
 import godmode.core.review.CounterexampleFinder.Budget;
-import godmode.core.review.SearchResult;
-import godmode.simulate.check.witness.WitnessFinder;
+import godmode.core.review.CounterexampleSearchResult;
+import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
 import org.junit.jupiter.api.Test;
 
 /** What people read: schedules in the names and numbers of a design. */
 class WitnessStoryTest {
-  private static final WitnessFinder FINDER = WitnessFinder.onClassPath();
+  private static final ScenarioCounterexampleFinder FINDER =
+      ScenarioCounterexampleFinder.onClassPath();
 
-  private static Counterexample found(String rule, Subject subject) {
+  private static Counterexample found(String rule, RuleSubject subject) {
     return found(rule, subject, Designs.around(subject));
   }
 
-  private static Counterexample found(String rule, Subject subject, Design design) {
-    SearchResult search = FINDER.find(rule, subject, design, Budget.ofStates(200_000));
-    assertThat(search).isInstanceOf(SearchResult.Found.class);
-    Counterexample found = ((SearchResult.Found) search).counterexample();
+  private static Counterexample found(String rule, RuleSubject subject, Design design) {
+    CounterexampleSearchResult search =
+        FINDER.find(rule, subject, design, Budget.ofStates(200_000));
+    assertThat(search).isInstanceOf(CounterexampleSearchResult.Found.class);
+    Counterexample found = ((CounterexampleSearchResult.Found) search).counterexample();
     assertThat(FINDER.replay(rule, subject, design, found.token()).orElseThrow().timeline())
         .isEqualTo(found.timeline());
     return found;
   }
 
-  private static String story(String rule, Subject subject) {
+  private static String story(String rule, RuleSubject subject) {
     return found(rule, subject).timeline();
   }
 
@@ -141,7 +143,7 @@ class WitnessStoryTest {
                 "unfenced-lock",
                 Designs.of("stock-lock")
                     .with(Attributes.PURPOSE, "correctness")
-                    .guard(GuardKind.LOCK, "redis")))
+                    .guard(MutualExclusionKind.LOCK, "redis")))
         .isEqualTo(
             """
             1. redis grants the lock stock-lock to order-service-1 [grant 1: order-service-1]
@@ -166,7 +168,7 @@ class WitnessStoryTest {
                 Designs.of("scheduler")
                     .with(Attributes.FENCING_TOKEN, "revision")
                     .with(Attributes.TOKEN_CHECKED_BY, "nothing")
-                    .guard(GuardKind.LEADER, "etcd")))
+                    .guard(MutualExclusionKind.LEADER, "etcd")))
         .isEqualTo(
             """
             1. etcd grants the leadership scheduler to order-service-1 [grant 1: order-service-1]
@@ -341,19 +343,20 @@ class WitnessStoryTest {
   }
 
   private static String waiting(String by, Cluster target) {
-    Link link = Designs.of("order-service").with(Attributes.ACKNOWLEDGED_BY, by).link(target);
+    DependencyLink link =
+        Designs.of("order-service").with(Attributes.ACKNOWLEDGED_BY, by).link(target);
     return found("unacknowledged-writes", link, Designs.around(link, target)).timeline();
   }
 
   @Test
   void a_token_that_names_no_choice_is_no_schedule() {
-    Subject store = Designs.of("orders-db").with(Attributes.MEMBERS, 1).store();
+    RuleSubject store = Designs.of("orders-db").with(Attributes.MEMBERS, 1).store();
     Design design = Designs.around(store);
 
     assertThat(FINDER.replay("single-copy", store, design, "9")).isEmpty();
     assertThat(FINDER.replay("single-copy", store, design, "0").orElseThrow().ending())
         .isEqualTo("Nothing is wrong after these steps.");
     assertThat(FINDER.find("shared-database", store, design, Budget.ofStates(10)))
-        .isEqualTo(new SearchResult.NotModelled("shared-database has no model"));
+        .isEqualTo(new CounterexampleSearchResult.NotModelled("shared-database has no model"));
   }
 }

@@ -1,10 +1,10 @@
 package godmode.templates;
 
-import godmode.core.consistency.ConsistencyModel;
-import godmode.core.consistency.DataGuarantee;
-import godmode.core.consistency.StoreReplicas;
+import godmode.core.consistency.DataClassGuarantee;
+import godmode.core.consistency.StoreReplicationSummary;
+import godmode.core.consistency.SystemConsistency;
 import godmode.core.design.Cluster;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.design.Pacelc;
 import godmode.core.fact.Attribute;
@@ -24,23 +24,23 @@ import java.util.Optional;
  * @param guarantee what follows from its stores and the decisions
  */
 public record DataClass(
-    String name, List<String> stores, Facts facts, String because, DataGuarantee guarantee) {
+    String name, List<String> stores, Facts facts, String because, DataClassGuarantee guarantee) {
   public DataClass {
     stores = List.copyOf(stores);
   }
 
   /** The classes: those of the record in its order, then those proposed for other stores. */
   public static List<DataClass> of(Review review) {
-    return ConsistencyModel.of(review.designs(), review.declared()).data().stream()
+    return SystemConsistency.of(review.designs(), review.declared()).data().stream()
         .map(guarantee -> of(guarantee, review))
         .toList();
   }
 
   /** Facts are those of the first environment that has one of its stores. */
-  private static DataClass of(DataGuarantee guarantee, Review review) {
+  private static DataClass of(DataClassGuarantee guarantee, Review review) {
     String name = guarantee.data();
-    Declarations declared = review.declared();
-    List<String> stores = guarantee.stores().stream().map(StoreReplicas::store).toList();
+    DeclaredValues declared = review.declared();
+    List<String> stores = guarantee.stores().stream().map(StoreReplicationSummary::store).toList();
     List<Cluster> holders =
         review.designs().stream()
             .map(design -> stores.stream().flatMap(id -> design.cluster(id).stream()).toList())
@@ -56,10 +56,14 @@ public record DataClass(
         guarantee);
   }
 
-  private static Facts declaredFacts(String name, Declarations declared) {
+  private static Facts declaredFacts(String name, DeclaredValues declared) {
     Facts.Collector facts = Facts.about(name);
     for (Attribute<String> attribute :
-        List.of(Attributes.READS, Attributes.PARTITION, Attributes.ELSE, Attributes.CONFLICTS)) {
+        List.of(
+            Attributes.READS,
+            Attributes.PARTITION,
+            Attributes.NORMAL_OPERATION_PRIORITY,
+            Attributes.CONFLICTS)) {
       declared
           .at(DesignRecordKey.of(attribute.record(), name))
           .ifPresent(said -> facts.add(attribute, said.text(), said.origin()));

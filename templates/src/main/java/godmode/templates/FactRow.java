@@ -1,11 +1,11 @@
 package godmode.templates;
 
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Fact;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,19 +17,19 @@ import java.util.stream.Collectors;
  * @param at its location
  * @param label its origin; empty if it has none
  */
-public record FactRow(String subject, String text, Optional<Place> at, String label) {
+public record FactRow(String subject, String text, Optional<SourceLocation> at, String label) {
   /** A conclusion from other rows. */
   public static FactRow derived(String subject, String text) {
     return new FactRow(subject, text, Optional.empty(), "follows");
   }
 
   /** Something that was seen. */
-  public static FactRow seen(String subject, String text, Place at, String detector) {
+  public static FactRow seen(String subject, String text, SourceLocation at, String detector) {
     return new FactRow(subject, text, Optional.of(at), detector);
   }
 
   /** The rows for some attributes of a subject. Attributes that nothing mentions get no row. */
-  public static List<FactRow> of(Subject subject, List<Attribute<?>> attributes) {
+  public static List<FactRow> of(RuleSubject subject, List<Attribute<?>> attributes) {
     return of(subject.id(), subject.facts(), attributes);
   }
 
@@ -46,7 +46,7 @@ public record FactRow(String subject, String text, Optional<Place> at, String la
 
   /** One fact. */
   public static FactRow of(String subject, Fact<?> fact) {
-    List<Origin> origins = fact.origins();
+    List<FactOrigin> origins = fact.origins();
     return new FactRow(
         subject,
         text(fact),
@@ -68,7 +68,7 @@ public record FactRow(String subject, String text, Optional<Place> at, String la
         .collect(Collectors.joining(", "));
   }
 
-  private static String at(List<Origin> reasons) {
+  private static String at(List<FactOrigin> reasons) {
     return reasons.stream()
         .flatMap(origin -> origin.place().stream())
         .findFirst()

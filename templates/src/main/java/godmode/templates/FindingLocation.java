@@ -1,8 +1,8 @@
 package godmode.templates;
 
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.evidence.DetectionSite;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
 import java.util.Optional;
@@ -15,27 +15,27 @@ public final class FindingLocation {
    * The finding's first location. A finding about the whole system may have none; it is then placed
    * at the top of the design record, or else at the first file that defines a component.
    */
-  public static Place of(Finding finding, Review review) {
+  public static SourceLocation of(Finding finding, Review review) {
     return finding.places().stream()
         .findFirst()
         .or(() -> record(review))
         .or(() -> sighting(review))
-        .orElseGet(() -> Place.startOf(".godmode/" + review.system() + ".design.yaml"));
+        .orElseGet(() -> SourceLocation.startOf(".godmode/" + review.system() + ".design.yaml"));
   }
 
-  private static Optional<Place> record(Review review) {
+  private static Optional<SourceLocation> record(Review review) {
     return review.declared().all().values().stream()
-        .map(Declarations.Declared::origin)
+        .map(DeclaredValues.Declared::origin)
         .flatMap(origin -> origin.place().stream())
-        .map(place -> Place.startOf(place.file()))
+        .map(place -> SourceLocation.startOf(place.file()))
         .findFirst();
   }
 
-  private static Optional<Place> sighting(Review review) {
+  private static Optional<SourceLocation> sighting(Review review) {
     return review.topology().components().stream()
         .flatMap(component -> component.sightings().stream())
         .map(DetectionSite::at)
-        .map(place -> Place.startOf(place.file()))
+        .map(place -> SourceLocation.startOf(place.file()))
         .findFirst();
   }
 }

@@ -1,6 +1,6 @@
 package godmode.templates;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.Review;
 import godmode.interview.advice.DecisionContext;
 import godmode.interview.advice.DecisionTable;
@@ -16,13 +16,13 @@ public final class Recommendations {
    *
    * @param parts which parts of the design they are for; empty for all
    */
-  public static List<Recommendation> of(Review review, List<DesignPart> parts) {
+  public static List<Recommendation> of(Review review, List<ReviewSection> parts) {
     return DecisionTable.of(new DecisionContext(review.designs(), review.declared())).stream()
         .filter(it -> parts.isEmpty() || parts.stream().anyMatch(part -> isFor(it, part)))
         .toList();
   }
 
-  private static boolean isFor(Recommendation it, DesignPart part) {
+  private static boolean isFor(Recommendation it, ReviewSection part) {
     return switch (part) {
       case CAP -> List.of("replication", "consistency").contains(it.topic());
       case CONSENSUS -> it.topic().equals("placement");

@@ -3,7 +3,7 @@ package godmode.templates;
 import godmode.core.evidence.Environment;
 import godmode.core.review.Counterexample;
 import godmode.core.review.Finding;
-import godmode.core.review.ModelRun;
+import godmode.core.review.ModelCheckRun;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -25,7 +25,7 @@ public final class ReplayCommands {
    * @param set what was decided on the command line
    */
   public static String command(
-      ModelRun simulation, Map<String, String> with, Map<String, String> set) {
+      ModelCheckRun simulation, Map<String, String> with, Map<String, String> set) {
     return search(simulation.rule(), simulation.subject(), simulation.environment())
         + options(" --with ", with)
         + options(" --set ", set);

@@ -2,10 +2,10 @@ package godmode.templates;
 
 import godmode.core.design.DecisionOrigin;
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
-import godmode.core.requirement.Phrases;
+import godmode.core.fact.SourceLocation;
 import godmode.core.requirement.Requirement;
 import godmode.core.requirement.Requirements;
+import godmode.core.requirement.SharedPhrases;
 import godmode.core.review.Finding;
 import godmode.core.review.Fix;
 import godmode.core.review.Review;
@@ -31,7 +31,7 @@ public record RequirementRow(
     DecisionOrigin source,
     String have,
     String change,
-    List<Place> evidence) {
+    List<SourceLocation> evidence) {
   private static final int NAMES_SHOWN = 6;
 
   private record Key(
@@ -59,7 +59,9 @@ public record RequirementRow(
     return new RequirementRow(
         all.get(0),
         subjects,
-        Phrases.some(subjects, NAMES_SHOWN) + (several ? " must each " : " must ") + key.need(),
+        SharedPhrases.some(subjects, NAMES_SHOWN)
+            + (several ? " must each " : " must ")
+            + key.need(),
         key.source(),
         key.have(),
         key.change(),

@@ -1,15 +1,15 @@
 package godmode.templates;
 
 import godmode.core.catalog.Technology;
-import godmode.core.design.PrimaryLocations;
+import godmode.core.design.CitedLocationChooser;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.Connection;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.DetectionSite;
-import godmode.core.evidence.Presence;
+import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.Topology;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.review.Review;
 import java.util.List;
@@ -37,7 +37,9 @@ public final class StoreDescription {
         .cluster()
         .technology()
         .map(Technology::name)
-        .map(name -> component.recognized() == Directness.STATED ? name : name + " or compatible")
+        .map(
+            name ->
+                component.recognized() == InferenceLevel.STATED ? name : name + " or compatible")
         .orElse(store.cluster().type().word().replace('-', ' '));
   }
 
@@ -48,16 +50,18 @@ public final class StoreDescription {
 
   /** Whether only a client library shows it. */
   public boolean isOnlyImported() {
-    return component.presence() == Presence.USED;
+    return component.presence() == ExistenceEvidenceKind.USED;
   }
 
   /** The main place that defines it. */
-  public Optional<Place> definition() {
+  public Optional<SourceLocation> definition() {
     return store.analysis().members().evidence().stream()
-        .min(PrimaryLocations.FIRST)
+        .min(CitedLocationChooser.FIRST)
         .or(
             () ->
-                component.sightings().stream().map(DetectionSite::at).min(PrimaryLocations.FIRST));
+                component.sightings().stream()
+                    .map(DetectionSite::at)
+                    .min(CitedLocationChooser.FIRST));
   }
 
   /** Who has its address or uses it in code. */
@@ -78,12 +82,12 @@ public final class StoreDescription {
   }
 
   /** Where a user is given its address; empty if the connection is only inferred. */
-  public Optional<Place> address(String user) {
-    return connections(user).flatMap(it -> it.addresses().stream()).min(PrimaryLocations.FIRST);
+  public Optional<SourceLocation> address(String user) {
+    return connections(user).flatMap(it -> it.addresses().stream()).min(CitedLocationChooser.FIRST);
   }
 
   /** Where the files of a user refer to its product, as a client library does. */
-  public Optional<Place> reference(String user) {
+  public Optional<SourceLocation> reference(String user) {
     return connections(user)
         .filter(it -> it.kind() != ConnectionKind.DEPENDENCY || !it.protocol().isEmpty())
         .flatMap(
@@ -92,7 +96,7 @@ public final class StoreDescription {
                     .map(DetectionSite::at)
                     .filter(at -> !it.addresses().contains(at)))
         .filter(at -> definition().filter(own -> own.file().equals(at.file())).isEmpty())
-        .min(PrimaryLocations.FIRST);
+        .min(CitedLocationChooser.FIRST);
   }
 
   private Stream<Connection> connections(String user) {

@@ -43,7 +43,9 @@ public final class SuggestedEdit {
                   + file.get(last).substring(offset(file.get(last), edit.end().column()));
       added.lines().forEach(line -> diff.add("+" + line));
     }
-    return diff.size() > LINES_MAX ? List.of() : diff.stream().map(UntrustedText::line).toList();
+    return diff.size() > LINES_MAX
+        ? List.of()
+        : diff.stream().map(UntrustedTextEscaper::line).toList();
   }
 
   private static int offset(String line, int column) {

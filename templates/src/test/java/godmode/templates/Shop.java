@@ -1,33 +1,33 @@
 package godmode.templates;
 
-import godmode.core.design.Channel;
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Guard;
-import godmode.core.design.Link;
-import godmode.core.design.Operation;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.MutualExclusionGuard;
 import godmode.core.design.Service;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Connection;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.DetectionSite;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.GuardKind;
-import godmode.core.evidence.Platform;
-import godmode.core.evidence.Presence;
-import godmode.core.evidence.SystemClassification;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.MutualExclusionKind;
+import godmode.core.evidence.SourceFileKind;
 import godmode.core.evidence.TopicDefinition;
 import godmode.core.evidence.Topology;
 import godmode.core.evidence.UnreadInput;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Confidence;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Acceptance;
 import godmode.core.review.AcceptedFinding;
 import godmode.core.review.ChecklistItem;
@@ -35,13 +35,13 @@ import godmode.core.review.ChecklistRow;
 import godmode.core.review.Counterexample;
 import godmode.core.review.Finding;
 import godmode.core.review.MissingFact;
-import godmode.core.review.Notice;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.PassedModelCheck;
 import godmode.core.review.Review;
+import godmode.core.review.RunNotice;
 import godmode.core.review.Severity;
 import godmode.core.review.SupportingFact;
-import godmode.core.review.UndecidedRow;
+import godmode.core.review.UndecidedRuleResult;
 import godmode.core.review.Verdict;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public record Shop(String system, String store) {
   /** The review with these declared as well: path, text, path, text. */
   public static Review declaring(String... pathsAndTexts) {
     Review review = review();
-    Map<String, Declarations.Declared> all = new LinkedHashMap<>(review.declared().all());
+    Map<String, DeclaredValues.Declared> all = new LinkedHashMap<>(review.declared().all());
     for (int i = 0; i < pathsAndTexts.length; i += 2) {
       declare(all, 40 + i, pathsAndTexts[i], pathsAndTexts[i + 1]);
     }
@@ -77,7 +77,7 @@ public record Shop(String system, String store) {
         review.system(),
         review.topology(),
         review.designs(),
-        Declarations.of(all),
+        DeclaredValues.of(all),
         review.verdict(),
         review.checklist(),
         review.findings(),
@@ -105,7 +105,7 @@ public record Shop(String system, String store) {
         findings(),
         List.of(accepted()),
         List.of(
-            new UndecidedRow(
+            new UndecidedRuleResult(
                 "unclean-election",
                 "kafka",
                 List.of(ENV),
@@ -115,12 +115,12 @@ public record Shop(String system, String store) {
         open(),
         List.of(),
         List.of(tried()),
-        List.of(new Notice("detector gradle stopped early", false)));
+        List.of(new RunNotice("detector gradle stopped early", false)));
   }
 
   private Topology topology() {
     return new Topology(
-        new SystemClassification("event-driven", "1 service and a Kafka broker"),
+        new ArchitectureStyle("event-driven", "1 service and a Kafka broker"),
         List.of(
             component("gateway", ComponentType.GATEWAY, "nginx", 1, 3, List.of()),
             component(
@@ -141,7 +141,8 @@ public record Shop(String system, String store) {
         List.of(ENV),
         List.of(
             new UnreadInput(
-                new Place("charts/a.yaml", 3, 1), "Helm expression with no value for " + store)));
+                new SourceLocation("charts/a.yaml", 3, 1),
+                "Helm expression with no value for " + store)));
   }
 
   private static Component component(
@@ -155,10 +156,10 @@ public record Shop(String system, String store) {
         List.of(id),
         type,
         Optional.of(technology),
-        Presence.DEPLOYED,
+        ExistenceEvidenceKind.DEPLOYED,
         members,
         new TreeMap<>(Map.of(ENV, facts.facts())),
-        new TreeMap<>(Map.of(ENV, List.of(Platform.COMPOSE))),
+        new TreeMap<>(Map.of(ENV, List.of(SourceFileKind.COMPOSE))),
         List.of(seen(COMPOSE, line, "compose")));
   }
 
@@ -188,12 +189,12 @@ public record Shop(String system, String store) {
             .add(Attributes.REPLICATION_STYLE, "single-leader", declaredAt(11))
             .add(Attributes.READS, "latest", declaredAt(4))
             .add(Attributes.PARTITION, "refuse", declaredAt(5))
-            .add(Attributes.ELSE, "consistency", declaredAt(6))
+            .add(Attributes.NORMAL_OPERATION_PRIORITY, "consistency", declaredAt(6))
             .facts();
     return new Design(
         system,
         ENV,
-        new SystemClassification("event-driven", "1 service and a Kafka broker"),
+        new ArchitectureStyle("event-driven", "1 service and a Kafka broker"),
         List.of(
             cluster(
                 "kafka", ComponentType.BROKER, List.of("k1", "k2", "k3", "k4"), "events", kafka),
@@ -202,32 +203,35 @@ public record Shop(String system, String store) {
             service("gateway", ComponentType.GATEWAY, 1, 4),
             service("order-service", ComponentType.SERVICE, 2, 35)),
         List.of(
-            new Channel(
+            new MessageChannel(
                 "orders",
                 cluster("kafka", ComponentType.BROKER, List.of(), "events", kafka),
                 channelFacts())),
         List.of(
-            new Guard(
+            new MutualExclusionGuard(
                 "stock-lock",
-                GuardKind.LOCK,
+                MutualExclusionKind.LOCK,
                 "order-service",
                 Optional.empty(),
                 Facts.about("stock-lock")
                     .add(
                         Attributes.MECHANISM,
                         "redis",
-                        new Origin.Detected(
-                            new Place("order/Stock.java", 21, 5), "locks", Directness.INFERRED))
+                        new FactOrigin.Detected(
+                            new SourceLocation("order/Stock.java", 21, 5),
+                            "locks",
+                            InferenceLevel.INFERRED))
                     .facts())),
         List.of(
-            new Operation(
+            new BusinessOperation(
                 "reserve-stock",
                 "orders",
                 Facts.about("reserve-stock")
                     .add(Attributes.CONSISTENCY, "linearizable", declaredAt(9))
                     .facts())),
         List.of(
-            new Link("order-service", store, ConnectionKind.DATA, "postgresql", Facts.none(store))),
+            new DependencyLink(
+                "order-service", store, ConnectionKind.DATA, "postgresql", Facts.none(store))),
         Facts.about(system).add(Attributes.SHARDING_STRATEGY, "none", declaredAt(15)).facts());
   }
 
@@ -251,12 +255,13 @@ public record Shop(String system, String store) {
         .add(
             Attributes.PARTITIONS,
             12,
-            new Origin.Detected(new Place("kafka/topics.yml", 3, 7), "topics", Directness.STATED))
+            new FactOrigin.Detected(
+                new SourceLocation("kafka/topics.yml", 3, 7), "topics", InferenceLevel.STATED))
         .facts();
   }
 
-  private static Declarations declared() {
-    Map<String, Declarations.Declared> all = new LinkedHashMap<>();
+  private static DeclaredValues declared() {
+    Map<String, DeclaredValues.Declared> all = new LinkedHashMap<>();
     declare(all, 2, "system.purpose", "takes orders");
     declare(all, 3, "system.topology", "single-region");
     declare(all, 4, "data.orders.reads", "latest");
@@ -269,12 +274,12 @@ public record Shop(String system, String store) {
     declare(all, 16, "sharding.because", "one node suffices until 2028");
     declare(all, 18, "failure-modes.kafka.impact", "orders wait in the outbox");
     declare(all, 19, "failure-modes.kafka.rto", "5m");
-    return Declarations.of(all);
+    return DeclaredValues.of(all);
   }
 
   private static void declare(
-      Map<String, Declarations.Declared> all, int line, String path, String text) {
-    all.put(path, new Declarations.Declared(text, declaredAt(line)));
+      Map<String, DeclaredValues.Declared> all, int line, String path, String text) {
+    all.put(path, new DeclaredValues.Declared(text, declaredAt(line)));
   }
 
   private static List<ChecklistRow> checklist() {
@@ -340,7 +345,7 @@ public record Shop(String system, String store) {
             List.of(Environment.PRODUCTION, Environment.named("eu")),
             List.of(
                 ground("members = 4", detected(13)),
-                ground("members = 4", new Origin.Answered("q"))),
+                ground("members = 4", new FactOrigin.Answered("q"))),
             "f2"));
   }
 
@@ -369,7 +374,7 @@ public record Shop(String system, String store) {
             "a restart takes 2s",
             "team-edge",
             Optional.of(LocalDate.of(2027, 1, 31)),
-            new Place(".godmode/accepted.yaml", 2, 3)));
+            new SourceLocation(".godmode/accepted.yaml", 2, 3)));
   }
 
   private List<OpenDecision> open() {
@@ -396,20 +401,21 @@ public record Shop(String system, String store) {
         path, attribute, about, List.of(subject), List.of("undecided-cap"), List.of(item));
   }
 
-  private static SupportingFact ground(String text, Origin origin) {
+  private static SupportingFact ground(String text, FactOrigin origin) {
     return new SupportingFact(text, origin);
   }
 
-  private static Origin detected(int line) {
-    return new Origin.Detected(new Place(COMPOSE, line, 5), "compose", Directness.STATED);
+  private static FactOrigin detected(int line) {
+    return new FactOrigin.Detected(
+        new SourceLocation(COMPOSE, line, 5), "compose", InferenceLevel.STATED);
   }
 
-  private static Origin declaredAt(int line) {
-    return new Origin.Declared(new Place(".godmode/shop.design.yaml", line, 3));
+  private static FactOrigin declaredAt(int line) {
+    return new FactOrigin.Declared(new SourceLocation(".godmode/shop.design.yaml", line, 3));
   }
 
   private static DetectionSite seen(String file, int line, String detector) {
-    return new DetectionSite(new Place(file, line, 3), detector);
+    return new DetectionSite(new SourceLocation(file, line, 3), detector);
   }
 
   /** How a read misses a write, in five steps of which two are alike. */

@@ -1,12 +1,12 @@
 package godmode.templates;
 
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Connection;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.Presence;
-import godmode.core.evidence.SystemClassification;
+import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Facts;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public final class Town {
       town.connection("service-" + i, "service-" + (i % services + 1), ConnectionKind.CALL);
     }
     return new Topology(
-        new SystemClassification("microservices", services + " services"),
+        new ArchitectureStyle("microservices", services + " services"),
         town.components,
         town.connections,
         List.of(),
@@ -51,7 +51,7 @@ public final class Town {
             List.of(id),
             type,
             Optional.empty(),
-            Presence.DEPLOYED,
+            ExistenceEvidenceKind.DEPLOYED,
             List.of(),
             new TreeMap<>(),
             new TreeMap<>(),

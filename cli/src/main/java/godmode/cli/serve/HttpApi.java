@@ -38,7 +38,7 @@ final class HttpApi extends Handler.Abstract {
   private final ServerSettings settings;
   private final AccessControl guard;
   private final RequestExecutor work;
-  private final SlowConnections slow;
+  private final SlowConnectionCloser slow;
   private final Consumer<Throwable> defects;
 
   /** A response body and its media type. */
@@ -48,7 +48,7 @@ final class HttpApi extends Handler.Abstract {
       Operations operations,
       ServerSettings settings,
       RequestExecutor work,
-      SlowConnections slow,
+      SlowConnectionCloser slow,
       Consumer<Throwable> defects) {
     this.slow = slow;
     this.settings = settings;
@@ -59,7 +59,7 @@ final class HttpApi extends Handler.Abstract {
     String api = RequestJson.write(OpenApi.of(operations));
     documents.put(ROOT + "openapi.json", new Document(JSON, api));
     documents.put(ROOT + "health", new Document(JSON, "{\"status\": \"ok\"}\n"));
-    documents.put("/", new Document("text/html; charset=utf-8", TrialPage.TEXT));
+    documents.put("/", new Document("text/html; charset=utf-8", ApiPlaygroundPage.TEXT));
   }
 
   /** The path of an operation. */
@@ -116,7 +116,7 @@ final class HttpApi extends Handler.Abstract {
       Request request, Response response, int status, Document answer, Callback callback) {
     response.getHeaders().put("X-Content-Type-Options", "nosniff");
     response.getHeaders().put("Cache-Control", "no-store");
-    response.getHeaders().put("Content-Security-Policy", TrialPage.POLICY);
+    response.getHeaders().put("Content-Security-Policy", ApiPlaygroundPage.POLICY);
     byte[] bytes = answer.text().getBytes(StandardCharsets.UTF_8);
     response.setStatus(status);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, answer.type());

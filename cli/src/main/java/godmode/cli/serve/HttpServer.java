@@ -19,7 +19,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /** Serves the operations over HTTP until it is closed. */
 public final class HttpServer implements AutoCloseable {
   /** A request blocks a thread, so every connection can have one. */
-  private static final int THREADS = SlowConnections.CONNECTIONS_MAX + 16;
+  private static final int THREADS = SlowConnectionCloser.CONNECTIONS_MAX + 16;
 
   private static final int HEADER_BYTES = 16 << 10;
   private static final Duration IDLE = Duration.ofSeconds(15);
@@ -62,9 +62,9 @@ public final class HttpServer implements AutoCloseable {
     connector.setPort(settings.port());
     connector.setIdleTimeout(IDLE.toMillis());
     server.addConnector(connector);
-    connector.setAcceptQueueSize(SlowConnections.CONNECTIONS_MAX);
-    server.addBean(new NetworkConnectionLimit(SlowConnections.CONNECTIONS_MAX, connector));
-    SlowConnections slow = new SlowConnections(settings.bodyTime());
+    connector.setAcceptQueueSize(SlowConnectionCloser.CONNECTIONS_MAX);
+    server.addBean(new NetworkConnectionLimit(SlowConnectionCloser.CONNECTIONS_MAX, connector));
+    SlowConnectionCloser slow = new SlowConnectionCloser(settings.bodyTime());
     connector.addEventListener(slow);
     server.setErrorHandler(HttpApi::protocolError);
     RequestExecutor work = new RequestExecutor(settings);
@@ -76,10 +76,10 @@ public final class HttpServer implements AutoCloseable {
     return started;
   }
 
-  private void sweep(SlowConnections slow) {
+  private void sweep(SlowConnectionCloser slow) {
     slow.sweep();
     if (server.isRunning()) {
-      server.getScheduler().schedule(() -> sweep(slow), SlowConnections.SWEEP_INTERVAL);
+      server.getScheduler().schedule(() -> sweep(slow), SlowConnectionCloser.SWEEP_INTERVAL);
     }
   }
 

@@ -1,7 +1,7 @@
 package godmode.cli.serve;
 
 import godmode.engine.CatalogTables;
-import godmode.engine.DesignFile;
+import godmode.engine.StandaloneDesignRecord;
 import godmode.engine.UserError;
 import godmode.engine.operation.ExplainResponse;
 import godmode.engine.operation.Operations;
@@ -88,7 +88,7 @@ final class McpResources {
 
   private String designRecord() {
     try {
-      return DesignFile.text(workspace.root())
+      return StandaloneDesignRecord.text(workspace.root())
           .orElse("# There is no design record yet; the tool 'answer' can write one.\n");
     } catch (UserError several) {
       return "# " + several.getMessage() + "\n";

@@ -66,7 +66,7 @@ public final class McpService {
             .tools(operations.all().stream().map(McpService::tool).toList())
             .resources(resources.listed())
             .resourceTemplates(resources.templates())
-            .prompts(McpInterview.of(operations))
+            .prompts(McpInterviewPrompt.of(operations))
             .build();
     streams.await();
     server.closeGracefully();

@@ -91,7 +91,7 @@ class HttpProtocolTest {
   void stalled_connections_give_way_to_a_prompt_client() throws IOException {
     List<Socket> stalled = new ArrayList<>();
     try (HttpServer server = Interfaces.server(root, Optional.empty())) {
-      for (int i = 0; i < SlowConnections.CONNECTIONS_MAX; i++) {
+      for (int i = 0; i < SlowConnectionCloser.CONNECTIONS_MAX; i++) {
         stalled.add(connect(server, i % 2 == 0 ? HEALTH + "\r\nX: " : POST_START));
       }
       assertThat(Interfaces.send(server.address(), Duration.ofSeconds(8), HEALTH, "").status())

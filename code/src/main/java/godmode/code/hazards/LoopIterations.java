@@ -37,7 +37,7 @@ final class LoopIterations {
     this.changed = new HashSet<>(counted);
     changed.removeAll(targets(tried, LoopIterations::changes));
     changed.addAll(targets(attempt.parts(AstNode.Kind.CATCH), LoopIterations::changes));
-    changed.removeIf(RetryNames::isLimit);
+    changed.removeIf(RetryNameClassifier::isLimit);
   }
 
   private static Set<String> targets(List<AstNode> parts, Predicate<AstNode> assignment) {
@@ -85,7 +85,7 @@ final class LoopIterations {
   boolean isAnother() {
     return values.definitionsBefore(tried, attempt.at()).stream()
             .anyMatch(part -> part.mentions(changed))
-        || loop.any(RetryNames::isNext)
+        || loop.any(RetryNameClassifier::isNext)
         || loop.any(piece -> piece.is(AstNode.Kind.BLOCK, "[]") && piece.last().mentions(counted));
   }
 
@@ -95,8 +95,8 @@ final class LoopIterations {
    */
   boolean isToldCount(AstNode piece) {
     return piece.is(AstNode.Kind.CALL)
-        && !RetryNames.speaksOfPause(piece)
-        && !RetryNames.isTold(piece)
+        && !RetryNameClassifier.speaksOfPause(piece)
+        && !RetryNameClassifier.isTold(piece)
         && piece.arguments().stream().anyMatch(given -> given.mentions(counted));
   }
 
@@ -106,7 +106,7 @@ final class LoopIterations {
         piece ->
             switch (piece.kind()) {
               case NAME, FIELD -> isLimit(piece.text());
-              case CALL -> RetryNames.isLimit(piece.text());
+              case CALL -> RetryNameClassifier.isLimit(piece.text());
               default -> false;
             });
   }
@@ -120,7 +120,7 @@ final class LoopIterations {
             && !variable.equals(variable.toUpperCase(Locale.ROOT));
     return counted.contains(variable)
         || (set.isEmpty()
-            ? !isType && RetryNames.isLimit(variable)
+            ? !isType && RetryNameClassifier.isLimit(variable)
             : set.stream()
                 .flatMap(value -> value.last().all(AstNode.Kind.BINARY).stream())
                 .anyMatch(one -> !one.mentions(variable) && isLimit(one)));

@@ -42,7 +42,9 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
     Optional<AstNode> call =
         attempt.tryBody().stream().flatMap(part -> part.first(this::isWork).stream()).findFirst();
     boolean insists = rounds.countsFailures();
-    if (call.isEmpty() || RetryNames.isOfPeople(loop) || (!insists && rounds.isAnother())) {
+    if (call.isEmpty()
+        || RetryNameClassifier.isOfPeople(loop)
+        || (!insists && rounds.isAnother())) {
       return Optional.empty();
     }
     Set<Integer> ways = new PathAnalysis(this).through(loop.last(), Set.of(0));
@@ -60,12 +62,12 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
                 way -> has(way, DONE) && has(way, ENDED | PathAnalysis.BROKEN | PathAnalysis.OUT));
     boolean limited =
         condition
-                .filter(asked -> rounds.isLimit(asked) || asked.any(RetryNames::mayLimit))
+                .filter(asked -> rounds.isLimit(asked) || asked.any(RetryNameClassifier::mayLimit))
                 .isPresent()
             || failed.stream().allMatch(way -> has(way, LIMITED))
             || (insists && rounds.comparesFailures());
     boolean pausing =
-        RetryNames.catchesOnlyTimeouts(attempt)
+        RetryNameClassifier.catchesOnlyTimeouts(attempt)
             || head().anyMatch(pauses)
             || failed.stream().anyMatch(way -> has(way, PAUSED));
     boolean spins = !limited && !pausing && isServing();
@@ -76,10 +78,10 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
 
   /** Whether the loop only repeats one remote exchange for the lifetime of its thread. */
   private boolean isServing() {
-    return condition.stream().allMatch(RetryNames::isOfLife)
-        && RetryNames.catchesOutages(attempt)
+    return condition.stream().allMatch(RetryNameClassifier::isOfLife)
+        && RetryNameClassifier.catchesOutages(attempt)
         && attempt.parts(AstNode.Kind.CATCH).stream()
-            .noneMatch(handler -> handler.any(RetryNames::stops))
+            .noneMatch(handler -> handler.any(RetryNameClassifier::stops))
         && attempt.tryBody().stream()
             .noneMatch(part -> part.any(end -> end.is(AstNode.Kind.RETURN, AstNode.Kind.BREAK)))
         && loop.last().all(this::isWork).stream().allMatch(attempt::has);
@@ -144,7 +146,7 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
   @Override
   public boolean isCaught(AstNode tried, AstNode handler) {
     return tried.equals(attempt)
-        && Stream.of(handler.type().split("\\|", -1)).anyMatch(RetryNames::isFault);
+        && Stream.of(handler.type().split("\\|", -1)).anyMatch(RetryNameClassifier::isFault);
   }
 
   @Override
@@ -154,10 +156,10 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
 
   @Override
   public boolean isEnd(AstNode statement) {
-    return RetryNames.isEnd(statement);
+    return RetryNameClassifier.isEnd(statement);
   }
 
   private boolean isWork(AstNode piece) {
-    return RetryNames.isWork(piece, pauses);
+    return RetryNameClassifier.isWork(piece, pauses);
   }
 }

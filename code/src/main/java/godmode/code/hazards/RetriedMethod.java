@@ -31,19 +31,21 @@ final class RetriedMethod {
   private Optional<RetryLoops.RetryLoop> repeated(AstNode attempt) {
     Optional<AstNode> handler =
         attempt.parts(AstNode.Kind.CATCH).stream()
-            .filter(part -> RetryNames.isFault(part.type()))
+            .filter(part -> RetryNameClassifier.isFault(part.type()))
             .filter(part -> part.any(this::isAgain))
             .findFirst();
-    if (handler.isEmpty() || RetryNames.isOfPeople(method.body()) || isAnother(handler.get())) {
+    if (handler.isEmpty()
+        || RetryNameClassifier.isOfPeople(method.body())
+        || isAnother(handler.get())) {
       return Optional.empty();
     }
     boolean pausing =
         method.body().any(pauses)
             || method.body().any(this::delays)
-            || RetryNames.catchesOnlyTimeouts(attempt);
+            || RetryNameClassifier.catchesOnlyTimeouts(attempt);
     return attempt
         .part(0)
-        .first(piece -> RetryNames.isWork(piece, pauses))
+        .first(piece -> RetryNameClassifier.isWork(piece, pauses))
         .map(call -> new RetryLoops.RetryLoop(attempt, call, isLimited(handler.get()), pausing));
   }
 
@@ -58,7 +60,7 @@ final class RetriedMethod {
   }
 
   private boolean isSame(AstNode given, String parameter) {
-    return RetryNames.isLimit(parameter)
+    return RetryNameClassifier.isLimit(parameter)
         ? given.mentions(parameter)
         : given.is(AstNode.Kind.NAME)
             && given.text().equals(parameter)
@@ -67,15 +69,17 @@ final class RetriedMethod {
 
   /** A handler that picks another server, or sets something that the next attempt uses. */
   private boolean isAnother(AstNode handler) {
-    return method.body().any(RetryNames::isNext)
+    return method.body().any(RetryNameClassifier::isNext)
         || handler.any(
-            piece -> piece.is(AstNode.Kind.ASSIGN) && !RetryNames.isLimit(piece.part(0).text()));
+            piece ->
+                piece.is(AstNode.Kind.ASSIGN)
+                    && !RetryNameClassifier.isLimit(piece.part(0).text()));
   }
 
   /** {@code timer.schedule(() -> send(order), …)}. */
   private boolean delays(AstNode call) {
     return call.is(AstNode.Kind.CALL)
-        && !RetryNames.runsAtOnce(call)
+        && !RetryNameClassifier.runsAtOnce(call)
         && call.arguments().stream()
             .anyMatch(
                 task -> task.is(AstNode.Kind.LAMBDA, AstNode.Kind.NEW) && task.any(this::isAgain));
@@ -92,6 +96,6 @@ final class RetriedMethod {
 
   private static boolean isCount(AstNode piece) {
     return ArithmeticExpressions.isArithmetic(piece)
-        || (!piece.is(AstNode.Kind.TEXT) && RetryNames.isLimit(piece.text()));
+        || (!piece.is(AstNode.Kind.TEXT) && RetryNameClassifier.isLimit(piece.text()));
   }
 }

@@ -34,10 +34,10 @@ public final class RetryLoops {
     if (method.body().has(AstNode.Kind.CATCH)) {
       Predicate<AstNode> pauses =
           call ->
-              RetryNames.isPause(call)
+              RetryNameClassifier.isPause(call)
                   || (call.isOwnCall()
                       && type.methods(call.text(), call.arguments().size()).stream()
-                          .anyMatch(own -> own.body().any(RetryNames::isPause)));
+                          .anyMatch(own -> own.body().any(RetryNameClassifier::isPause)));
       for (AstNode loop :
           method.body().all(piece -> piece.is(AstNode.Kind.LOOP) && !piece.text().equals("each"))) {
         attempts(loop).stream()

@@ -1,6 +1,6 @@
 package godmode.code.program;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param values by attribute; texts, and the names of classes such as {@code Sink}
  * @param at where it begins
  */
-public record AnnotationUse(String name, Map<String, List<StringValue>> values, Place at) {
+public record AnnotationUse(String name, Map<String, List<StringValue>> values, SourceLocation at) {
   public AnnotationUse {
     values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
   }

@@ -1,6 +1,6 @@
 package godmode.code.program;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 
 /**
@@ -12,7 +12,8 @@ import java.util.List;
  * @param arguments one for each, known or not
  * @param at where the method's name stands
  */
-public record Invocation(String receiver, String method, List<StringValue> arguments, Place at) {
+public record Invocation(
+    String receiver, String method, List<StringValue> arguments, SourceLocation at) {
   public Invocation {
     arguments = List.copyOf(arguments);
   }

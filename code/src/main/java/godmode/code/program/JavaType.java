@@ -2,7 +2,7 @@ package godmode.code.program;
 
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.Declaration.Kind;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +35,8 @@ public record JavaType(
     List<String> supertypes,
     List<Variable> fields,
     List<Method> methods,
-    Map<Place, StringValue> values,
-    Place at)
+    Map<SourceLocation, StringValue> values,
+    SourceLocation at)
     implements Annotated {
 
   /**
@@ -50,7 +50,7 @@ public record JavaType(
       boolean isStatic,
       List<AnnotationUse> annotations,
       AstNode value,
-      Place at)
+      SourceLocation at)
       implements Annotated {}
 
   /**
@@ -67,7 +67,7 @@ public record JavaType(
       boolean isStatic,
       List<AnnotationUse> annotations,
       AstNode body,
-      Place at)
+      SourceLocation at)
       implements Annotated {
 
     /** Two methods are equal if they have the same location. */

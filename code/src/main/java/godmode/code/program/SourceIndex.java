@@ -20,29 +20,29 @@ final class SourceIndex {
 
   private static final Pattern PACKAGE = Pattern.compile("^([a-z_][\\w$]*\\.)+");
 
-  private final Map<String, List<ScannedSource>> byType;
+  private final Map<String, List<KeywordScanResult>> byType;
   private final Map<String, Optional<JavaFile>> parsed = new ConcurrentHashMap<>();
   private final Map<String, List<NameBindings>> constants = new ConcurrentHashMap<>();
 
-  SourceIndex(List<ScannedSource> sources) {
-    byType = sources.stream().collect(Collectors.groupingBy(ScannedSource::type));
+  SourceIndex(List<KeywordScanResult> sources) {
+    byType = sources.stream().collect(Collectors.groupingBy(KeywordScanResult::type));
   }
 
   /** The tree of a file, cached only if other files needed it; empty if it is not valid Java. */
-  Optional<JavaFile> parse(ScannedSource source) {
+  Optional<JavaFile> parse(KeywordScanResult source) {
     Optional<JavaFile> known = parsed.get(source.file().path());
     return known != null ? known : JavaFile.parse(source.file().path(), source.text());
   }
 
   /** The types of a file. */
-  List<NameBindings> types(ScannedSource source) {
+  List<NameBindings> types(KeywordScanResult source) {
     Optional<JavaFile> file = parse(source);
     parsed.put(source.file().path(), file);
     return file.map(tree -> NameBindings.ofTypes(tree, source.folder())).orElse(List.of());
   }
 
   /** The files that are named after a type. */
-  List<ScannedSource> named(String type) {
+  List<KeywordScanResult> named(String type) {
     return byType.getOrDefault(type, List.of());
   }
 
@@ -94,7 +94,7 @@ final class SourceIndex {
     return near.isEmpty() ? all : near;
   }
 
-  private List<NameBindings> withConstants(ScannedSource source) {
+  private List<NameBindings> withConstants(KeywordScanResult source) {
     return constants.computeIfAbsent(
         source.file().path(),
         path -> DECLARING.matcher(source.text()).find() ? types(source) : List.of());

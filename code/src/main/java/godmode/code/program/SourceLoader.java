@@ -28,14 +28,15 @@ public final class SourceLoader {
   public static List<JavaSource> read(
       List<Candidate> files, ParallelWorkers workers, Consumer<String> unread) {
     // Each file is scanned and parsed independently, and the order is preserved.
-    List<ScannedSource> sources =
-        workers.map(files, each -> ScannedSource.of(each.file(), each.folder()));
+    List<KeywordScanResult> sources =
+        workers.map(files, each -> KeywordScanResult.of(each.file(), each.folder()));
     SourceIndex index = new SourceIndex(sources);
-    List<ScannedSource> bound = sources.stream().filter(ScannedSource::bound).toList();
-    StringEvaluator texts = new StringEvaluator(index, Optional.of(new BoundTypes(index, bound)));
+    List<KeywordScanResult> bound = sources.stream().filter(KeywordScanResult::bound).toList();
+    StringEvaluator texts =
+        new StringEvaluator(index, Optional.of(new ConfigurationPropertyTypes(index, bound)));
     List<JavaSource> found = new ArrayList<>();
-    SupportingSources inherited = new SupportingSources(sources);
-    List<ScannedSource> worth = sources.stream().filter(ScannedSource::isTelling).toList();
+    IndirectlyNeededSources inherited = new IndirectlyNeededSources(sources);
+    List<KeywordScanResult> worth = sources.stream().filter(KeywordScanResult::isTelling).toList();
     while (!worth.isEmpty()) {
       List<Optional<JavaSource>> parsed = workers.map(worth, each -> read(each, texts));
       for (int i = 0; i < parsed.size(); i++) {
@@ -50,7 +51,7 @@ public final class SourceLoader {
     return found;
   }
 
-  private static Optional<JavaSource> read(ScannedSource source, StringEvaluator texts) {
+  private static Optional<JavaSource> read(KeywordScanResult source, StringEvaluator texts) {
     try {
       return texts
           .index()

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param bound empty while the configuration-bound types are still being collected
  */
-record StringEvaluator(SourceIndex index, Optional<BoundTypes> bound) {
+record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> bound) {
   private static final int DEPTH_MAX = 20;
   private static final int LENGTH_MAX = 2000;
   private static final Pattern FORMAT = Pattern.compile("%(?:\\d+\\$)?[-#+ 0,(]*\\d*[a-zA-Z]");
@@ -63,7 +63,7 @@ record StringEvaluator(SourceIndex index, Optional<BoundTypes> bound) {
     Declaration variable = declared.variable();
     return !variable.is(Declaration.Kind.PARAMETER)
         && !variable.has("final")
-        && variable.annotation(Placeholders.ANNOTATIONS).isEmpty()
+        && variable.annotation(ConfigurationPlaceholders.ANNOTATIONS).isEmpty()
         && declared.names().assigned(variable.name()) > (variable.hasBody() ? 0 : 1);
   }
 
@@ -145,9 +145,10 @@ record StringEvaluator(SourceIndex index, Optional<BoundTypes> bound) {
   private String declared(NameBindings.Declared declared, Budget reach) {
     Declaration variable = declared.variable();
     NameBindings names = declared.names();
-    Optional<AstNode> injected = variable.annotation(Placeholders.ANNOTATIONS);
+    Optional<AstNode> injected = variable.annotation(ConfigurationPlaceholders.ANNOTATIONS);
     if (injected.isPresent()) {
-      return Placeholders.injected(injected.get(), value -> of(value, names, reach.deeper()));
+      return ConfigurationPlaceholders.injected(
+          injected.get(), value -> of(value, names, reach.deeper()));
     }
     boolean isMember = names.owner().isType() && !variable.is(Declaration.Kind.LOCAL);
     Optional<String> filled =
@@ -180,8 +181,8 @@ record StringEvaluator(SourceIndex index, Optional<BoundTypes> bound) {
     return read.is(AstNode.Kind.CALL) ? JavaNames.property(read.text()) : read.text();
   }
 
-  private static Optional<BoundTypes.Bound> holder(
-      BoundTypes types, AstNode read, NameBindings names) {
+  private static Optional<ConfigurationPropertyTypes.Bound> holder(
+      ConfigurationPropertyTypes types, AstNode read, NameBindings names) {
     if (!read.is(AstNode.Kind.FIELD, AstNode.Kind.CALL) || read.parts().size() > 1) {
       return Optional.empty();
     }
@@ -206,7 +207,7 @@ record StringEvaluator(SourceIndex index, Optional<BoundTypes> bound) {
       return StringValue.UNKNOWN;
     }
     // A call chain builds on its root, so the host stays the same.
-    return Placeholders.asked(call, names, inner)
+    return ConfigurationPlaceholders.asked(call, names, inner)
         .or(() -> property(call, names))
         .or(() -> Optional.of(inner.apply(on)).filter(start -> start.contains("://")))
         .orElse(StringValue.UNKNOWN);

@@ -1,6 +1,6 @@
 package godmode.code.program;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /**
  * The statically known value of a string expression, with constants, fields, local variables and
@@ -10,7 +10,7 @@ import godmode.core.fact.Place;
  * @param text with {@code {}} for every part that is only known at run time
  * @param at the location of the expression
  */
-public record StringValue(String text, Place at) {
+public record StringValue(String text, SourceLocation at) {
   /** The placeholder for an unknown part. */
   public static final String UNKNOWN = "{}";
 

@@ -15,7 +15,7 @@ final class TypeReader {
   private final JavaFile file;
   private final String folder;
   private final boolean connects;
-  private final BodyReader bodies;
+  private final MethodBodyReader bodies;
   private final AnnotationReader reader;
   private final List<AnnotationUse> annotations = new ArrayList<>();
   private final Map<String, String> imports = new HashMap<>();
@@ -32,7 +32,7 @@ final class TypeReader {
     this.connects = connects;
     this.file = file;
     this.folder = folder;
-    this.bodies = new BodyReader(texts, connects);
+    this.bodies = new MethodBodyReader(texts, connects);
     this.reader = new AnnotationReader(texts);
   }
 

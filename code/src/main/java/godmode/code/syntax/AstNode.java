@@ -1,6 +1,6 @@
 package godmode.code.syntax;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -19,7 +19,7 @@ public final class AstNode {
   private final String type;
   private final List<AstNode> parts;
   private final List<AstNode> arguments;
-  private final Place at;
+  private final SourceLocation at;
 
   /** Caches a block and its descendants, because many queries search each body. */
   private volatile AstNode @Nullable [] pieces;
@@ -100,7 +100,7 @@ public final class AstNode {
    * @param type the type that is written there, with its arguments; empty if none is
    * @param parts in execution order
    */
-  public AstNode(Kind kind, String text, String type, List<AstNode> parts, Place at) {
+  public AstNode(Kind kind, String text, String type, List<AstNode> parts, SourceLocation at) {
     this.kind = kind;
     this.text = text;
     this.type = type;
@@ -110,7 +110,7 @@ public final class AstNode {
   }
 
   /** A placeholder for an absent part. */
-  public static AstNode none(Place at) {
+  public static AstNode none(SourceLocation at) {
     return new AstNode(Kind.NONE, "", "", List.of(), at);
   }
 
@@ -130,7 +130,7 @@ public final class AstNode {
     return parts;
   }
 
-  public Place at() {
+  public SourceLocation at() {
     return at;
   }
 

@@ -24,7 +24,7 @@ import com.github.javaparser.ast.stmt.SwitchEntry;
 import com.github.javaparser.ast.stmt.TryStmt;
 import com.github.javaparser.ast.type.Type;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,12 +32,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts JavaParser's statements and expressions to {@link AstNode} trees. */
-record BodyParser(String path, CompactSource source, QualifiedNames names) {
+record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier names) {
   /** The start of a node, or of the file for a synthetic node. */
-  Place at(Node node) {
+  SourceLocation at(Node node) {
     Position begin = node.getBegin().orElse(Position.HOME);
     int line = Math.max(1, begin.line);
-    return new Place(path, line, Math.max(1, source.column(line, Math.max(1, begin.column))));
+    return new SourceLocation(
+        path, line, Math.max(1, source.column(line, Math.max(1, begin.column))));
   }
 
   /** Converts an optional node; {@link Kind#NONE} at the given node if it is absent. */

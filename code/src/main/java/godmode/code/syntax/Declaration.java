@@ -1,6 +1,6 @@
 package godmode.code.syntax;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +25,7 @@ public record Declaration(
     List<String> supertypes,
     List<Declaration> members,
     AstNode body,
-    Place at) {
+    SourceLocation at) {
 
   /** What is declared. */
   public enum Kind {
@@ -48,7 +48,8 @@ public record Declaration(
   }
 
   /** One without modifiers, annotations and members. */
-  public static Declaration plain(Kind kind, String name, String type, AstNode body, Place at) {
+  public static Declaration plain(
+      Kind kind, String name, String type, AstNode body, SourceLocation at) {
     return new Declaration(kind, name, type, Set.of(), List.of(), List.of(), List.of(), body, at);
   }
 

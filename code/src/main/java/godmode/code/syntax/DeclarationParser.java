@@ -33,13 +33,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Converts JavaParser's declarations to {@link Declaration}s. */
-record DeclarationParser(QualifiedNames names, BodyParser bodies) {
+record DeclarationParser(TypeNameSimplifier names, BodyParser bodies) {
   /**
    * Tries the raw grammar first, which is fastest and accepts the identifiers of every language
    * level. It lacks {@code yield}, so the newest level is the fallback.
    */
   static Optional<JavaFile> parse(String path, String text) {
-    CompactSource compact = new CompactSource(text);
+    CommentStrippedSource compact = new CommentStrippedSource(text);
     if (!compact.isReadable()) {
       return Optional.empty();
     }
@@ -52,7 +52,8 @@ record DeclarationParser(QualifiedNames names, BodyParser bodies) {
     }
   }
 
-  private static Optional<CompilationUnit> parse(LanguageLevel level, CompactSource compact) {
+  private static Optional<CompilationUnit> parse(
+      LanguageLevel level, CommentStrippedSource compact) {
     ParseResult<CompilationUnit> result =
         new JavaParser(
                 new ParserConfiguration()
@@ -63,7 +64,7 @@ record DeclarationParser(QualifiedNames names, BodyParser bodies) {
     return result.getResult().filter(unit -> result.isSuccessful());
   }
 
-  private static JavaFile file(String path, CompactSource compact, CompilationUnit unit) {
+  private static JavaFile file(String path, CommentStrippedSource compact, CompilationUnit unit) {
     List<JavaFile.Import> imports = new ArrayList<>(compact.imports());
     for (ImportDeclaration one : unit.getImports()) {
       if (!one.isModule()) {
@@ -71,7 +72,7 @@ record DeclarationParser(QualifiedNames names, BodyParser bodies) {
       }
     }
     String packageName = unit.getPackageDeclaration().map(p -> p.getNameAsString()).orElse("");
-    QualifiedNames names = new QualifiedNames(compact, packageName, imports);
+    TypeNameSimplifier names = new TypeNameSimplifier(compact, packageName, imports);
     DeclarationParser parser = new DeclarationParser(names, new BodyParser(path, compact, names));
     List<Declaration> types = unit.getTypes().stream().map(parser::type).toList();
     return new JavaFile(path, packageName, imports, names.all(), types);

@@ -2,7 +2,7 @@ package godmode.code.values;
 
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -74,7 +74,7 @@ public final class VariableDefinitions {
    *
    * @param use the location of the expressions
    */
-  public List<AstNode> definitionsBefore(List<AstNode> expressions, Place use) {
+  public List<AstNode> definitionsBefore(List<AstNode> expressions, SourceLocation use) {
     return definitionsBefore(expressions, value -> value.at().compareTo(use) < 0);
   }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param tunableBy settings that change the class
  */
 public record CapStance(
-    CapClass stance, List<String> tunableBy, Optional<String> note, Provenance provenance) {
+    CapClass stance, List<String> tunableBy, Optional<String> note, SourceCitations provenance) {
   public CapStance {
     tunableBy = List.copyOf(tunableBy);
   }

@@ -5,4 +5,5 @@ package godmode.core.catalog;
  *
  * @param note which part uses the protocol, and since which version
  */
-public record ConsensusProfile(ConsensusProtocol protocol, String note, Provenance provenance) {}
+public record ConsensusProfile(
+    ConsensusProtocol protocol, String note, SourceCitations provenance) {}

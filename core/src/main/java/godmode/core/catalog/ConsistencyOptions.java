@@ -8,7 +8,7 @@ public record ConsistencyOptions(
     Optional<Levels> read,
     Optional<Levels> write,
     Optional<Levels> isolation,
-    Provenance provenance) {
+    SourceCitations provenance) {
 
   /**
    * A choice of levels.

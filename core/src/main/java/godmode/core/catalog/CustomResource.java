@@ -22,7 +22,7 @@ public record CustomResource(
     SortedMap<String, String> sets,
     SortedMap<String, String> paths,
     Optional<String> note,
-    Provenance provenance) {
+    SourceCitations provenance) {
   public CustomResource {
     sets = Collections.unmodifiableSortedMap(new TreeMap<>(sets));
     paths = Collections.unmodifiableSortedMap(new TreeMap<>(paths));

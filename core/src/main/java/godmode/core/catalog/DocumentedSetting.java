@@ -30,7 +30,7 @@ public record DocumentedSetting(
     List<Default> defaults,
     String unit,
     String safe,
-    DefaultRisk risk,
+    DefaultSettingRisk risk,
     String why,
     Optional<String> versions,
     Optional<String> environment,
@@ -38,7 +38,7 @@ public record DocumentedSetting(
     List<String> also,
     SortedMap<String, SortedMap<String, String>> says,
     Optional<String> note,
-    Provenance provenance) {
+    SourceCitations provenance) {
   /** The default value in a range of versions. */
   public record Default(VersionRange versions, String value) {}
 

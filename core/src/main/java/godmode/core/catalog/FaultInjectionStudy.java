@@ -7,4 +7,4 @@ package godmode.core.catalog;
  * @param year of publication
  */
 public record FaultInjectionStudy(
-    String target, int year, String finding, String address, Provenance provenance) {}
+    String target, int year, String finding, String address, SourceCitations provenance) {}

@@ -12,8 +12,8 @@ import java.util.Optional;
  */
 public record FencingSupport(
     String token,
-    TokenUsability usableByResource,
+    FencingTokenUsability usableByResource,
     Optional<String> condition,
     Optional<String> how,
     Optional<String> note,
-    Provenance provenance) {}
+    SourceCitations provenance) {}

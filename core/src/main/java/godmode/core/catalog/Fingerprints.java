@@ -34,8 +34,8 @@ public record Fingerprints(
     List<String> bareImages,
     List<String> weakImages,
     List<Integer> ports,
-    SortedMap<Ecosystem, List<String>> dependencies,
-    SortedMap<Ecosystem, List<String>> serverDependencies,
+    SortedMap<PackageEcosystem, List<String>> dependencies,
+    SortedMap<PackageEcosystem, List<String>> serverDependencies,
     List<String> configurationKeys,
     List<String> serverConfigurationKeys,
     List<String> serverEnvironment,
@@ -71,8 +71,9 @@ public record Fingerprints(
     clientAnnotations = List.copyOf(clientAnnotations);
   }
 
-  private static SortedMap<Ecosystem, List<String>> copy(Map<Ecosystem, List<String>> map) {
-    TreeMap<Ecosystem, List<String>> copy = new TreeMap<>();
+  private static SortedMap<PackageEcosystem, List<String>> copy(
+      Map<PackageEcosystem, List<String>> map) {
+    TreeMap<PackageEcosystem, List<String>> copy = new TreeMap<>();
     map.forEach((ecosystem, patterns) -> copy.put(ecosystem, List.copyOf(patterns)));
     return Collections.unmodifiableSortedMap(copy);
   }

@@ -30,13 +30,13 @@ public record Hazard(
     Optional<String> inDevelopment,
     String problem,
     String consequence,
-    Remedy remedy,
+    DeclarativeFix remedy,
     String acceptWhen,
     List<String> formerly,
     Map<String, String> bad,
     Map<String, String> good,
     List<String> checked,
-    Provenance provenance) {
+    SourceCitations provenance) {
   public Hazard {
     when = List.copyOf(when);
     formerly = List.copyOf(formerly);

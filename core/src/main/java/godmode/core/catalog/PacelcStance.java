@@ -9,4 +9,4 @@ import java.util.Optional;
  * @param otherwise what it is when the condition does not hold
  */
 public record PacelcStance(
-    PacelcClass stance, String when, Optional<String> otherwise, Provenance provenance) {}
+    PacelcClass stance, String when, Optional<String> otherwise, SourceCitations provenance) {}

@@ -46,7 +46,7 @@ public record PublicChart(
     SortedMap<String, String> brings,
     List<ConditionalFacts> facts,
     Optional<PublicChart> coordinator,
-    Provenance provenance) {
+    SourceCitations provenance) {
 
   /**
    * Facts that hold under conditions.

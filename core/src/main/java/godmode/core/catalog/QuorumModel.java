@@ -26,10 +26,10 @@ public record QuorumModel(
     List<Integer> recommendedSizes,
     Optional<String> recommended,
     OptionalInt maximum,
-    EvenMembership even,
+    EvenVoterCountEffect even,
     List<String> invariants,
     Optional<String> note,
-    Provenance provenance) {
+    SourceCitations provenance) {
   public QuorumModel {
     recommendedSizes = List.copyOf(recommendedSizes);
     invariants = List.copyOf(invariants);

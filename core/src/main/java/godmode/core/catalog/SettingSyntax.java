@@ -30,7 +30,7 @@ public record SettingSyntax(
     Optional<String> voter,
     List<String> joins,
     SortedMap<String, List<String>> usedAs,
-    List<ExtractionPattern> clues) {
+    List<FactExtractionPattern> clues) {
   /** Keys as they are. */
   public static final SettingSyntax PLAIN =
       new SettingSyntax(

@@ -14,4 +14,4 @@ public record ShardingProfile(
     Optional<String> hotSpot,
     Optional<String> reversible,
     Optional<String> sizing,
-    Provenance provenance) {}
+    SourceCitations provenance) {}

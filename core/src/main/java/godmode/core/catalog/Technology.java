@@ -36,14 +36,14 @@ public record Technology(
     Optional<FencingSupport> fencing,
     Optional<TechnologyNote> splitBrain,
     Optional<ShardingProfile> sharding,
-    List<DefaultTiming> timings,
+    List<DefaultTimeout> timings,
     Optional<TechnologyNote> lifecycle,
     List<FaultInjectionStudy> analyses,
     List<TechnologyNote> remarks,
     List<String> sources,
     SettingSyntax spelling,
     List<Hazard> hazards,
-    List<ClusterTrait> traits,
+    List<ClusteringTrait> traits,
     Optional<ReplicationProfile> replication) {
   /** Creates a technology without a description of its settings. */
   public Technology(
@@ -63,7 +63,7 @@ public record Technology(
       Optional<FencingSupport> fencing,
       Optional<TechnologyNote> splitBrain,
       Optional<ShardingProfile> sharding,
-      List<DefaultTiming> timings,
+      List<DefaultTimeout> timings,
       Optional<TechnologyNote> lifecycle,
       List<FaultInjectionStudy> analyses,
       List<TechnologyNote> remarks,
@@ -122,7 +122,7 @@ public record Technology(
   }
 
   /** Whether its members or clients behave so. */
-  public boolean has(ClusterTrait trait) {
+  public boolean has(ClusteringTrait trait) {
     return traits.contains(trait);
   }
 

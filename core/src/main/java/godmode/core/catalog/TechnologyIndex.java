@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Lookup tables over the catalog, built once. */
-final class TechnologyIndex implements Technologies {
+final class TechnologyIndex implements TechnologyLookup {
   /** Wrapper drivers that appear between {@code jdbc:} and the database address. */
   private static final List<String> DRIVER_WRAPPERS =
       List.of("p6spy:", "otel:", "log4jdbc:", "pool:", "proxy:");
@@ -29,26 +29,27 @@ final class TechnologyIndex implements Technologies {
   private final List<Technology> all;
   private final Function<String, List<PublicChart>> charts;
   private final Map<String, Technology> ids = new HashMap<>();
-  private final PatternIndex images = new PatternIndex(Glob::ofPath);
-  private final PatternIndex bareImages = new PatternIndex(Glob::ofPath);
-  private final PatternIndex imageNames = new PatternIndex(Glob::ofPath);
-  private final Map<Ecosystem, PatternIndex> dependencies = new EnumMap<>(Ecosystem.class);
-  private final PatternIndex urlSchemes = new PatternIndex(Glob::ofBeginning);
-  private final PatternIndex keys = new PatternIndex(Glob::of);
-  private final PatternIndex keysWithValue = new PatternIndex(Glob::of);
-  private final PatternIndex environment = new PatternIndex(Glob::of);
-  private final PatternIndex files = new PatternIndex(Glob::ofPath);
-  private final PatternIndex javaImports = new PatternIndex(Glob::of);
-  private final PatternIndex annotations = new PatternIndex(Glob::of);
+  private final FingerprintPatternIndex images = new FingerprintPatternIndex(Glob::ofPath);
+  private final FingerprintPatternIndex bareImages = new FingerprintPatternIndex(Glob::ofPath);
+  private final FingerprintPatternIndex imageNames = new FingerprintPatternIndex(Glob::ofPath);
+  private final Map<PackageEcosystem, FingerprintPatternIndex> dependencies =
+      new EnumMap<>(PackageEcosystem.class);
+  private final FingerprintPatternIndex urlSchemes = new FingerprintPatternIndex(Glob::ofBeginning);
+  private final FingerprintPatternIndex keys = new FingerprintPatternIndex(Glob::of);
+  private final FingerprintPatternIndex keysWithValue = new FingerprintPatternIndex(Glob::of);
+  private final FingerprintPatternIndex environment = new FingerprintPatternIndex(Glob::of);
+  private final FingerprintPatternIndex files = new FingerprintPatternIndex(Glob::ofPath);
+  private final FingerprintPatternIndex javaImports = new FingerprintPatternIndex(Glob::of);
+  private final FingerprintPatternIndex annotations = new FingerprintPatternIndex(Glob::of);
   private final Map<String, List<ResourcePattern>> resources = new HashMap<>();
 
-  private record ResourcePattern(Glob api, ResourceMatch match) {}
+  private record ResourcePattern(Glob api, CustomResourceMatch match) {}
 
   TechnologyIndex(List<Technology> technologies, Function<String, List<PublicChart>> charts) {
     this.charts = charts;
     all = technologies.stream().sorted(Comparator.comparing(Technology::id)).toList();
-    for (Ecosystem ecosystem : Ecosystem.values()) {
-      dependencies.put(ecosystem, new PatternIndex(Glob::of));
+    for (PackageEcosystem ecosystem : PackageEcosystem.values()) {
+      dependencies.put(ecosystem, new FingerprintPatternIndex(Glob::of));
     }
     for (Technology technology : all) {
       if (ids.put(technology.id(), technology) != null) {
@@ -143,7 +144,7 @@ final class TechnologyIndex implements Technologies {
           .computeIfAbsent(resource.kind(), unused -> new ArrayList<>())
           .add(
               new ResourcePattern(
-                  Glob.ofPath(resource.api()), new ResourceMatch(technology, resource)));
+                  Glob.ofPath(resource.api()), new CustomResourceMatch(technology, resource)));
     }
   }
 
@@ -186,11 +187,11 @@ final class TechnologyIndex implements Technologies {
   }
 
   @Override
-  public List<FingerprintMatch> byDependency(Ecosystem ecosystem, String coordinate) {
+  public List<FingerprintMatch> byDependency(PackageEcosystem ecosystem, String coordinate) {
     return dependenciesOf(ecosystem).find(coordinate);
   }
 
-  private PatternIndex dependenciesOf(Ecosystem ecosystem) {
+  private FingerprintPatternIndex dependenciesOf(PackageEcosystem ecosystem) {
     return Optional.ofNullable(dependencies.get(ecosystem)).orElseThrow();
   }
 
@@ -246,11 +247,11 @@ final class TechnologyIndex implements Technologies {
         union.add(match);
       }
     }
-    return union.stream().sorted(PatternIndex.STRONG_FIRST).toList();
+    return union.stream().sorted(FingerprintPatternIndex.STRONG_FIRST).toList();
   }
 
   @Override
-  public List<ResourceMatch> byResource(String apiVersion, String kind) {
+  public List<CustomResourceMatch> byResource(String apiVersion, String kind) {
     return resources.getOrDefault(kind, List.of()).stream()
         .filter(pattern -> pattern.api().matches(apiVersion))
         .map(ResourcePattern::match)

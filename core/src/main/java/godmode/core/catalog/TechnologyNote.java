@@ -6,4 +6,4 @@ package godmode.core.catalog;
  * @param about what it is about, in a few words: {@code topology members}, {@code anti-pattern}
  * @param text one sentence or clause
  */
-public record TechnologyNote(String about, String text, Provenance provenance) {}
+public record TechnologyNote(String about, String text, SourceCitations provenance) {}

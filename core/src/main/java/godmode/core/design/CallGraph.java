@@ -1,11 +1,11 @@
 package godmode.core.design;
 
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
-import godmode.core.evidence.FlowStep;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,7 +67,7 @@ public final class CallGraph {
     return !possible(design).calls(service.id()).isEmpty();
   }
 
-  private static boolean isCall(Link link) {
+  private static boolean isCall(DependencyLink link) {
     return link.kind() == ConnectionKind.CALL && !link.source().equals(link.target());
   }
 
@@ -79,7 +79,7 @@ public final class CallGraph {
       }
     }
     CallGraph graph = new CallGraph();
-    for (Link link : design.links()) {
+    for (DependencyLink link : design.links()) {
       Fact<Boolean> waits = link.fact(Attributes.SYNCHRONOUS);
       if (isCall(link)
           && services.contains(link.source())
@@ -164,19 +164,19 @@ public final class CallGraph {
   }
 
   /** Each call of a chain with its best location, preferring code to configuration. */
-  public List<FlowStep> steps(List<String> row) {
-    List<FlowStep> found = new ArrayList<>();
+  public List<CodeFlowStep> steps(List<String> row) {
+    List<CodeFlowStep> found = new ArrayList<>();
     for (int i = 0; i + 1 < row.size(); i++) {
       String step = row.get(i) + " calls " + row.get(i + 1);
       Optional.ofNullable(calls(row.get(i)).get(row.get(i + 1)))
           .flatMap(CallGraph::place)
-          .ifPresent(at -> found.add(new FlowStep(step, at)));
+          .ifPresent(at -> found.add(new CodeFlowStep(step, at)));
     }
     return found;
   }
 
-  private static Optional<Place> place(Fact<Boolean> call) {
-    List<Place> places =
+  private static Optional<SourceLocation> place(Fact<Boolean> call) {
+    List<SourceLocation> places =
         call.origins().stream().flatMap(origin -> origin.place().stream()).toList();
     return places.stream()
         .filter(at -> SOURCE.matcher(at.file()).matches())

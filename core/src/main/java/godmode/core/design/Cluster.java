@@ -27,7 +27,7 @@ public record Cluster(
     Facts declared,
     Facts detected,
     Facts facts)
-    implements Subject {
+    implements RuleSubject {
   public Cluster {
     members = List.copyOf(members);
   }

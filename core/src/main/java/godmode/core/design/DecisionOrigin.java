@@ -27,7 +27,7 @@ public enum DecisionOrigin {
   /**
    * The source of the value at a path. Older records leave {@code data.} out of the entry's key.
    */
-  public static DecisionOrigin of(Declarations declared, String path) {
+  public static DecisionOrigin of(DeclaredValues declared, String path) {
     String from =
         Stream.of(path, path.replaceFirst("^data\\.", ""))
             .flatMap(key -> declared.text("decided." + DesignRecordKey.key(key) + ".from").stream())

@@ -1,10 +1,10 @@
 package godmode.core.design;
 
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.ConnectedApplicationGroups;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.SameNameComponents;
-import godmode.core.evidence.SystemClassification;
-import godmode.core.evidence.SystemGrouping;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Facts;
 import java.util.ArrayList;
@@ -23,23 +23,23 @@ import java.util.Optional;
 public record Design(
     String id,
     Environment environment,
-    SystemClassification classification,
+    ArchitectureStyle classification,
     List<Cluster> clusters,
     List<Service> services,
-    List<Channel> channels,
-    List<Guard> guards,
-    List<Operation> operations,
-    List<Link> links,
-    List<Flow> flows,
+    List<MessageChannel> channels,
+    List<MutualExclusionGuard> guards,
+    List<BusinessOperation> operations,
+    List<DependencyLink> links,
+    List<CodeFlow> flows,
     Facts facts)
-    implements Subject {
+    implements RuleSubject {
   public Design {
-    clusters = new SubjectIndex<>(clusters);
-    services = new SubjectIndex<>(services);
+    clusters = new RuleSubjectIndex<>(clusters);
+    services = new RuleSubjectIndex<>(services);
     channels = List.copyOf(channels);
     guards = List.copyOf(guards);
     operations = List.copyOf(operations);
-    links = new LinkIndex(links);
+    links = new DependencyLinkIndex(links);
     flows = List.copyOf(flows);
   }
 
@@ -47,13 +47,13 @@ public record Design(
   public Design(
       String id,
       Environment environment,
-      SystemClassification classification,
+      ArchitectureStyle classification,
       List<Cluster> clusters,
       List<Service> services,
-      List<Channel> channels,
-      List<Guard> guards,
-      List<Operation> operations,
-      List<Link> links,
+      List<MessageChannel> channels,
+      List<MutualExclusionGuard> guards,
+      List<BusinessOperation> operations,
+      List<DependencyLink> links,
       Facts facts) {
     this(
         id,
@@ -76,17 +76,17 @@ public record Design(
 
   /** The cluster with that id. */
   public Optional<Cluster> cluster(String clusterId) {
-    return ((SubjectIndex<Cluster>) clusters).with(clusterId);
+    return ((RuleSubjectIndex<Cluster>) clusters).with(clusterId);
   }
 
   /** The service with that id. */
   public Optional<Service> service(String serviceId) {
-    return ((SubjectIndex<Service>) services).with(serviceId);
+    return ((RuleSubjectIndex<Service>) services).with(serviceId);
   }
 
   /** Everything that a rule can evaluate: clusters, services, channels, guards and the rest. */
-  public List<Subject> subjects() {
-    List<Subject> all = new ArrayList<>(clusters);
+  public List<RuleSubject> subjects() {
+    List<RuleSubject> all = new ArrayList<>(clusters);
     all.addAll(services);
     all.addAll(channels);
     all.addAll(guards);
@@ -99,7 +99,7 @@ public record Design(
 
   /** Whether a store holds only logs, metrics or traces: all its users are observability tools. */
   public boolean isObservabilityStore(Cluster store) {
-    List<Link> uses = linksTo(store.id());
+    List<DependencyLink> uses = linksTo(store.id());
     return !uses.isEmpty() && uses.stream().allMatch(use -> isObserving(use.source()));
   }
 
@@ -108,7 +108,7 @@ public record Design(
    * schedules processes, or collects logs. Empty for every other store.
    */
   public Optional<String> internalStoreReason(Cluster store) {
-    return new InternalStores(store, this).why();
+    return new InfrastructureOnlyStores(store, this).why();
   }
 
   /** Whether a store holds no application data in any of the designs that have it. */
@@ -125,13 +125,13 @@ public record Design(
 
   /** Whether Sentinels run here, and the files do not show which store they watch. */
   public boolean hasUnassignedSentinels() {
-    return clusters().stream().anyMatch(it -> InternalStores.isSentinel(it, this))
+    return clusters().stream().anyMatch(it -> InfrastructureOnlyStores.isSentinel(it, this))
         && clusters().stream().allMatch(it -> it.fact(Attributes.SENTINELS).isAbsent());
   }
 
   /** The stores that keep their own state in this one, if nothing else uses it. */
   public List<String> ownersOf(Cluster store) {
-    return new InternalStores(store, this).owners();
+    return new InfrastructureOnlyStores(store, this).owners();
   }
 
   private boolean isObserving(String id) {
@@ -146,10 +146,10 @@ public record Design(
 
   /** The largest subset of the services that is known to run as one system. */
   public List<String> largestSystem(Collection<String> serviceIds) {
-    SystemGrouping ties = new SystemGrouping();
+    ConnectedApplicationGroups ties = new ConnectedApplicationGroups();
     Map<String, ComponentType> types = new HashMap<>();
     services.forEach(service -> types.put(service.id(), service.type()));
-    for (Link link : links) {
+    for (DependencyLink link : links) {
       ComponentType type = types.getOrDefault(link.target(), ComponentType.SERVICE);
       ties.add(link.source(), link.target(), link.kind(), link.isNamed(), type);
     }
@@ -157,16 +157,16 @@ public record Design(
   }
 
   /** The connections that end at a component. */
-  public List<Link> linksTo(String target) {
+  public List<DependencyLink> linksTo(String target) {
     return index().to(target);
   }
 
   /** The connections that begin at a component. */
-  public List<Link> linksFrom(String source) {
+  public List<DependencyLink> linksFrom(String source) {
     return index().from(source);
   }
 
-  LinkIndex index() {
-    return (LinkIndex) links;
+  DependencyLinkIndex index() {
+    return (DependencyLinkIndex) links;
   }
 }

@@ -1,18 +1,18 @@
 package godmode.core.design;
 
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.Connection;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.Platform;
-import godmode.core.evidence.Presence;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.SourceFileKind;
 import godmode.core.evidence.TopicDefinition;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
+import godmode.core.fact.InferenceLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,19 +21,19 @@ import java.util.Optional;
 public final class DesignBuilder {
   private final String system;
   private final Topology topology;
-  private final Technologies known;
-  private final DeclaredFacts declared;
-  private final RecordedNames names;
+  private final TechnologyLookup known;
+  private final DeclaredFactLookup declared;
+  private final RecordedStoreNameResolver names;
   private final ProposedDataClasses proposed;
   private final boolean hasManifests;
 
   public DesignBuilder(
-      String system, Topology topology, Declarations declarations, Technologies known) {
+      String system, Topology topology, DeclaredValues declarations, TechnologyLookup known) {
     this.system = system;
     this.topology = topology;
     this.known = known;
-    this.declared = new DeclaredFacts(declarations);
-    this.names = new RecordedNames(declarations, topology);
+    this.declared = new DeclaredFactLookup(declarations);
+    this.names = new RecordedStoreNameResolver(declarations, topology);
     this.proposed =
         new ProposedDataClasses(
             declarations,
@@ -44,7 +44,7 @@ public final class DesignBuilder {
     this.hasManifests =
         topology.components().stream()
             .flatMap(component -> component.platforms().values().stream())
-            .anyMatch(platforms -> platforms.contains(Platform.CLUSTER));
+            .anyMatch(platforms -> platforms.contains(SourceFileKind.CLUSTER));
   }
 
   /** The designs, that of the default environment first; at least one. */
@@ -136,7 +136,8 @@ public final class DesignBuilder {
                     .findFirst()
                     .map(
                         seen ->
-                            new Origin.Detected(seen.at(), seen.detector(), component.recognized()))
+                            new FactOrigin.Detected(
+                                seen.at(), seen.detector(), component.recognized()))
                     .ifPresent(origin -> facts.add(Attributes.TECHNOLOGY, id, origin)));
     return facts.facts();
   }
@@ -146,9 +147,10 @@ public final class DesignBuilder {
   }
 
   private static boolean isOnlyComposed(Component component, Environment environment) {
-    List<Platform> platforms =
+    List<SourceFileKind> platforms =
         Optional.ofNullable(component.platforms().get(environment)).orElse(List.of());
-    return !platforms.contains(Platform.CLUSTER) && platforms.contains(Platform.COMPOSE);
+    return !platforms.contains(SourceFileKind.CLUSTER)
+        && platforms.contains(SourceFileKind.COMPOSE);
   }
 
   /** The platform that deploys it, if that is a single one on a single host. */
@@ -157,7 +159,7 @@ public final class DesignBuilder {
     if (isOnlyComposed(component, environment)) {
       component.sightings().stream()
           .findFirst()
-          .map(seen -> new Origin.Detected(seen.at(), seen.detector(), Directness.INFERRED))
+          .map(seen -> new FactOrigin.Detected(seen.at(), seen.detector(), InferenceLevel.INFERRED))
           .ifPresent(origin -> facts.add(Attributes.PLATFORM, "compose", origin));
     }
     return facts.facts();
@@ -169,43 +171,43 @@ public final class DesignBuilder {
     boolean hasCode =
         component.facts(environment).get(Attributes.UNANALYZED_CODE).value().isPresent()
             || component.sightings().stream().anyMatch(seen -> seen.detector().equals("modules"));
-    if (component.presence() == Presence.DEPLOYED && !hasCode) {
+    if (component.presence() == ExistenceEvidenceKind.DEPLOYED && !hasCode) {
       component.sightings().stream()
           .findFirst()
-          .map(seen -> new Origin.Detected(seen.at(), seen.detector(), Directness.INFERRED))
-          .ifPresent(origin -> facts.add(Attributes.PULLED, true, origin));
+          .map(seen -> new FactOrigin.Detected(seen.at(), seen.detector(), InferenceLevel.INFERRED))
+          .ifPresent(origin -> facts.add(Attributes.THIRD_PARTY_IMAGE, true, origin));
     }
     return facts.facts();
   }
 
-  private List<Channel> channels(Environment environment, List<Cluster> clusters) {
-    List<Channel> channels = new ArrayList<>();
+  private List<MessageChannel> channels(Environment environment, List<Cluster> clusters) {
+    List<MessageChannel> channels = new ArrayList<>();
     for (TopicDefinition topic : topology.topics()) {
       Optional<Facts> facts = Optional.ofNullable(topic.facts().get(environment));
       for (Cluster cluster : clusters) {
         if (facts.isPresent() && cluster.id().equals(topic.broker())) {
-          channels.add(new Channel(topic.name(), cluster, facts.get()));
+          channels.add(new MessageChannel(topic.name(), cluster, facts.get()));
         }
       }
     }
     return channels;
   }
 
-  private List<Guard> guards(Environment environment) {
-    List<Guard> guards = new ArrayList<>();
+  private List<MutualExclusionGuard> guards(Environment environment) {
+    List<MutualExclusionGuard> guards = new ArrayList<>();
     topology.guards().stream()
         .filter(site -> site.environments().contains(environment))
         .forEach(
             site ->
                 guards.add(
                     guard(
-                        new Guard(
+                        new MutualExclusionGuard(
                             site.name(),
                             site.kind(),
                             site.owner(),
                             Optional.empty(),
                             site.facts().over(declared.ofGuard(site.kind(), site.name()))))));
-    for (Guard said : declared.guards()) {
+    for (MutualExclusionGuard said : declared.guards()) {
       boolean seen =
           guards.stream().anyMatch(g -> g.kind() == said.kind() && g.id().equals(said.id()));
       if (!seen) {
@@ -215,7 +217,7 @@ public final class DesignBuilder {
     return guards;
   }
 
-  private Guard guard(Guard guard) {
+  private MutualExclusionGuard guard(MutualExclusionGuard guard) {
     Optional<Technology> technology =
         guard
             .fact(Attributes.MECHANISM)
@@ -230,25 +232,28 @@ public final class DesignBuilder {
                                     .named(mechanism)
                                     .flatMap(Component::technology)
                                     .flatMap(known::byId)));
-    return new Guard(guard.id(), guard.kind(), guard.owner(), technology, guard.facts());
+    return new MutualExclusionGuard(
+        guard.id(), guard.kind(), guard.owner(), technology, guard.facts());
   }
 
   /** Flows that no component runs are evaluated once, in the first environment. */
-  private List<Flow> flows(Environment environment) {
+  private List<CodeFlow> flows(Environment environment) {
     boolean first =
         topology.environments().isEmpty() || topology.environments().get(0).equals(environment);
     return topology.flows().stream()
         .filter(site -> site.owner().isEmpty() ? first : site.environments().contains(environment))
-        .map(site -> new Flow(site.name(), site.kind(), site.owner(), site.steps(), site.facts()))
+        .map(
+            site ->
+                new CodeFlow(site.name(), site.kind(), site.owner(), site.steps(), site.facts()))
         .toList();
   }
 
-  private List<Link> links(Environment environment) {
-    List<Link> links = new ArrayList<>();
+  private List<DependencyLink> links(Environment environment) {
+    List<DependencyLink> links = new ArrayList<>();
     for (Connection connection : topology.connections()) {
       if (connection.environments().contains(environment)) {
         links.add(
-            new Link(
+            new DependencyLink(
                 connection.source(),
                 connection.target(),
                 connection.kind(),

@@ -19,7 +19,7 @@ final class ProposedDataClasses {
   /**
    * @param unnamed the stores that no class of the record names
    */
-  ProposedDataClasses(Declarations declarations, List<Component> unnamed) {
+  ProposedDataClasses(DeclaredValues declarations, List<Component> unnamed) {
     recorded.addAll(declarations.keys("data"));
     for (String operation : declarations.keys("operations")) {
       declarations

@@ -19,7 +19,7 @@ public record Service(
     Optional<Technology> technology,
     boolean onOneHost,
     Facts facts)
-    implements Subject {
+    implements RuleSubject {
   /** A service that runs no known product. */
   public Service(
       String id, List<String> names, ComponentType type, boolean onOneHost, Facts facts) {

@@ -8,8 +8,8 @@ import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -68,19 +68,19 @@ final class VendorDefaults {
    * user is not asked.
    */
   private static void refuses(CapStance cap, Technology technology, Facts.Collector facts) {
-    Origin origin =
-        new Origin.VendorDefault(
+    FactOrigin origin =
+        new FactOrigin.VendorDefault(
             technology.id(), source(cap.provenance().sources()), !cap.provenance().unverified());
     facts.add(Attributes.READS, "latest", origin);
     facts.add(Attributes.PARTITION, "refuse", origin);
-    facts.add(Attributes.ELSE, "consistency", origin);
+    facts.add(Attributes.NORMAL_OPERATION_PRIORITY, "consistency", origin);
     technology
         .consensus()
         .ifPresent(protocol -> facts.add(Attributes.REPLICATION_STYLE, "quorum", origin));
   }
 
-  private static Origin origin(Technology technology, DocumentedSetting setting) {
-    return new Origin.VendorDefault(
+  private static FactOrigin origin(Technology technology, DocumentedSetting setting) {
+    return new FactOrigin.VendorDefault(
         technology.id(), source(setting.provenance().sources()), setting.provenance().verified());
   }
 

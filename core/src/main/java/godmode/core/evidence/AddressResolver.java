@@ -34,20 +34,20 @@ final class AddressResolver {
           ComponentType.AUTH_SERVER,
           ComponentType.TRACING);
 
-  private final ComponentDrafts drafts;
+  private final ComponentDraftIndex drafts;
   private final IndependentSystems systems;
-  private final TechnologyTypes types;
-  private final AddressLists lists;
+  private final TechnologyTypeLookup types;
+  private final HostListGrouper lists;
   private final List<Running> own;
   private final Set<ComponentType> managedWithoutEngine = EnumSet.noneOf(ComponentType.class);
   private final List<UnreadInput> unread = new ArrayList<>();
   private final Map<String, ComponentDraft> notDeployed = new HashMap<>();
 
   AddressResolver(
-      ComponentDrafts drafts,
+      ComponentDraftIndex drafts,
       IndependentSystems systems,
-      TechnologyTypes types,
-      AddressLists lists) {
+      TechnologyTypeLookup types,
+      HostListGrouper lists) {
     this.lists = lists;
     this.drafts = drafts;
     this.systems = systems;
@@ -60,16 +60,18 @@ final class AddressResolver {
             .toList();
     drafts.all().stream()
         .filter(draft -> draft.key().name().startsWith("cloud:"))
-        .map(draft -> ComponentKind.of(draft, types))
+        .map(draft -> ResolvedComponentType.of(draft, types))
         .filter(kind -> kind.technology().isEmpty())
         .forEach(kind -> managedWithoutEngine.add(kind.type()));
   }
 
   /** A component of this repository and its technology, looked up once. */
   private record Running(ComponentDraft draft, String technology, Set<Environment> environments) {
-    static Running of(ComponentDraft draft, TechnologyTypes types) {
+    static Running of(ComponentDraft draft, TechnologyTypeLookup types) {
       return new Running(
-          draft, ComponentKind.of(draft, types).technology().orElse(""), draft.environments());
+          draft,
+          ResolvedComponentType.of(draft, types).technology().orElse(""),
+          draft.environments());
     }
   }
 
@@ -97,14 +99,14 @@ final class AddressResolver {
   List<ComponentDraft> targets(
       String address, Evidence speaker, List<ComponentDraft> callers, String protocol) {
     if (address.startsWith(TECHNOLOGY)) {
-      String technology = NameKey.fold(address.substring(TECHNOLOGY.length()));
+      String technology = ScopedComponentName.fold(address.substring(TECHNOLOGY.length()));
       return running(technology, speaker, callers)
           .or(() -> notDeployed(technology, speaker, callers))
           .map(List::of)
           .orElse(List.of());
     }
     if (isClient(address)) {
-      String technology = NameKey.fold(address.substring(CLIENT.length()));
+      String technology = ScopedComponentName.fold(address.substring(CLIENT.length()));
       return running(technology, speaker, callers)
           .or(() -> usedElsewhere(technology, speaker, callers))
           .map(List::of)
@@ -114,24 +116,24 @@ final class AddressResolver {
     if (!found.isEmpty() || address.startsWith("path:")) {
       return found;
     }
-    String host = HostNames.withoutPort(address);
-    if (HostNames.isExternal(host)) {
+    String host = HostNameClassifier.withoutPort(address);
+    if (HostNameClassifier.isExternal(host)) {
       ComponentDraft outside = listed(host, speaker, protocol);
       if (types.of(protocol).filter(ComponentType.DATABASE::equals).isPresent()) {
         callers.forEach(caller -> callDatabaseOf(outside, caller, speaker));
       }
       return List.of(outside);
     }
-    if (!HostNames.isLoopback(host) && isElsewhere(protocol, speaker)) {
+    if (!HostNameClassifier.isLoopback(host) && isElsewhere(protocol, speaker)) {
       return List.of(listed(host, speaker, protocol));
     }
     unread.add(
         new UnreadInput(
             speaker.at(),
-            HostNames.isLoopback(host)
+            HostNameClassifier.isLoopback(host)
                 ? host + " is addressed here, which stands for whatever runs beside the caller"
                 : host + " is addressed here, and no single component has this name",
-            HostNames.isLoopback(host)
+            HostNameClassifier.isLoopback(host)
                 || types.of(protocol).filter(ComponentType::keepsState).isEmpty()));
     return List.of();
   }
@@ -215,7 +217,7 @@ final class AddressResolver {
   /** Also names a database that is only addressed after its users. */
   private static void callDatabaseOf(
       ComponentDraft database, ComponentDraft caller, Evidence speaker) {
-    for (String name : ComponentIds.names(caller)) {
+    for (String name : ComponentIdAssigner.names(caller)) {
       database.add(
           new Evidence(
               new Claim.CalledAlso(database.key().name(), "database-" + name),
@@ -257,7 +259,7 @@ final class AddressResolver {
             host,
             type.or(() -> Optional.of(ComponentType.EXTERNAL_SERVICE)),
             type.map(known -> protocol),
-            Presence.ADDRESSED);
+            ExistenceEvidenceKind.ADDRESSED);
     ComponentDraft draft = new ComponentDraft(systems.key(host, speaker));
     draft.add(
         new Evidence(
@@ -275,12 +277,12 @@ final class AddressResolver {
       String technology, Evidence speaker, List<ComponentDraft> callers) {
     Set<Environment> environments = new TreeSet<>();
     environments.add(speaker.source().environment());
-    if (EnvironmentScope.isGeneral(speaker)) {
+    if (ClaimEnvironments.isGeneral(speaker)) {
       callers.forEach(caller -> environments.addAll(caller.environments()));
     }
     List<ComponentDraft> running = runningIn(environments, technology);
     if (running.isEmpty()
-        && EnvironmentScope.isGeneral(speaker)
+        && ClaimEnvironments.isGeneral(speaker)
         && callers.stream().noneMatch(ComponentDraft::isDeployed)) {
       // Manually started applications use the containers that developers run next to them.
       running = runningIn(Set.of(Environment.DEV), technology);

@@ -2,7 +2,7 @@ package godmode.core.evidence;
 
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,10 @@ public sealed interface Claim {
    * @param technology catalog id, where the file shows that
    */
   record ComponentSeen(
-      String name, Optional<ComponentType> type, Optional<String> technology, Presence presence)
+      String name,
+      Optional<ComponentType> type,
+      Optional<String> technology,
+      ExistenceEvidenceKind presence)
       implements Claim {}
 
   /**
@@ -63,7 +66,7 @@ public sealed interface Claim {
   }
 
   /** A component holds no data of the cluster that it is a part of. */
-  record RoleSeen(String component, MemberRole role) implements Claim {}
+  record RoleSeen(String component, NonDataMemberRole role) implements Claim {}
 
   /**
    * One component opens a connection to another.
@@ -87,7 +90,8 @@ public sealed interface Claim {
     /**
      * An observed synchronous call. If only the address is known, the claim has no call location.
      */
-    public static ConnectionSeen call(String source, String target, String protocol, Place made) {
+    public static ConnectionSeen call(
+        String source, String target, String protocol, SourceLocation made) {
       return new ConnectionSeen(
           source,
           target,
@@ -120,7 +124,8 @@ public sealed interface Claim {
    *
    * @param owner the component that uses it
    */
-  record GuardSeen(String guard, GuardKind kind, String owner, List<ObservedValue<?>> properties)
+  record GuardSeen(
+      String guard, MutualExclusionKind kind, String owner, List<ObservedValue<?>> properties)
       implements Claim {
     public GuardSeen {
       properties = List.copyOf(properties);
@@ -136,9 +141,9 @@ public sealed interface Claim {
    */
   record FlowSeen(
       String flow,
-      FlowKind kind,
+      CodeFlowKind kind,
       String owner,
-      List<FlowStep> steps,
+      List<CodeFlowStep> steps,
       List<ObservedValue<?>> properties)
       implements Claim {
     public FlowSeen {
@@ -165,7 +170,7 @@ public sealed interface Claim {
   record ChartOfOthers() implements Claim {}
 
   /** The template line of the evidence prints the default value that is written at this place. */
-  record ChartValue(Place value) implements Claim {}
+  record ChartValue(SourceLocation value) implements Claim {}
 
   /**
    * Something could not be read.

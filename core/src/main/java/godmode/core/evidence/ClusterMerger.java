@@ -21,11 +21,11 @@ final class ClusterMerger {
 
   private ClusterMerger() {}
 
-  static ComponentDrafts join(
-      ComponentDrafts drafts,
+  static ComponentDraftIndex join(
+      ComponentDraftIndex drafts,
       Collection<Evidence> evidence,
       IndependentSystems systems,
-      TechnologyTypes types) {
+      TechnologyTypeLookup types) {
     List<Set<ComponentDraft>> clusters = new ArrayList<>();
     for (Evidence seen : evidence) {
       if (seen.claim() instanceof Claim.ClusterSeen cluster) {
@@ -53,16 +53,16 @@ final class ClusterMerger {
     drafts.all().stream()
         .filter(draft -> apart.stream().noneMatch(cluster -> cluster.contains(draft)))
         .forEach(joined::add);
-    return new ComponentDrafts(
+    return new ComponentDraftIndex(
         joined.stream().sorted(Comparator.comparing(ComponentDraft::key)).toList());
   }
 
   private static Set<ComponentDraft> members(
       Claim.ClusterSeen cluster,
       Evidence seen,
-      ComponentDrafts drafts,
+      ComponentDraftIndex drafts,
       IndependentSystems systems,
-      TechnologyTypes types) {
+      TechnologyTypeLookup types) {
     Set<ComponentDraft> members = new LinkedHashSet<>();
     for (String name : cluster.members()) {
       drafts.addressed(name, seen, systems).stream()
@@ -73,8 +73,8 @@ final class ClusterMerger {
     return members;
   }
 
-  private static boolean runs(ComponentDraft draft, String technology, TechnologyTypes types) {
-    Optional<String> its = ComponentKind.of(draft, types).technology();
+  private static boolean runs(ComponentDraft draft, String technology, TechnologyTypeLookup types) {
+    Optional<String> its = ResolvedComponentType.of(draft, types).technology();
     return its.isEmpty()
         || CompatibleProtocols.areCompatible(its.get(), technology)
         || !types.isInfrastructure(its.get());
@@ -96,47 +96,47 @@ final class ClusterMerger {
 
   private static Optional<ComponentDraft> otherDeployment(
       Set<ComponentDraft> cluster,
-      ComponentDrafts drafts,
+      ComponentDraftIndex drafts,
       IndependentSystems systems,
-      TechnologyTypes types) {
+      TechnologyTypeLookup types) {
     Optional<String> name = commonName(cluster.stream().map(ComponentDraft::key).toList());
     Optional<String> technology =
         cluster.stream()
-            .flatMap(part -> ComponentKind.of(part, types).technology().stream())
+            .flatMap(part -> ResolvedComponentType.of(part, types).technology().stream())
             .findFirst();
     if (name.isEmpty() || technology.isEmpty()) {
       return Optional.empty();
     }
     int system = cluster.iterator().next().system(systems);
     return drafts.all().stream()
-        .filter(draft -> draft.system(systems) == system || system == NameKey.SHARED)
+        .filter(draft -> draft.system(systems) == system || system == ScopedComponentName.SHARED)
         .filter(draft -> draft.keys().stream().anyMatch(key -> key.name().equals(name.get())))
         .filter(draft -> !cluster.contains(draft) && draft.isDeployed())
-        .filter(draft -> ComponentKind.of(draft, types).technology().equals(technology))
+        .filter(draft -> ResolvedComponentType.of(draft, types).technology().equals(technology))
         .filter(draft -> cluster.stream().noneMatch(part -> deployedTogether(part, draft)))
         .findFirst();
   }
 
   private static boolean deployedTogether(ComponentDraft one, ComponentDraft other) {
-    return one.seen(Presence.DEPLOYED).stream()
+    return one.seen(ExistenceEvidenceKind.DEPLOYED).stream()
         .anyMatch(
             here ->
-                other.seen(Presence.DEPLOYED).stream()
+                other.seen(ExistenceEvidenceKind.DEPLOYED).stream()
                     .anyMatch(there -> there.source().unit().equals(here.source().unit())));
   }
 
   /**
    * The common prefix of the names, without trailing digits and dashes; empty if nothing remains.
    */
-  static Optional<String> commonName(List<NameKey> keys) {
+  static Optional<String> commonName(List<ScopedComponentName> keys) {
     String common = keys.get(0).name();
-    for (NameKey key : keys) {
+    for (ScopedComponentName key : keys) {
       while (!key.name().startsWith(common)) {
         common = common.substring(0, common.length() - 1);
       }
     }
     String bare = NUMBER_AT_END.matcher(common).replaceFirst("");
-    return bare.length() < 2 || isCutOff(bare, keys) || NameKey.isMade(bare)
+    return bare.length() < 2 || isCutOff(bare, keys) || ScopedComponentName.isMade(bare)
         ? Optional.empty()
         : Optional.of(bare);
   }
@@ -145,10 +145,10 @@ final class ClusterMerger {
    * A two-letter prefix may be a word, as in {@code db1}, or a fragment, as in {@code redis} and
    * its replica.
    */
-  private static boolean isCutOff(String bare, List<NameKey> keys) {
+  private static boolean isCutOff(String bare, List<ScopedComponentName> keys) {
     return bare.length() == 2
         && keys.stream()
-            .map(NameKey::name)
+            .map(ScopedComponentName::name)
             .anyMatch(name -> name.length() > 2 && Character.isLetter(name.charAt(2)));
   }
 }

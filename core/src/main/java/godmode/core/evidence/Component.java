@@ -1,9 +1,9 @@
 package godmode.core.evidence;
 
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
 import godmode.core.fact.Fact;
 import godmode.core.fact.Facts;
+import godmode.core.fact.InferenceLevel;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -29,12 +29,12 @@ public record Component(
     List<String> names,
     ComponentType type,
     Optional<String> technology,
-    Presence presence,
+    ExistenceEvidenceKind presence,
     List<String> members,
     SortedMap<Environment, Facts> facts,
-    SortedMap<Environment, List<Platform>> platforms,
+    SortedMap<Environment, List<SourceFileKind>> platforms,
     List<DetectionSite> sightings,
-    Directness recognized) {
+    InferenceLevel recognized) {
 
   public Component {
     names = List.copyOf(names);
@@ -50,10 +50,10 @@ public record Component(
       List<String> names,
       ComponentType type,
       Optional<String> technology,
-      Presence presence,
+      ExistenceEvidenceKind presence,
       List<String> members,
       SortedMap<Environment, Facts> facts,
-      SortedMap<Environment, List<Platform>> platforms,
+      SortedMap<Environment, List<SourceFileKind>> platforms,
       List<DetectionSite> sightings) {
     this(
         id,
@@ -65,7 +65,7 @@ public record Component(
         facts,
         platforms,
         sightings,
-        Directness.STATED);
+        InferenceLevel.STATED);
   }
 
   /** The environments it takes part in, the default one first. */

@@ -20,15 +20,15 @@ final class ComponentDraft {
   private static final Set<ComponentType> OUTSIDE =
       EnumSet.of(ComponentType.EXTERNAL_SERVICE, ComponentType.CONFIG_REPOSITORY);
 
-  private final NameKey key;
-  private final NavigableSet<NameKey> keys = new TreeSet<>();
+  private final ScopedComponentName key;
+  private final NavigableSet<ScopedComponentName> keys = new TreeSet<>();
   private final List<ComponentDraft> parts;
   private final List<Evidence> evidence = new ArrayList<>();
   private final NavigableSet<Environment> addressedIn = new TreeSet<>();
   private String id = "";
   private boolean isWholeCluster;
 
-  ComponentDraft(NameKey key) {
+  ComponentDraft(ScopedComponentName key) {
     this.key = key;
     this.parts = List.of();
     keys.add(key);
@@ -46,7 +46,7 @@ final class ComponentDraft {
     evidence.addAll(EvidenceOrder.of(all));
   }
 
-  void add(NameKey name) {
+  void add(ScopedComponentName name) {
     keys.add(name);
   }
 
@@ -77,11 +77,11 @@ final class ComponentDraft {
     return parts.stream().filter(part -> !part.isWholeCluster).toList();
   }
 
-  NameKey key() {
+  ScopedComponentName key() {
     return key;
   }
 
-  NavigableSet<NameKey> keys() {
+  NavigableSet<ScopedComponentName> keys() {
     return Collections.unmodifiableNavigableSet(keys);
   }
 
@@ -99,28 +99,30 @@ final class ComponentDraft {
   }
 
   /** The evidence of that presence, in order. */
-  List<Evidence> seen(Presence presence) {
+  List<Evidence> seen(ExistenceEvidenceKind presence) {
     return seen().stream().filter(e -> presenceOf(e) == presence).toList();
   }
 
-  static Presence presenceOf(Evidence evidence) {
-    return evidence.claim() instanceof Claim.ComponentSeen seen ? seen.presence() : Presence.USED;
+  static ExistenceEvidenceKind presenceOf(Evidence evidence) {
+    return evidence.claim() instanceof Claim.ComponentSeen seen
+        ? seen.presence()
+        : ExistenceEvidenceKind.USED;
   }
 
-  Presence presence() {
+  ExistenceEvidenceKind presence() {
     return seen().stream()
         .map(ComponentDraft::presenceOf)
-        .min(Presence::compareTo)
-        .orElse(Presence.USED);
+        .min(ExistenceEvidenceKind::compareTo)
+        .orElse(ExistenceEvidenceKind.USED);
   }
 
   boolean isDeployed() {
-    return presence() == Presence.DEPLOYED;
+    return presence() == ExistenceEvidenceKind.DEPLOYED;
   }
 
   /** Whether it runs here: deployed, or built and able to start. */
   boolean isOwn() {
-    return presence().compareTo(Presence.BUILT) <= 0;
+    return presence().compareTo(ExistenceEvidenceKind.BUILT) <= 0;
   }
 
   /** Whether there is enough evidence for a component. */
@@ -128,12 +130,12 @@ final class ComponentDraft {
     if (isOwn()) {
       return true;
     }
-    return presence() == Presence.ADDRESSED
-        && seen(Presence.ADDRESSED).stream()
+    return presence() == ExistenceEvidenceKind.ADDRESSED
+        && seen(ExistenceEvidenceKind.ADDRESSED).stream()
             .map(e -> (Claim.ComponentSeen) e.claim())
             .anyMatch(
                 seen ->
-                    HostNames.isExternal(HostNames.withoutPort(seen.name()))
+                    HostNameClassifier.isExternal(HostNameClassifier.withoutPort(seen.name()))
                         || seen.type().filter(OUTSIDE::contains).isPresent());
   }
 
@@ -148,12 +150,12 @@ final class ComponentDraft {
   }
 
   /** Which kinds of file deploy it, for each of its environments. */
-  SortedMap<Environment, List<Platform>> platforms() {
-    SortedMap<Environment, List<Platform>> platforms = new TreeMap<>();
+  SortedMap<Environment, List<SourceFileKind>> platforms() {
+    SortedMap<Environment, List<SourceFileKind>> platforms = new TreeMap<>();
     for (Environment environment : environments()) {
       platforms.put(
           environment,
-          seen(Presence.DEPLOYED).stream()
+          seen(ExistenceEvidenceKind.DEPLOYED).stream()
               .map(Evidence::source)
               .filter(source -> source.environment().equals(environment))
               .map(Evidence.Source::platform)
@@ -165,7 +167,7 @@ final class ComponentDraft {
   }
 
   /** What it does instead of holding data; empty if it holds data. */
-  Optional<MemberRole> role() {
+  Optional<NonDataMemberRole> role() {
     return evidence.stream()
         .flatMap(
             about ->
@@ -194,7 +196,7 @@ final class ComponentDraft {
       }
       return statements;
     }
-    return ClusterSize.of(this, ClusterFacts.of(this));
+    return ClusterMemberCounter.of(this, ClusterFactMerger.of(this));
   }
 
   /** What is known in each of its environments. */
@@ -216,7 +218,9 @@ final class ComponentDraft {
   /** The system whose files show it first. */
   int system(IndependentSystems systems) {
     Optional<Evidence> first =
-        seen(presence()).stream().filter(e -> systems.of(e) != NameKey.SHARED).findFirst();
-    return first.map(systems::of).orElse(NameKey.SHARED);
+        seen(presence()).stream()
+            .filter(e -> systems.of(e) != ScopedComponentName.SHARED)
+            .findFirst();
+    return first.map(systems::of).orElse(ScopedComponentName.SHARED);
   }
 }

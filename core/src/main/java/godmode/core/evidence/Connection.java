@@ -1,7 +1,7 @@
 package godmode.core.evidence;
 
 import godmode.core.fact.Facts;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.Comparator;
 import java.util.List;
 
@@ -28,7 +28,7 @@ public record Connection(
     Facts facts,
     List<DetectionSite> sightings,
     boolean isNamed,
-    List<Place> addresses)
+    List<SourceLocation> addresses)
     implements Comparable<Connection> {
   private static final Comparator<Connection> ORDER =
       Comparator.comparing(Connection::source)

@@ -24,16 +24,16 @@ final class ConnectionAssembler {
           ComponentType.EXTERNAL_SERVICE);
 
   private final Map<ComponentDraft, List<ConnectionDraft>> bySource = new LinkedHashMap<>();
-  private final Map<ComponentDraft, ComponentKind> kinds = new HashMap<>();
-  private final TechnologyTypes types;
+  private final Map<ComponentDraft, ResolvedComponentType> kinds = new HashMap<>();
+  private final TechnologyTypeLookup types;
 
-  private ConnectionAssembler(TechnologyTypes types) {
+  private ConnectionAssembler(TechnologyTypeLookup types) {
     this.types = types;
   }
 
   /** Resolves both ends; the user's connections are not among them. */
   static ConnectionAssembler of(
-      Collection<Evidence> evidence, AddressResolver addresses, TechnologyTypes types) {
+      Collection<Evidence> evidence, AddressResolver addresses, TechnologyTypeLookup types) {
     ConnectionAssembler connections = new ConnectionAssembler(types);
     for (Evidence seen : evidence) {
       if (seen.claim() instanceof Claim.ConnectionSeen claim
@@ -60,8 +60,8 @@ final class ConnectionAssembler {
     for (ComponentDraft source : sources) {
       for (ComponentDraft target : targets) {
         if (source != target) {
-          ComponentKind there =
-              kinds.computeIfAbsent(target, draft -> ComponentKind.of(draft, types));
+          ResolvedComponentType there =
+              kinds.computeIfAbsent(target, draft -> ResolvedComponentType.of(draft, types));
           ConnectionKind kind = meant(claim.kind(), there.type());
           boolean isKnown = kind != claim.kind() && there.technology().isPresent();
           String protocol = isKnown ? there.technology().orElseThrow() : claim.protocol();
@@ -106,7 +106,7 @@ final class ConnectionAssembler {
 
   private void refine(List<ConnectionDraft> known, Evidence seen, Claim.ConnectionSeen claim) {
     ComponentDraft target = known.get(0).target();
-    String protocol = ComponentKind.of(target, types).technology().orElse(claim.protocol());
+    String protocol = ResolvedComponentType.of(target, types).technology().orElse(claim.protocol());
     ConnectionDraft better = find(known.get(0).source(), target, claim.kind(), protocol);
     known.forEach(better::addAll);
     better.add(seen);
@@ -114,7 +114,7 @@ final class ConnectionAssembler {
 
   private boolean uses(ConnectionDraft one, Claim.ConnectionSeen claim) {
     return CompatibleProtocols.areCompatible(one.protocol(), claim.protocol())
-        || ComponentKind.of(one.target(), types)
+        || ResolvedComponentType.of(one.target(), types)
             .technology()
             .filter(there -> CompatibleProtocols.areCompatible(there, claim.protocol()))
             .isPresent();
@@ -194,7 +194,7 @@ final class ConnectionAssembler {
   private void dropPlainCalls() {
     for (ConnectionDraft call : all()) {
       if (call.kind() == ConnectionKind.CALL) {
-        ComponentType type = ComponentKind.of(call.target(), types).type();
+        ComponentType type = ResolvedComponentType.of(call.target(), types).type();
         List<ConnectionDraft> beside = from(call.source());
         beside.stream()
             .filter(one -> one.target() == call.target() && says(one.kind(), type))

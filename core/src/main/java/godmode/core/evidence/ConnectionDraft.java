@@ -65,7 +65,7 @@ final class ConnectionDraft {
     NavigableSet<Environment> found = new TreeSet<>();
     for (Evidence seen : evidence) {
       Environment own = seen.source().environment();
-      EnvironmentScope.of(seen, common).stream()
+      ClaimEnvironments.of(seen, common).stream()
           .filter(where -> where.equals(own) || beside.stream().noneMatch(c -> replaces(c, where)))
           .forEach(found::add);
     }
@@ -129,7 +129,7 @@ final class ConnectionDraft {
             && target.isDeployed()
             && source.environments().stream().anyMatch(target.environments()::contains);
     return together
-        || !target.seen(Presence.BUILT).isEmpty()
+        || !target.seen(ExistenceEvidenceKind.BUILT).isEmpty()
         || evidence.stream()
             .map(seen -> (Claim.ConnectionSeen) seen.claim())
             .anyMatch(seen -> !seen.target().startsWith(AddressResolver.TECHNOLOGY));

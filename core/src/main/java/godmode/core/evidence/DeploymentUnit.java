@@ -1,6 +1,6 @@
 package godmode.core.evidence;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,9 +36,9 @@ final class DeploymentUnit {
   private final Set<String> modules = new TreeSet<>();
   private final Map<String, Set<String>> modulesByService = new HashMap<>();
   private final Map<String, Set<String>> aliases = new HashMap<>();
-  private final Set<Platform> platforms = new TreeSet<>();
+  private final Set<SourceFileKind> platforms = new TreeSet<>();
   private final Set<Environment> environments = new TreeSet<>();
-  private final List<Place> places = new ArrayList<>();
+  private final List<SourceLocation> places = new ArrayList<>();
   private String folder = "";
   private int foldersSeen;
 
@@ -46,10 +46,10 @@ final class DeploymentUnit {
     this.name = name;
   }
 
-  void add(Evidence evidence, TechnologyTypes types) {
+  void add(Evidence evidence, TechnologyTypeLookup types) {
     if (evidence.claim() instanceof Claim.ComponentSeen seen
-        && seen.presence() == Presence.DEPLOYED) {
-      String key = NameKey.fold(seen.name());
+        && seen.presence() == ExistenceEvidenceKind.DEPLOYED) {
+      String key = ScopedComponentName.fold(seen.name());
       deployed.add(key);
       platforms.add(evidence.source().platform());
       environments.add(evidence.source().environment());
@@ -64,16 +64,16 @@ final class DeploymentUnit {
         services.add(key);
       }
     } else if (evidence.claim() instanceof Claim.SameAs tie) {
-      addTie(NameKey.fold(tie.name()), NameKey.fold(tie.other()));
-      addTie(NameKey.fold(tie.other()), NameKey.fold(tie.name()));
+      addTie(ScopedComponentName.fold(tie.name()), ScopedComponentName.fold(tie.other()));
+      addTie(ScopedComponentName.fold(tie.other()), ScopedComponentName.fold(tie.name()));
     }
   }
 
   private void addTie(String one, String other) {
-    if (!NameKey.isMade(one) && !NameKey.isMade(other)) {
+    if (!ScopedComponentName.isMade(one) && !ScopedComponentName.isMade(other)) {
       aliases.computeIfAbsent(one, unused -> new TreeSet<>()).add(other);
     }
-    if (NameKey.isMade(other) && !NameKey.isMade(one)) {
+    if (ScopedComponentName.isMade(other) && !ScopedComponentName.isMade(one)) {
       modules.add(other);
       modulesByService.computeIfAbsent(one, unused -> new TreeSet<>()).add(other);
     }
@@ -91,8 +91,8 @@ final class DeploymentUnit {
     return modules;
   }
 
-  Place first() {
-    return places.stream().sorted().findFirst().orElseGet(() -> Place.startOf(name));
+  SourceLocation first() {
+    return places.stream().sorted().findFirst().orElseGet(() -> SourceLocation.startOf(name));
   }
 
   /** The folder that holds all of its files. */
@@ -176,8 +176,8 @@ final class DeploymentUnit {
 
   /** Whether one manifest folder is below the other. */
   private boolean isOneTree(DeploymentUnit other) {
-    return platforms.contains(Platform.CLUSTER)
-        && other.platforms.contains(Platform.CLUSTER)
+    return platforms.contains(SourceFileKind.CLUSTER)
+        && other.platforms.contains(SourceFileKind.CLUSTER)
         && (FolderPaths.isBelow(folder(), other.folder())
             || FolderPaths.isBelow(other.folder(), folder()));
   }

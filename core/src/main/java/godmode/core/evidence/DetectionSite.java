@@ -1,9 +1,10 @@
 package godmode.core.evidence;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /** Where something was seen, and by which detector. */
-public record DetectionSite(Place at, String detector) implements Comparable<DetectionSite> {
+public record DetectionSite(SourceLocation at, String detector)
+    implements Comparable<DetectionSite> {
   @Override
   public int compareTo(DetectionSite other) {
     int byPlace = at.compareTo(other.at);

@@ -1,7 +1,7 @@
 package godmode.core.evidence;
 
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 
 /**
  * A claim with its source location.
@@ -9,7 +9,7 @@ import godmode.core.fact.Place;
  * @param detector id of the detector that read it
  */
 public record Evidence(
-    Claim claim, Place at, String detector, Directness directness, Source source) {
+    Claim claim, SourceLocation at, String detector, InferenceLevel directness, Source source) {
 
   /**
    * The kind of file and the environment that evidence comes from.
@@ -17,5 +17,5 @@ public record Evidence(
    * @param unit what is read as a whole, such as one Compose project; two units of one environment
    *     may contradict each other, and one unit cannot
    */
-  public record Source(String unit, Platform platform, Environment environment) {}
+  public record Source(String unit, SourceFileKind platform, Environment environment) {}
 }

@@ -1,7 +1,7 @@
 package godmode.core.evidence;
 
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 
 /** Receives the claims of detectors. */
 @FunctionalInterface
@@ -16,8 +16,8 @@ public interface EvidenceSink {
   /** A sink bound to its detector and source. */
   record Scoped(EvidenceSink sink, String detector, Evidence.Source source) {
     /** Reports a claim that the file states explicitly. */
-    public void stated(Claim claim, Place at) {
-      sink.accept(new Evidence(claim, at, detector, Directness.STATED, source));
+    public void stated(Claim claim, SourceLocation at) {
+      sink.accept(new Evidence(claim, at, detector, InferenceLevel.STATED, source));
     }
 
     /** The same sink, in which every connection is only a possible one. */
@@ -30,7 +30,7 @@ public interface EvidenceSink {
                           new Claim.PossibleConnection(connection),
                           seen.at(),
                           seen.detector(),
-                          Directness.INFERRED,
+                          InferenceLevel.INFERRED,
                           seen.source())
                       : seen),
           detector,
@@ -44,8 +44,8 @@ public interface EvidenceSink {
     }
 
     /** Reports a claim that is inferred from the file. */
-    public void inferred(Claim claim, Place at) {
-      sink.accept(new Evidence(claim, at, detector, Directness.INFERRED, source));
+    public void inferred(Claim claim, SourceLocation at) {
+      sink.accept(new Evidence(claim, at, detector, InferenceLevel.INFERRED, source));
     }
   }
 }

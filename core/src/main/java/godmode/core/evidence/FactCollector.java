@@ -3,9 +3,9 @@ package godmode.core.evidence;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -41,7 +41,8 @@ final class FactCollector {
   record Statement(String about, Evidence.Source source, ObservedValue<?> value, String detector) {}
 
   /** A value that could not be read. */
-  private record Gap(Evidence.Source source, Attribute<?> attribute, String why, Place at) {}
+  private record Gap(
+      Evidence.Source source, Attribute<?> attribute, String why, SourceLocation at) {}
 
   void add(String about, Evidence evidence, ObservedValue<?> value) {
     said.add(new Statement(about, evidence.source(), value, evidence.detector()));
@@ -71,7 +72,7 @@ final class FactCollector {
             facts(
                 owner,
                 source ->
-                    source.platform() == Platform.APPLICATION
+                    source.platform() == SourceFileKind.APPLICATION
                         && source.environment().equals(Environment.DEFAULT)));
   }
 
@@ -121,12 +122,12 @@ final class FactCollector {
     String members = Attributes.MEMBERS.name();
     boolean inCluster =
         platforms(saidOf.getOrDefault(members, List.of()), gapsOf.getOrDefault(members, List.of()))
-            .contains(Platform.CLUSTER);
+            .contains(SourceFileKind.CLUSTER);
     for (String attribute : attributes) {
       List<Statement> values = saidOf.getOrDefault(attribute, List.of());
       List<Gap> unread = gapsOf.getOrDefault(attribute, List.of());
       platforms(values, unread).stream()
-          .filter(platform -> !inCluster || platform != Platform.COMPOSE)
+          .filter(platform -> !inCluster || platform != SourceFileKind.COMPOSE)
           .findFirst()
           .ifPresent(believed -> collect(collector, believed, values, unread));
     }
@@ -134,15 +135,15 @@ final class FactCollector {
   }
 
   /** The platforms with evidence, strongest first. */
-  private static NavigableSet<Platform> platforms(List<Statement> said, List<Gap> gaps) {
-    NavigableSet<Platform> platforms = new TreeSet<>();
+  private static NavigableSet<SourceFileKind> platforms(List<Statement> said, List<Gap> gaps) {
+    NavigableSet<SourceFileKind> platforms = new TreeSet<>();
     said.forEach(statement -> platforms.add(statement.source.platform()));
     gaps.forEach(gap -> platforms.add(gap.source.platform()));
     return platforms;
   }
 
   private static void collect(
-      Facts.Collector collector, Platform believed, List<Statement> said, List<Gap> gaps) {
+      Facts.Collector collector, SourceFileKind believed, List<Statement> said, List<Gap> gaps) {
     List<Statement> kept = believed(said, believed);
     for (Statement statement : kept) {
       add(collector, statement.value, statement.detector);
@@ -160,7 +161,7 @@ final class FactCollector {
   }
 
   /** One statement of each unit about each name. */
-  private static List<Statement> believed(List<Statement> said, Platform platform) {
+  private static List<Statement> believed(List<Statement> said, SourceFileKind platform) {
     Map<List<String>, Statement> ofUnit = new LinkedHashMap<>();
     said.stream()
         .filter(statement -> statement.source.platform() == platform)
@@ -183,7 +184,7 @@ final class FactCollector {
     collector.add(
         said.attribute(),
         said.value(),
-        new Origin.Detected(said.at(), detector, said.directness(), said.key()));
+        new FactOrigin.Detected(said.at(), detector, said.directness(), said.key()));
   }
 
   /** The replica count that a unit states for one part. */

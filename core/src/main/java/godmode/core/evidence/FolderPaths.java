@@ -35,7 +35,7 @@ final class FolderPaths {
 
   /** Whether a folder name is conventional, and so does not identify its contents. */
   static boolean isUsual(String name) {
-    return USUAL.contains(NameKey.fold(name));
+    return USUAL.contains(ScopedComponentName.fold(name));
   }
 
   /** The folder of a file. */
@@ -93,7 +93,7 @@ final class FolderPaths {
     String at = folder;
     while (!at.isEmpty()) {
       String last = at.substring(at.lastIndexOf('/') + 1);
-      if (!USUAL.contains(NameKey.fold(last)) && !last.equalsIgnoreCase(except)) {
+      if (!USUAL.contains(ScopedComponentName.fold(last)) && !last.equalsIgnoreCase(except)) {
         return last;
       }
       at = of(at);

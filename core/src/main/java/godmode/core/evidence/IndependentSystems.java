@@ -29,7 +29,7 @@ final class IndependentSystems {
   private NamespacedNames namespaces = NamespacedNames.NONE;
 
   /** Finds the systems in sorted evidence. */
-  static IndependentSystems of(Collection<Evidence> evidence, TechnologyTypes types) {
+  static IndependentSystems of(Collection<Evidence> evidence, TechnologyTypeLookup types) {
     SortedMap<String, DeploymentUnit> units = new TreeMap<>();
     for (Evidence seen : evidence) {
       units.computeIfAbsent(seen.source().unit(), DeploymentUnit::new).add(seen, types);
@@ -105,12 +105,14 @@ final class IndependentSystems {
     }
     for (Evidence seen : evidence) {
       int system = of(seen);
-      if (system == NameKey.SHARED) {
+      if (system == ScopedComponentName.SHARED) {
         continue;
       }
       for (String name : defined(seen.claim())) {
-        if (!NameKey.isMade(name)) {
-          definedBy.computeIfAbsent(NameKey.fold(name), unused -> new TreeSet<>()).add(system);
+        if (!ScopedComponentName.isMade(name)) {
+          definedBy
+              .computeIfAbsent(ScopedComponentName.fold(name), unused -> new TreeSet<>())
+              .add(system);
         }
       }
     }
@@ -121,7 +123,8 @@ final class IndependentSystems {
       return List.of(tie.name(), tie.other());
     }
     if (claim instanceof Claim.ComponentSeen seen
-        && (seen.presence() == Presence.DEPLOYED || seen.presence() == Presence.BUILT)) {
+        && (seen.presence() == ExistenceEvidenceKind.DEPLOYED
+            || seen.presence() == ExistenceEvidenceKind.BUILT)) {
       return List.of(seen.name());
     }
     return List.of();
@@ -129,7 +132,7 @@ final class IndependentSystems {
 
   /**
    * The system of the evidence: that of its unit, else the one that builds the enclosing module,
-   * else the one with the closest files; {@link NameKey#SHARED} on a tie.
+   * else the one with the closest files; {@link ScopedComponentName#SHARED} on a tie.
    */
   int of(Evidence evidence) {
     Integer deploying = ofUnit.get(evidence.source().unit());
@@ -137,14 +140,15 @@ final class IndependentSystems {
       return deploying;
     }
     if (folders.size() < 2) {
-      return NameKey.SHARED;
+      return ScopedComponentName.SHARED;
     }
     String folder = FolderPaths.of(evidence.at().file());
     for (String at = folder; !at.isEmpty(); at = FolderPaths.of(at)) {
       Set<Integer> builders =
-          ofModule.getOrDefault(NameKey.fold("path:" + at), Collections.emptyNavigableSet());
+          ofModule.getOrDefault(
+              ScopedComponentName.fold("path:" + at), Collections.emptyNavigableSet());
       if (!builders.isEmpty()) {
-        return builders.size() == 1 ? builders.iterator().next() : NameKey.SHARED;
+        return builders.size() == 1 ? builders.iterator().next() : ScopedComponentName.SHARED;
       }
     }
     return nearest(folder);
@@ -152,7 +156,7 @@ final class IndependentSystems {
 
   private int nearest(String folder) {
     int deepest = 0;
-    int found = NameKey.SHARED;
+    int found = ScopedComponentName.SHARED;
     for (Map.Entry<Integer, List<String>> system : unitFolders.entrySet()) {
       for (String place : system.getValue()) {
         int depth = FolderPaths.shared(folder, place);
@@ -160,7 +164,7 @@ final class IndependentSystems {
           deepest = depth;
           found = system.getKey();
         } else if (depth == deepest && found != system.getKey()) {
-          found = NameKey.SHARED;
+          found = ScopedComponentName.SHARED;
         }
       }
     }
@@ -168,12 +172,14 @@ final class IndependentSystems {
   }
 
   /** The name as this evidence means it. */
-  NameKey key(String name, Evidence speaker) {
-    NameKey shared =
-        NameKey.shared(namespaces.full(NameKey.fold(HostNames.withoutPort(name)), speaker));
+  ScopedComponentName key(String name, Evidence speaker) {
+    ScopedComponentName shared =
+        ScopedComponentName.shared(
+            namespaces.full(
+                ScopedComponentName.fold(HostNameClassifier.withoutPort(name)), speaker));
     boolean apart =
         definedBy.getOrDefault(shared.name(), Collections.emptyNavigableSet()).size() > 1;
-    return apart ? new NameKey(shared.name(), of(speaker)) : shared;
+    return apart ? new ScopedComponentName(shared.name(), of(speaker)) : shared;
   }
 
   /** The folder that holds a system; the root as a dot. */

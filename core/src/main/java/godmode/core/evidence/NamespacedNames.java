@@ -26,15 +26,15 @@ final class NamespacedNames {
     NamespacedNames namespaces = new NamespacedNames();
     for (Evidence seen : evidence) {
       if (seen.claim() instanceof Claim.NamespaceSeen all) {
-        namespaces.ofUnit.put(seen.source().unit(), NameKey.fold(all.namespace()));
+        namespaces.ofUnit.put(seen.source().unit(), ScopedComponentName.fold(all.namespace()));
       }
     }
     for (Evidence seen : evidence) {
       String namespace = namespaces.ofUnit.get(seen.source().unit());
       if (namespace != null
           && seen.claim() instanceof Claim.ComponentSeen component
-          && component.presence() == Presence.DEPLOYED) {
-        String name = NameKey.fold(component.name());
+          && component.presence() == ExistenceEvidenceKind.DEPLOYED) {
+        String name = ScopedComponentName.fold(component.name());
         Set<String> there =
             namespaces.running.computeIfAbsent(
                 new Name(seen.source().environment(), name), unused -> new TreeSet<>());

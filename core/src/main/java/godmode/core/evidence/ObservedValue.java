@@ -1,8 +1,8 @@
 package godmode.core.evidence;
 
 import godmode.core.fact.Attribute;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 
 /**
  * One attribute with the value that a file gives it.
@@ -10,26 +10,27 @@ import godmode.core.fact.Place;
  * @param key the setting as the file spells it; empty if unknown
  */
 public record ObservedValue<T>(
-    Attribute<T> attribute, T value, Place at, Directness directness, String key) {
+    Attribute<T> attribute, T value, SourceLocation at, InferenceLevel directness, String key) {
 
   /** A value whose key is unknown. */
-  public ObservedValue(Attribute<T> attribute, T value, Place at, Directness directness) {
+  public ObservedValue(
+      Attribute<T> attribute, T value, SourceLocation at, InferenceLevel directness) {
     this(attribute, value, at, directness, "");
   }
 
   /** A value that the file states explicitly. */
-  public static <T> ObservedValue<T> stated(Attribute<T> attribute, T value, Place at) {
-    return new ObservedValue<>(attribute, value, at, Directness.STATED);
+  public static <T> ObservedValue<T> stated(Attribute<T> attribute, T value, SourceLocation at) {
+    return new ObservedValue<>(attribute, value, at, InferenceLevel.STATED);
   }
 
   /** The documented default of a platform, image, chart or operator for what a file leaves out. */
-  public static <T> ObservedValue<T> byDefault(Attribute<T> attribute, T value, Place at) {
-    return new ObservedValue<>(attribute, value, at, Directness.DEFAULT);
+  public static <T> ObservedValue<T> byDefault(Attribute<T> attribute, T value, SourceLocation at) {
+    return new ObservedValue<>(attribute, value, at, InferenceLevel.DEFAULT);
   }
 
   /** A value concluded from what is written. */
-  public static <T> ObservedValue<T> inferred(Attribute<T> attribute, T value, Place at) {
-    return new ObservedValue<>(attribute, value, at, Directness.INFERRED);
+  public static <T> ObservedValue<T> inferred(Attribute<T> attribute, T value, SourceLocation at) {
+    return new ObservedValue<>(attribute, value, at, InferenceLevel.INFERRED);
   }
 
   /** The same value, written under this key. */
@@ -39,7 +40,7 @@ public record ObservedValue<T>(
 
   /** The same value, as the default of a chart or an operator. */
   public ObservedValue<T> asDefault() {
-    return new ObservedValue<>(attribute, value, at, Directness.DEFAULT, key);
+    return new ObservedValue<>(attribute, value, at, InferenceLevel.DEFAULT, key);
   }
 
   /** The same value, as a fact about dedicated voters. */

@@ -1,6 +1,6 @@
 package godmode.core.evidence;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.Optional;
 
 /** A file of the repository that can be read. */
@@ -43,7 +43,7 @@ public interface SourceFile {
    *
    * @param why one line that says what is wrong and what to do; it quotes no text of the file
    */
-  default void reportProblem(Place at, String why) {}
+  default void reportProblem(SourceLocation at, String why) {}
 
   /** The last segment of the path. */
   default String name() {

@@ -44,7 +44,7 @@ final class TopicAssembler {
       add(
           new TopicKey(broker.id(), claim.channel()),
           seen,
-          EnvironmentScope.of(seen, broker.environments()));
+          ClaimEnvironments.of(seen, broker.environments()));
     }
   }
 

@@ -18,15 +18,15 @@ import java.util.Optional;
  * @param choices the chart values that an installer can override
  */
 public record Topology(
-    SystemClassification classification,
+    ArchitectureStyle classification,
     List<Component> components,
     List<Connection> connections,
     List<TopicDefinition> topics,
-    List<GuardSite> guards,
-    List<FlowSite> flows,
+    List<DetectedMutualExclusion> guards,
+    List<DetectedCodeFlow> flows,
     List<Environment> environments,
     List<UnreadInput> unread,
-    ChartOverrides choices,
+    ChartValueOrigins choices,
     List<Connection> possibleConnections) {
   public Topology {
     components = List.copyOf(components);
@@ -41,12 +41,12 @@ public record Topology(
 
   /** Creates a topology without chart overrides. */
   public Topology(
-      SystemClassification classification,
+      ArchitectureStyle classification,
       List<Component> components,
       List<Connection> connections,
       List<TopicDefinition> topics,
-      List<GuardSite> guards,
-      List<FlowSite> flows,
+      List<DetectedMutualExclusion> guards,
+      List<DetectedCodeFlow> flows,
       List<Environment> environments,
       List<UnreadInput> unread) {
     this(
@@ -58,17 +58,17 @@ public record Topology(
         flows,
         environments,
         unread,
-        ChartOverrides.NONE,
+        ChartValueOrigins.NONE,
         List.of());
   }
 
   /** A topology without code. */
   public Topology(
-      SystemClassification classification,
+      ArchitectureStyle classification,
       List<Component> components,
       List<Connection> connections,
       List<TopicDefinition> topics,
-      List<GuardSite> guards,
+      List<DetectedMutualExclusion> guards,
       List<Environment> environments,
       List<UnreadInput> unread) {
     this(classification, components, connections, topics, guards, List.of(), environments, unread);
@@ -99,7 +99,7 @@ public record Topology(
     return new Topology(
         classification.kind().equals("several-systems")
             ? classification
-            : SystemClassifier.classify(others, links, List.of()),
+            : ArchitectureStyleClassifier.classify(others, links, List.of()),
         others.stream().sorted(Comparator.comparing(Component::id)).toList(),
         links.stream().sorted().toList(),
         topics,

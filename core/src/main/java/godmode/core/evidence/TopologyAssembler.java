@@ -14,46 +14,46 @@ import java.util.TreeSet;
  * Assembles evidence into one topology. The result does not depend on the order of the evidence or
  * on duplicates.
  *
- * <p>{@link NonProductionSetups} separates non-production deployments, {@link IndependentSystems}
- * scopes names, {@link NameGroups} groups names into components, {@link ClusterMerger} merges
- * components into clusters, {@link ComponentKind} types them, {@link FactCollector} resolves facts,
- * {@link EnvironmentScope} assigns claims to environments, {@link ConnectionAssembler} builds
- * connections, {@link EntryPoints} adds entry points, and {@link SystemClassifier} classifies the
- * result.
+ * <p>{@link NonProductionEnvironments} separates non-production deployments, {@link
+ * IndependentSystems} scopes names, {@link ComponentAliasGroups} groups names into components,
+ * {@link ClusterMerger} merges components into clusters, {@link ResolvedComponentType} types them,
+ * {@link FactCollector} resolves facts, {@link ClaimEnvironments} assigns claims to environments,
+ * {@link ConnectionAssembler} builds connections, {@link ExternalEntryPoints} adds entry points,
+ * and {@link ArchitectureStyleClassifier} classifies the result.
  */
 public final class TopologyAssembler {
-  private final TechnologyTypes types;
+  private final TechnologyTypeLookup types;
 
   /**
    * An assembler.
    *
    * @param types what the catalog says a technology is
    */
-  public TopologyAssembler(TechnologyTypes types) {
+  public TopologyAssembler(TechnologyTypeLookup types) {
     this.types = types;
   }
 
   /** The topology that the evidence shows. */
   public Topology assemble(Collection<Evidence> evidence) {
-    List<Evidence> sorted = EvidenceOrder.of(NonProductionSetups.apart(evidence));
+    List<Evidence> sorted = EvidenceOrder.of(NonProductionEnvironments.apart(evidence));
     IndependentSystems systems = IndependentSystems.of(sorted, types);
-    NameGroups groups = NameGroups.of(sorted, systems);
-    ComponentDrafts drafts =
-        ClusterMerger.join(ComponentDrafts.of(sorted, groups, systems), sorted, systems, types);
-    ComponentIds.give(drafts, systems);
+    ComponentAliasGroups groups = ComponentAliasGroups.of(sorted, systems);
+    ComponentDraftIndex drafts =
+        ClusterMerger.join(ComponentDraftIndex.of(sorted, groups, systems), sorted, systems, types);
+    ComponentIdAssigner.give(drafts, systems);
     AddressResolver addresses =
-        new AddressResolver(drafts, systems, types, new AddressLists(sorted, types));
+        new AddressResolver(drafts, systems, types, new HostListGrouper(sorted, types));
     ConnectionAssembler connections = ConnectionAssembler.of(sorted, addresses, types);
     List<TopicDefinition> topics = TopicAssembler.of(sorted, addresses);
-    CoordinationGuardAssembler guards = CoordinationGuardAssembler.of(sorted, addresses);
-    EntryPoints entryPoints =
-        EntryPoints.of(sorted, drafts, addresses, systems, types, connections.made());
+    MutualExclusionAssembler guards = MutualExclusionAssembler.of(sorted, addresses);
+    ExternalEntryPoints entryPoints =
+        ExternalEntryPoints.of(sorted, drafts, addresses, systems, types, connections.made());
 
     List<Component> components = new ArrayList<>();
     NavigableSet<UnreadInput> unread = new TreeSet<>(addresses.unread());
     unread.addAll(guards.unread());
     for (ComponentDraft draft : drafts.all()) {
-      ComponentKind kind = ComponentKind.of(draft, types);
+      ResolvedComponentType kind = ResolvedComponentType.of(draft, types);
       unread.addAll(kind.contradictions());
       unread.addAll(once(draft.unread()));
       components.add(component(draft, kind));
@@ -69,16 +69,17 @@ public final class TopologyAssembler {
       }
     }
     return new Topology(
-        SystemClassifier.classify(components, connected, independent(drafts, systems, connected)),
+        ArchitectureStyleClassifier.classify(
+            components, connected, independent(drafts, systems, connected)),
         components,
         connected,
         topics,
         guards.made(),
-        FlowAssembler.of(sorted, addresses),
+        CodeFlowAssembler.of(sorted, addresses),
         environments(components),
         List.copyOf(unread),
-        ChartOverrides.of(sorted),
-        PossibleConnections.of(sorted, addresses, connected));
+        ChartValueOrigins.of(sorted),
+        PossiblyUnusedConnections.of(sorted, addresses, connected));
   }
 
   /**
@@ -87,12 +88,12 @@ public final class TopologyAssembler {
    * collection.
    */
   private static List<String> independent(
-      ComponentDrafts drafts, IndependentSystems systems, Collection<Connection> connections) {
+      ComponentDraftIndex drafts, IndependentSystems systems, Collection<Connection> connections) {
     SortedMap<Integer, Integer> sizes = new TreeMap<>();
     SortedMap<String, Integer> systemOf = new TreeMap<>();
     for (ComponentDraft draft : drafts.all()) {
       int system = draft.system(systems);
-      if (draft.isDeployed() && system != NameKey.SHARED) {
+      if (draft.isDeployed() && system != ScopedComponentName.SHARED) {
         sizes.merge(system, 1, Integer::sum);
         systemOf.put(draft.id(), system);
       }
@@ -116,10 +117,10 @@ public final class TopologyAssembler {
     return byCause.values();
   }
 
-  private static Component component(ComponentDraft draft, ComponentKind kind) {
+  private static Component component(ComponentDraft draft, ResolvedComponentType kind) {
     return new Component(
         draft.id(),
-        ComponentIds.names(draft),
+        ComponentIdAssigner.names(draft),
         kind.type(),
         kind.technology(),
         draft.presence(),

@@ -1,6 +1,6 @@
 package godmode.core.evidence;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /**
  * Input that was found but could not be interpreted.
@@ -9,11 +9,11 @@ import godmode.core.fact.Place;
  * @param isDetail whether it cannot hide a component, like an unset value or an unknown HTTP host.
  *     A detail is listed as not checked only if a rule about a store needs it.
  */
-public record UnreadInput(Place at, String why, boolean isDetail)
+public record UnreadInput(SourceLocation at, String why, boolean isDetail)
     implements Comparable<UnreadInput> {
 
   /** Something that may hide a component, such as a file. */
-  public UnreadInput(Place at, String why) {
+  public UnreadInput(SourceLocation at, String why) {
     this(at, why, false);
   }
 

@@ -161,7 +161,7 @@ public final class Attributes {
   public static final Attribute<String> VERSION = Attribute.observable("version", String.class);
 
   /** Settings for replication, durability or failover that no rule covers, by their names. */
-  public static final Attribute<String> UNJUDGED_SETTINGS =
+  public static final Attribute<String> UNCHECKED_SETTINGS =
       Attribute.observable("unjudged-settings", String.class);
 
   // ---- what the failure analysis reads, besides the above
@@ -218,7 +218,7 @@ public final class Attributes {
       Attribute.observable("members-per-zone", Integer.class);
 
   /** How many members an update stops at once; 0 if the new one is ready before the old stops. */
-  public static final Attribute<Integer> UPDATE_TAKES =
+  public static final Attribute<Integer> STOPPED_PER_UPDATE =
       Attribute.observable("update-takes", Integer.class);
 
   /** Whether it serves again after a full stop without a person who bootstraps or unseals it. */
@@ -255,7 +255,7 @@ public final class Attributes {
           "If the network splits between the copies of %s, what must happen?");
 
   /** {@code latency} or {@code consistency}: the PACELC choice for normal operation. */
-  public static final Attribute<String> ELSE =
+  public static final Attribute<String> NORMAL_OPERATION_PRIORITY =
       Attribute.decision(
           "else",
           String.class,
@@ -309,7 +309,8 @@ public final class Attributes {
   /**
    * Whether it runs an image of which no source code is here, so that it cannot be changed here.
    */
-  public static final Attribute<Boolean> PULLED = Attribute.observable("pulled", Boolean.class);
+  public static final Attribute<Boolean> THIRD_PARTY_IMAGE =
+      Attribute.observable("pulled", Boolean.class);
 
   /** Whether an instance must pass a readiness probe before it receives traffic. */
   public static final Attribute<Boolean> READINESS_PROBE =
@@ -324,11 +325,11 @@ public final class Attributes {
       Attribute.observable("health-path", String.class);
 
   /** The HTTP methods that it retries when it gets no response: {@code GET,POST}. */
-  public static final Attribute<String> REPEATED_METHODS =
+  public static final Attribute<String> RETRIED_METHODS =
       Attribute.observable("repeated-methods", String.class);
 
   /** The mismatched name by which an autoscaler refers to it. */
-  public static final Attribute<String> AUTOSCALED_AS =
+  public static final Attribute<String> MISMATCHED_AUTOSCALER_TARGET =
       Attribute.observable("autoscaled-as", String.class);
 
   /** A host and port that it calls, but that the Service there does not expose. */
@@ -351,7 +352,7 @@ public final class Attributes {
    * The replication factor of its internal state topics; for Kafka Connect, the lowest of the
    * three.
    */
-  public static final Attribute<Integer> INTERNAL_COPIES =
+  public static final Attribute<Integer> INTERNAL_TOPIC_REPLICAS =
       Attribute.observable("internal-topics-replication-factor", Integer.class);
 
   /** How a proxy selects the target of writes: by {@code role} or {@code liveness}. */
@@ -401,7 +402,7 @@ public final class Attributes {
       Attribute.observable("shutdown-grace", Duration.class);
 
   /** The folder of a node that holds its data, where nothing keeps it on that node. */
-  public static final Attribute<String> NODE_FOLDER =
+  public static final Attribute<String> HOST_PATH =
       Attribute.observable("node-folder", String.class);
 
   /** Where its image stores data; {@code $HOSTNAME} stands for the name of the container. */
@@ -429,30 +430,30 @@ public final class Attributes {
       Attribute.observable("outranked-by", String.class);
 
   /** The non-headless Service through which its members address each other. */
-  public static final Attribute<String> UNNAMED_BY =
+  public static final Attribute<String> NON_HEADLESS_SERVICE =
       Attribute.observable("unnamed-by", String.class);
 
   /** When Kubernetes deletes its volume claims: {@code whenDeleted} or {@code whenScaled}. */
-  public static final Attribute<String> DELETED_CLAIMS =
+  public static final Attribute<String> CLAIM_DELETION_POLICY =
       Attribute.observable("deleted-claims", String.class);
 
   /** The command of a liveness probe with a timeout of one second. */
-  public static final Attribute<String> HASTY_PROBE =
+  public static final Attribute<String> SHORT_TIMEOUT_PROBE =
       Attribute.observable("hasty-probe", String.class);
 
   /** The disruption budget that is meant for it and selects other pods, or none. */
-  public static final Attribute<String> IDLE_BUDGET =
+  public static final Attribute<String> MISMATCHED_BUDGET =
       Attribute.observable("idle-budget", String.class);
 
   /**
    * What the installer of a published chart decides: {@code members}, {@code placement}, or both
    * separated by a comma.
    */
-  public static final Attribute<String> LEFT_TO_USERS =
+  public static final Attribute<String> CHOSEN_BY_INSTALLER =
       Attribute.observable("left-to-users", String.class);
 
   /** What starts scheduled work in each instance: {@code celery worker -B}. */
-  public static final Attribute<String> OWN_SCHEDULER =
+  public static final Attribute<String> EMBEDDED_SCHEDULER =
       Attribute.observable("own-scheduler", String.class);
 
   /** How many processes with the same program each instance runs; a large number for all cores. */
@@ -594,7 +595,7 @@ public final class Attributes {
           "Which consensus protocol does the design rest on?");
 
   /** Why that protocol. */
-  public static final Attribute<String> CONSENSUS_BECAUSE =
+  public static final Attribute<String> CONSENSUS_RATIONALE =
       Attribute.decision(
           "consensus-because", String.class, "consensus.because", "Why that consensus protocol?");
 
@@ -673,10 +674,12 @@ public final class Attributes {
   // ---- a flow: a path through the code
 
   /** What a unit of work changes in a database: the type that is written. */
-  public static final Attribute<String> WRITTEN = Attribute.observable("written", String.class);
+  public static final Attribute<String> WRITTEN_TYPE =
+      Attribute.observable("written", String.class);
 
   /** The client that sends the messages of a unit of work. */
-  public static final Attribute<String> SENT_WITH = Attribute.observable("sent-with", String.class);
+  public static final Attribute<String> MESSAGE_CLIENT =
+      Attribute.observable("sent-with", String.class);
 
   /** Whether a message is first written to the database, in the same transaction as the change. */
   public static final Attribute<Boolean> OUTBOX = Attribute.observable("outbox", Boolean.class);
@@ -685,7 +688,8 @@ public final class Attributes {
   public static final Attribute<String> CALLED = Attribute.observable("called", String.class);
 
   /** Whether one of the calls may modify state in the called service. */
-  public static final Attribute<Boolean> CHANGING = Attribute.observable("changing", Boolean.class);
+  public static final Attribute<Boolean> MODIFIES_STATE =
+      Attribute.observable("changing", Boolean.class);
 
   /** The coordinator of a distributed transaction, or {@code nothing}. */
   public static final Attribute<String> COORDINATED_BY =
@@ -705,7 +709,7 @@ public final class Attributes {
   public static final Attribute<String> CLIENT = Attribute.observable("client", String.class);
 
   /** A client's response timeout; {@code none} if it waits indefinitely. */
-  public static final Attribute<String> ANSWER_TIMEOUT =
+  public static final Attribute<String> RESPONSE_TIMEOUT =
       Attribute.observable("answer-timeout", String.class);
 
   /** The only user of the class in which a flow starts: {@code tests} or {@code nothing}. */
@@ -713,7 +717,7 @@ public final class Attributes {
       Attribute.observable("only-used-by", String.class);
 
   /** The mechanism that retries a failed call. */
-  public static final Attribute<String> REPEATED_BY =
+  public static final Attribute<String> RETRIED_BY =
       Attribute.observable("repeated-by", String.class);
 
   /** The mechanism that makes a repetition harmless, or {@code nothing}. */
@@ -735,7 +739,7 @@ public final class Attributes {
   public static final Attribute<String> STEPS = Attribute.observable("steps", String.class);
 
   /** The mechanism that detects a concurrent write, or {@code nothing}. */
-  public static final Attribute<String> CHECKED_BY =
+  public static final Attribute<String> CONFLICT_CHECK =
       Attribute.observable("checked-by", String.class);
 
   /** The value that is computed or decided on. */
@@ -751,7 +755,8 @@ public final class Attributes {
   public static final Attribute<String> DECIDES = Attribute.observable("decides", String.class);
 
   /** The location of state that other instances of the service cannot see. */
-  public static final Attribute<String> HELD_IN = Attribute.observable("held-in", String.class);
+  public static final Attribute<String> LOCAL_STATE_HOLDER =
+      Attribute.observable("held-in", String.class);
 
   /** The group that a subscription belongs to; {@code none} if it has none. */
   public static final Attribute<String> GROUP =
@@ -767,27 +772,31 @@ public final class Attributes {
   public static final Attribute<String> TOKEN = Attribute.observable("token", String.class);
 
   /** How a lock is released: {@code by owner}, {@code by anybody} or {@code before commit}. */
-  public static final Attribute<String> RELEASED = Attribute.observable("released", String.class);
+  public static final Attribute<String> LOCK_RELEASE =
+      Attribute.observable("released", String.class);
 
   /** What happens when leadership may be lost; {@code nothing} if nothing does. */
-  public static final Attribute<String> ON_LOSS = Attribute.observable("on-loss", String.class);
+  public static final Attribute<String> ON_LEADERSHIP_LOSS =
+      Attribute.observable("on-loss", String.class);
 
   /** The capacity of a queue; {@code none} if it is unbounded. */
-  public static final Attribute<String> BOUND = Attribute.observable("bound", String.class);
+  public static final Attribute<String> QUEUE_CAPACITY =
+      Attribute.observable("bound", String.class);
 
   /** What fills a queue or a pool. */
-  public static final Attribute<String> FED_BY = Attribute.observable("fed-by", String.class);
+  public static final Attribute<String> QUEUE_PRODUCER =
+      Attribute.observable("fed-by", String.class);
 
   /** The time after which a lock expires. */
   public static final Attribute<Duration> LEASE_TIME =
       Attribute.observable("lease-time", Duration.class);
 
   /** The longest time that one call to another process may take. */
-  public static final Attribute<Duration> LONGEST_WAIT =
+  public static final Attribute<Duration> LONGEST_CALL =
       Attribute.observable("longest-wait", Duration.class);
 
   /** The caller's timeout. */
-  public static final Attribute<Duration> OUTER_WAIT =
+  public static final Attribute<Duration> CALLER_TIMEOUT =
       Attribute.observable("outer-wait", Duration.class);
 
   /** The destination of a message that cannot be processed. */
@@ -795,13 +804,16 @@ public final class Attributes {
       Attribute.observable("on-failure", String.class);
 
   /** The maximum number of attempts, including the first. */
-  public static final Attribute<Integer> TRIES = Attribute.observable("tries", Integer.class);
+  public static final Attribute<Integer> MAX_ATTEMPTS =
+      Attribute.observable("tries", Integer.class);
 
   /** Whether attempts end after some number or time. */
-  public static final Attribute<Boolean> LIMITED = Attribute.observable("limited", Boolean.class);
+  public static final Attribute<Boolean> ATTEMPTS_LIMITED =
+      Attribute.observable("limited", Boolean.class);
 
   /** Whether there is a delay between attempts. */
-  public static final Attribute<Boolean> PAUSING = Attribute.observable("pausing", Boolean.class);
+  public static final Attribute<Boolean> HAS_BACKOFF =
+      Attribute.observable("pausing", Boolean.class);
 
   /** Whether the caller waits for the response. */
   public static final Attribute<Boolean> SYNCHRONOUS =
@@ -819,22 +831,23 @@ public final class Attributes {
       Attribute.observable("write-level", String.class);
 
   /** How many clients of a module are made in the same way, the one that is named included. */
-  public static final Attribute<Integer> MADE_ALIKE =
+  public static final Attribute<Integer> SIMILAR_CLIENTS =
       Attribute.observable("made-alike", Integer.class);
 
   /** The mechanism that runs a fallback when a call fails, or {@code nothing}. */
-  public static final Attribute<String> RUN_BY = Attribute.observable("run-by", String.class);
+  public static final Attribute<String> FALLBACK_RUN_BY =
+      Attribute.observable("run-by", String.class);
 
   /** The setting that enables it. */
-  public static final Attribute<String> SWITCHED_ON_BY =
+  public static final Attribute<String> ENABLED_BY =
       Attribute.observable("switched-on-by", String.class);
 
   /** The mechanism that stops waiting for an unresponsive service, or {@code nothing}. */
-  public static final Attribute<String> CUT_OFF_BY =
+  public static final Attribute<String> CIRCUIT_BREAKER =
       Attribute.observable("cut-off-by", String.class);
 
   /** The synchronous call chain of a request, in call order: {@code prices, taxes}. */
-  public static final Attribute<String> ROW = Attribute.observable("row", String.class);
+  public static final Attribute<String> CALL_CHAIN = Attribute.observable("row", String.class);
 
   /** How often one request calls: {@code once for each of orders}, {@code 3 times}. */
   public static final Attribute<String> CALLS_MADE =

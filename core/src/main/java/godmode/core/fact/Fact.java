@@ -32,13 +32,13 @@ public sealed interface Fact<T> {
   /** The key that sets it, as the file spells it; empty if no named setting does. */
   default Optional<String> key() {
     return origins().stream()
-        .map(origin -> origin instanceof Origin.Detected detected ? detected.key() : "")
+        .map(origin -> origin instanceof FactOrigin.Detected detected ? detected.key() : "")
         .filter(key -> !key.isEmpty())
         .findFirst();
   }
 
   /** Every reason behind it, of all sides where it is disputed. */
-  default List<Origin> origins() {
+  default List<FactOrigin> origins() {
     return match(
         Known::reasons,
         disputed -> disputed.sides().stream().flatMap(side -> side.reasons().stream()).toList(),
@@ -50,7 +50,7 @@ public sealed interface Fact<T> {
    *
    * @param reasons at least one
    */
-  record Known<T>(Attribute<T> attribute, T known, List<Origin> reasons) implements Fact<T> {
+  record Known<T>(Attribute<T> attribute, T known, List<FactOrigin> reasons) implements Fact<T> {
     public Known {
       reasons = List.copyOf(reasons);
       if (reasons.isEmpty()) {

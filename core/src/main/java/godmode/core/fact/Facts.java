@@ -90,7 +90,7 @@ public final class Facts {
     }
 
     /** Adds one statement. */
-    public <T> Collector add(Attribute<T> attribute, T value, Origin origin) {
+    public <T> Collector add(Attribute<T> attribute, T value, FactOrigin origin) {
       Fact<T> said = new Fact.Known<>(attribute, value, List.of(origin));
       byName.merge(
           attribute.name(), said, (before, now) -> join(owner, attribute, before, value, origin));
@@ -110,7 +110,7 @@ public final class Facts {
 
     @SuppressWarnings("unchecked") // stored under the name of its own attribute only
     private static <T> Fact<T> join(
-        String owner, Attribute<T> attribute, Fact<?> before, T value, Origin origin) {
+        String owner, Attribute<T> attribute, Fact<?> before, T value, FactOrigin origin) {
       List<Fact.Known<T>> sides = new ArrayList<>();
       ((Fact<T>) before)
           .match(sides::add, disputed -> sides.addAll(disputed.sides()), unknown -> false);
@@ -118,7 +118,7 @@ public final class Facts {
       for (int i = 0; i < sides.size(); i++) {
         Fact.Known<T> side = sides.get(i);
         if (side.known().equals(value)) {
-          List<Origin> reasons = new ArrayList<>(side.reasons());
+          List<FactOrigin> reasons = new ArrayList<>(side.reasons());
           if (!reasons.contains(origin)) {
             reasons.add(origin);
           }

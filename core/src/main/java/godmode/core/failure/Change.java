@@ -1,7 +1,7 @@
 package godmode.core.failure;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 
 /**
@@ -18,10 +18,10 @@ import java.util.List;
 public record Change(
     String component,
     Environment environment,
-    Direction direction,
+    ChangeDirection direction,
     String topic,
     String message,
-    List<Place> evidence,
+    List<SourceLocation> evidence,
     boolean losesData,
     boolean losesTolerance) {
   public Change {
@@ -30,6 +30,6 @@ public record Change(
 
   /** Whether it is serious enough to be a finding. */
   public boolean isFinding() {
-    return direction == Direction.WORSE && (losesData || losesTolerance);
+    return direction == ChangeDirection.WORSE && (losesData || losesTolerance);
   }
 }

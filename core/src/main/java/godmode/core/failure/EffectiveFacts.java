@@ -1,21 +1,21 @@
 package godmode.core.failure;
 
-import godmode.core.catalog.BooleanSetting;
-import godmode.core.catalog.ClusterTrait;
+import godmode.core.catalog.BooleanSettingParser;
+import godmode.core.catalog.ClusteringTrait;
 import godmode.core.catalog.DocumentedSetting;
-import godmode.core.catalog.Provenance;
 import godmode.core.catalog.ReplicationProfile;
 import godmode.core.catalog.ReplicationProfile.Setting;
 import godmode.core.catalog.ReplicationProfile.Trait;
 import godmode.core.catalog.ReplicationProfile.Variant;
+import godmode.core.catalog.SourceCitations;
 import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
+import godmode.core.design.RuleSubject;
 import godmode.core.design.Service;
-import godmode.core.design.Subject;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.ReplicationFamily;
 import java.util.ArrayList;
@@ -27,14 +27,14 @@ import java.util.stream.Stream;
 
 /** The facts of one store: what the files state, else the defaults of its product. */
 final class EffectiveFacts {
-  private final Subject store;
+  private final RuleSubject store;
   private final Optional<Technology> product;
   private final Map<String, Setting> settings;
 
   /** The variants of the product that apply, each with the facts that select it. */
-  private final List<Derived<Variant>> variants = new ArrayList<>();
+  private final List<DerivedValue<Variant>> variants = new ArrayList<>();
 
-  EffectiveFacts(Subject store) {
+  EffectiveFacts(RuleSubject store) {
     this.store = store;
     this.product = productOf(store);
     Optional<ReplicationProfile> profile = product.flatMap(Technology::replication);
@@ -48,13 +48,13 @@ final class EffectiveFacts {
     }
   }
 
-  static Optional<Technology> productOf(Subject store) {
+  static Optional<Technology> productOf(RuleSubject store) {
     return store instanceof Cluster cluster
         ? cluster.technology()
         : store instanceof Service service ? service.technology() : Optional.empty();
   }
 
-  Subject store() {
+  RuleSubject store() {
     return store;
   }
 
@@ -62,7 +62,7 @@ final class EffectiveFacts {
     return variants.stream().anyMatch(variant -> variant.get().traits().contains(trait));
   }
 
-  boolean has(ClusterTrait trait) {
+  boolean has(ClusteringTrait trait) {
     return product.filter(it -> it.has(trait)).isPresent();
   }
 
@@ -72,36 +72,36 @@ final class EffectiveFacts {
   }
 
   /** The effective value; unknown where files disagree. */
-  <T> Derived<T> get(Attribute<T> attribute) {
-    return Derived.of(store.fact(attribute))
+  <T> DerivedValue<T> get(Attribute<T> attribute) {
+    return DerivedValue.of(store.fact(attribute))
         .or(() -> bySetting(attribute))
         .or(() -> byDefault(attribute));
   }
 
   /** The effective value; the least one where files or members disagree. */
-  <T> Derived<T> least(Attribute<T> attribute, Comparator<T> order) {
+  <T> DerivedValue<T> least(Attribute<T> attribute, Comparator<T> order) {
     return store.fact(attribute) instanceof Fact.Disputed<T> disputed
-        ? Derived.of(
+        ? DerivedValue.of(
             disputed.sides().stream()
                 .min(Comparator.comparing(Fact.Known::known, order))
                 .orElseThrow())
         : get(attribute);
   }
 
-  <T extends Comparable<T>> Derived<T> least(Attribute<T> attribute) {
+  <T extends Comparable<T>> DerivedValue<T> least(Attribute<T> attribute) {
     return least(attribute, Comparator.naturalOrder());
   }
 
-  <T extends Comparable<T>> Derived<T> most(Attribute<T> attribute) {
+  <T extends Comparable<T>> DerivedValue<T> most(Attribute<T> attribute) {
     return least(attribute, Comparator.reverseOrder());
   }
 
-  Derived<Orchestrator> orchestrator() {
+  DerivedValue<Orchestrator> orchestrator() {
     Fact<Orchestrator> stated = store.fact(Attributes.ORCHESTRATOR);
     Fact<String> platform = store.fact(Attributes.PLATFORM);
     return stated.isAbsent() && platform.value().filter("compose"::equals).isPresent()
-        ? Derived.constant(Orchestrator.COMPOSE)
-        : Derived.of(stated);
+        ? DerivedValue.constant(Orchestrator.COMPOSE)
+        : DerivedValue.of(stated);
   }
 
   /** What users call an attribute: the product's setting, else our name in words. */
@@ -120,13 +120,13 @@ final class EffectiveFacts {
   }
 
   private void select(Variant variant) {
-    Derived<Variant> selected = Derived.constant(variant);
+    DerivedValue<Variant> selected = DerivedValue.constant(variant);
     if (variant.versions().isPresent()) {
       // Members differ during an upgrade, and then any of their versions will do.
-      Derived<String> version =
+      DerivedValue<String> version =
           store.fact(Attributes.VERSION) instanceof Fact.Disputed<String> mixed
-              ? Derived.of(mixed.sides().get(0))
-              : Derived.of(store.fact(Attributes.VERSION));
+              ? DerivedValue.of(mixed.sides().get(0))
+              : DerivedValue.of(store.fact(Attributes.VERSION));
       if (!version.matches(variant.versions().get()::includes)) {
         return;
       }
@@ -138,7 +138,7 @@ final class EffectiveFacts {
       if (!meets(fact, condition.getValue())) {
         return;
       }
-      selected = selected.given(Derived.of(fact));
+      selected = selected.given(DerivedValue.of(fact));
     }
     variants.add(selected);
   }
@@ -156,7 +156,7 @@ final class EffectiveFacts {
     return switch (condition.charAt(0)) {
       case '>' -> number(value).filter(n -> n > Integer.parseInt(rest)).isPresent();
       case '!' -> Stream.of(rest.split(" ", -1)).noneMatch(value::contains);
-      default -> BooleanSetting.isSame(condition, value);
+      default -> BooleanSettingParser.isSame(condition, value);
     };
   }
 
@@ -165,22 +165,22 @@ final class EffectiveFacts {
   }
 
   /** Reads a number from the product's own setting. */
-  private <T> Derived<T> bySetting(Attribute<T> attribute) {
+  private <T> DerivedValue<T> bySetting(Attribute<T> attribute) {
     Setting setting = settings.get(attribute.name());
     if (setting == null || attribute.type() != Integer.class || variants.isEmpty()) {
-      return Derived.unknown();
+      return DerivedValue.unknown();
     }
     Fact<String> written = store.fact(setting(setting.key()));
     return written
         .value()
         .flatMap(EffectiveFacts::number)
         .map(n -> attribute.type().cast(n + setting.offset()))
-        .map(n -> Derived.of(new Fact.Known<>(attribute, n, written.origins())))
-        .orElseGet(() -> Derived.of(written).withoutValue());
+        .map(n -> DerivedValue.of(new Fact.Known<>(attribute, n, written.origins())))
+        .orElseGet(() -> DerivedValue.of(written).withoutValue());
   }
 
-  private <T> Derived<T> byDefault(Attribute<T> attribute) {
-    for (Derived<Variant> variant : variants) {
+  private <T> DerivedValue<T> byDefault(Attribute<T> attribute) {
+    for (DerivedValue<Variant> variant : variants) {
       String text = variant.get().defaults().get(attribute.name());
       if (text == null) {
         continue;
@@ -192,26 +192,27 @@ final class EffectiveFacts {
         return unknown(attribute, "parts of the configuration are not in the repository");
       }
       T value = attribute.parse(text).orElseThrow();
-      return Derived.of(new Fact.Known<>(attribute, value, List.of(originOfDefault(attribute))))
+      return DerivedValue.of(
+              new Fact.Known<>(attribute, value, List.of(originOfDefault(attribute))))
           .given(variant);
     }
-    return Derived.unknown();
+    return DerivedValue.unknown();
   }
 
-  private <T> Derived<T> unknown(Attribute<T> attribute, String why) {
-    return Derived.of(new Fact.Unknown<>(attribute, store.id(), why));
+  private <T> DerivedValue<T> unknown(Attribute<T> attribute, String why) {
+    return DerivedValue.of(new Fact.Unknown<>(attribute, store.id(), why));
   }
 
   /** The source of the setting, else that of the replication profile. */
-  private Origin originOfDefault(Attribute<?> attribute) {
+  private FactOrigin originOfDefault(Attribute<?> attribute) {
     Technology technology = product.orElseThrow();
     List<String> sources = technology.replication().orElseThrow().sources();
-    Provenance provenance =
+    SourceCitations provenance =
         settingOf(attribute)
             .flatMap(technology::setting)
             .map(DocumentedSetting::provenance)
-            .orElseGet(() -> new Provenance(sources, sources.isEmpty(), Optional.empty()));
-    return new Origin.VendorDefault(
+            .orElseGet(() -> new SourceCitations(sources, sources.isEmpty(), Optional.empty()));
+    return new FactOrigin.VendorDefault(
         technology.id(),
         provenance.sources().stream().findFirst().orElse(""),
         provenance.verified());

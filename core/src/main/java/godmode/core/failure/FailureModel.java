@@ -3,7 +3,7 @@ package godmode.core.failure;
 import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import java.util.List;
@@ -14,13 +14,13 @@ public final class FailureModel {
   private FailureModel() {}
 
   /** Analyzes one cluster or stateful service of a design. */
-  public static StoreAnalysis of(Design design, Subject store) {
+  public static StoreAnalysis of(Design design, RuleSubject store) {
     return new StoreAnalysis(design, store);
   }
 
   /** Analyzes every store, broker, coordinator and other stateful workload of a design. */
   public static List<StoreAnalysis> of(Design design) {
-    return Stream.<Subject>concat(
+    return Stream.<RuleSubject>concat(
             design.clusters().stream().filter(it -> !isSentinels(it)),
             design.services().stream().filter(FailureModel::isStateful))
         .map(store -> of(design, store))
@@ -34,7 +34,7 @@ public final class FailureModel {
 
   /** What differs between two revisions, the worst first. */
   public static List<Change> compare(List<Design> before, List<Design> after) {
-    return Comparison.of(StorePair.match(before, after));
+    return StoreChangeClassifier.of(StoreBeforeAndAfter.match(before, after));
   }
 
   /** Sentinels have no product and no data. They count as the voters of the store they watch. */
@@ -43,7 +43,7 @@ public final class FailureModel {
   }
 
   /** Whether a service has a data volume, or runs a product that keeps data. */
-  static boolean isStateful(Subject service) {
+  static boolean isStateful(RuleSubject service) {
     return service.facts().mentions(Attributes.STORAGE)
         || EffectiveFacts.productOf(service).flatMap(Technology::replication).isPresent();
   }

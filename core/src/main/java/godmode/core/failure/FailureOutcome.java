@@ -1,7 +1,7 @@
 package godmode.core.failure;
 
 import godmode.core.fact.Fact;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -27,7 +27,7 @@ public record FailureOutcome(
     OptionalLong pauseSeconds,
     List<String> affects,
     String because,
-    List<Place> evidence,
+    List<SourceLocation> evidence,
     Set<Cause> causes,
     List<Fact<?>> facts) {
   public FailureOutcome {

@@ -22,19 +22,19 @@ final class FaultEffects {
   private final Replication store;
   private final Placement members;
   private final Placement voters;
-  private final Availability availability;
-  private final Durability durability;
+  private final AvailabilityCalculator availability;
+  private final DataLossCalculator durability;
 
   FaultEffects(EffectiveFacts facts, Replication store, Placement members, Placement voters) {
     this.facts = facts;
     this.store = store;
     this.members = members;
     this.voters = voters;
-    this.availability = new Availability(facts, store);
-    this.durability = new Durability(facts, store, members.storage());
+    this.availability = new AvailabilityCalculator(facts, store);
+    this.durability = new DataLossCalculator(facts, store, members.storage());
   }
 
-  Optional<Effect> of(Fault fault) {
+  Optional<PartialOutcome> of(Fault fault) {
     if (!applies(fault)) {
       return Optional.empty();
     }
@@ -56,7 +56,7 @@ final class FaultEffects {
   }
 
   private boolean applies(Fault fault) {
-    Derived<Orchestrator> on = facts.orchestrator();
+    DerivedValue<Orchestrator> on = facts.orchestrator();
     boolean serverless = store.family().is(SERVERLESS);
     return !store.members().is(0)
         && switch (fault) {
@@ -70,17 +70,17 @@ final class FaultEffects {
         };
   }
 
-  private static Effect unknown(Derived<?> lacking) {
-    Effect effect = new Effect();
+  private static PartialOutcome unknown(DerivedValue<?> lacking) {
+    PartialOutcome effect = new PartialOutcome();
     effect.writesUnknown(lacking);
     effect.reads(Reads.UNKNOWN);
     effect.lossUnknown(lacking, "");
     return effect;
   }
 
-  private Effect serverless(Fault fault) {
-    Effect effect = new Effect().consider(store.family(), store.synchronous());
-    Derived<Integer> zones = facts.least(Attributes.ZONES);
+  private PartialOutcome serverless(Fault fault) {
+    PartialOutcome effect = new PartialOutcome().consider(store.family(), store.synchronous());
+    DerivedValue<Integer> zones = facts.least(Attributes.ZONES);
     if (fault == Fault.ZONE && zones.is(1)) {
       effect.stops(Cause.SHARED_PLACEMENT, "the provider keeps it in one zone", zones);
       effect.reads(Reads.STOP);
@@ -97,30 +97,32 @@ final class FaultEffects {
     return effect;
   }
 
-  private Effect member() {
-    Effect effect = availability.afterFailures(1);
+  private PartialOutcome member() {
+    PartialOutcome effect = availability.afterFailures(1);
     durability.processesStop(effect, 1);
     return effect;
   }
 
   /** A fault that takes as many members and voters as their placement allows. */
-  private Effect placed(Function<Placement, Share> fault, BiConsumer<Effect, Integer> loss) {
+  private PartialOutcome placed(
+      Function<Placement, Share> fault, BiConsumer<PartialOutcome, Integer> loss) {
     Share data = fault.apply(members);
     boolean managed = facts.orchestrator().is(Orchestrator.MANAGED);
     boolean apart = (store.dedicatedVoters() || managed) && voters.size().matches(n -> n > 0);
     Share votes = apart ? fault.apply(voters) : data;
     int arbiters =
         apart || facts.orchestrator().is(Orchestrator.COMPOSE) ? 0 : voters.looseArbiters();
-    Effect best = availability.without(data.best(), votes.best());
-    Effect worst = availability.without(data.worst(), votes.worst() + arbiters);
+    PartialOutcome best = availability.without(data.best(), votes.best());
+    PartialOutcome worst = availability.without(data.worst(), votes.worst() + arbiters);
     loss.accept(best, data.best());
     loss.accept(worst, data.worst());
     if (!data.reason().isKnown()) {
       return best.orUnknown(worst, data.reason());
     }
-    Effect ofMembers = availability.without(data.worst(), votes.best());
+    PartialOutcome ofMembers = availability.without(data.worst(), votes.best());
     loss.accept(ofMembers, data.worst());
-    Effect effect = votes.reason().isKnown() ? worst : ofMembers.orUnknown(worst, votes.reason());
+    PartialOutcome effect =
+        votes.reason().isKnown() ? worst : ofMembers.orUnknown(worst, votes.reason());
     boolean votersDecide = apart && ofMembers.writes != effect.writes;
     effect.consider(data.reason(), votes.reason()).within((votersDecide ? votes : data).reason());
     // Certain is what also happens with the luckiest placement.
@@ -135,14 +137,14 @@ final class FaultEffects {
     return effect;
   }
 
-  private Effect partition() {
-    Derived<Boolean> fenced = store.fenced();
+  private PartialOutcome partition() {
+    DerivedValue<Boolean> fenced = store.fenced();
     if (store.family().is(SHARDS) && fenced.isAbsent()) {
-      Effect effect = new Effect().consider(store.family());
+      PartialOutcome effect = new PartialOutcome().consider(store.family());
       effect.continues("its members do not talk to each other");
       return effect;
     }
-    Effect others = availability.without(1, store.dedicatedVoters() ? 0 : 1);
+    PartialOutcome others = availability.without(1, store.dedicatedVoters() ? 0 : 1);
     boolean othersWrite =
         others.failedOver || store.family().is(LEADERLESS) || store.family().is(SHARDS);
     if (store.family().is(PRIMARY_REPLICA) && !othersWrite && others.writes == Writes.STOP) {
@@ -166,8 +168,9 @@ final class FaultEffects {
   }
 
   /** Nobody replaces the primary, so writes continue unless it needs the others. */
-  private Effect isolatedPrimaryStays() {
-    Effect effect = new Effect().consider(store.automaticFailover(), store.copiesNeeded());
+  private PartialOutcome isolatedPrimaryStays() {
+    PartialOutcome effect =
+        new PartialOutcome().consider(store.automaticFailover(), store.copiesNeeded());
     effect.reads(Reads.STALE);
     effect.continues("the primary keeps accepting writes, and its replicas fall behind");
     if (store.copiesNeeded().matches(n -> n > 1)) {
@@ -182,10 +185,10 @@ final class FaultEffects {
     return effect;
   }
 
-  private Effect restart() {
-    Effect effect = new Effect();
+  private PartialOutcome restart() {
+    PartialOutcome effect = new PartialOutcome();
     durability.restart(effect);
-    Derived<Storage> ofVoters = voters.storage();
+    DerivedValue<Storage> ofVoters = voters.storage();
     if (effect.loss != Loss.ALL
         && facts.has(Trait.METADATA_IN_VOTERS)
         && ofVoters.matches(it -> !it.survivesRestart())) {
@@ -199,8 +202,8 @@ final class FaultEffects {
     return effect.consider(ofVoters, store.members());
   }
 
-  private void startsAgain(Effect effect) {
-    Derived<Boolean> unaided = facts.least(Attributes.RESTARTS_UNAIDED).orElse(true);
+  private void startsAgain(PartialOutcome effect) {
+    DerivedValue<Boolean> unaided = facts.least(Attributes.RESTARTS_UNAIDED).orElse(true);
     if (unaided.is(false) && store.members().matches(n -> n > 1)) {
       effect.stops(Cause.START_DEADLOCK, "after a full stop, a person must bootstrap it", unaided);
       effect.certain = effect.loss != Loss.NONE;
@@ -210,9 +213,9 @@ final class FaultEffects {
     if (!store.members().matches(n -> n > 1)) {
       return;
     }
-    Derived<String> needs = facts.get(Attributes.READINESS_NEEDS);
-    Derived<String> order = facts.get(Attributes.START_ORDER);
-    Derived<Boolean> addresses = facts.least(Attributes.UNREADY_ADDRESSES);
+    DerivedValue<String> needs = facts.get(Attributes.READINESS_NEEDS);
+    DerivedValue<String> order = facts.get(Attributes.START_ORDER);
+    DerivedValue<Boolean> addresses = facts.least(Attributes.UNREADY_ADDRESSES);
     effect.consider(order, addresses);
     if (needs.is("majority") && order.is("one-by-one")) {
       String reason = "pods start one by one, and the first is ready only with a majority";
@@ -223,15 +226,15 @@ final class FaultEffects {
     }
   }
 
-  private Effect maintenance() {
-    Effect effect = placed(Placement::inMaintenance, durability::containersAreReplaced);
+  private PartialOutcome maintenance() {
+    PartialOutcome effect = placed(Placement::inMaintenance, durability::containersAreReplaced);
     if (effect.causes.contains(Cause.SHARED_PLACEMENT)) {
       boolean byUpdate =
           members.updateTakes().is(members.inMaintenance().worst())
               && members.updateTakes().get() > 1;
       effect.causes.add(byUpdate ? Cause.UPDATE : Cause.DRAIN);
     }
-    Derived<Boolean> overlap = updateOverlaps(facts);
+    DerivedValue<Boolean> overlap = updateOverlaps(facts);
     if (overlap.is(true)) {
       effect.stops(Cause.UPDATE_OVERLAP, "an update runs two instances on one volume", overlap);
     }
@@ -239,11 +242,11 @@ final class FaultEffects {
   }
 
   /** Whether an update starts the new instance while the old one still uses their volume. */
-  static Derived<Boolean> updateOverlaps(EffectiveFacts facts) {
-    Derived<String> claim = facts.least(Attributes.SHARED_CLAIM);
+  static DerivedValue<Boolean> updateOverlaps(EffectiveFacts facts) {
+    DerivedValue<String> claim = facts.least(Attributes.SHARED_CLAIM);
     boolean isStore = facts.store() instanceof Cluster;
     if (claim.isAbsent() || (!isStore && facts.get(Attributes.CLAIM_ACCESS).is("any-node"))) {
-      return Derived.constant(false);
+      return DerivedValue.constant(false);
     }
     return facts.get(Attributes.UPDATE_ORDER).map("overlap"::equals).given(claim);
   }

@@ -2,7 +2,7 @@ package godmode.core.failure;
 
 import godmode.core.design.Cluster;
 import godmode.core.evidence.ComponentType;
-import godmode.core.failure.Difference.Stake;
+import godmode.core.failure.StoreDifference.Stake;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ final class OutcomeDifferences {
   private OutcomeDifferences() {}
 
   /** The faults that apply in both revisions. */
-  static List<Shift> shifts(StorePair store) {
+  static List<Shift> shifts(StoreBeforeAndAfter store) {
     boolean isBroker =
         store.after().subject() instanceof Cluster it && it.type() == ComponentType.BROKER;
     String member = isBroker ? "broker" : "member";
@@ -43,7 +43,7 @@ final class OutcomeDifferences {
     return shifts;
   }
 
-  static List<Difference> ofWrites(List<Shift> shifts) {
+  static List<StoreDifference> ofWrites(List<Shift> shifts) {
     return alike(
             shifts.stream().filter(it -> it.before.writes() != it.after.writes()).toList(),
             it -> List.of(it.before.writes(), it.after.writes(), it.after.certain()))
@@ -52,7 +52,7 @@ final class OutcomeDifferences {
         .toList();
   }
 
-  static List<Difference> ofLoss(List<Shift> shifts) {
+  static List<StoreDifference> ofLoss(List<Shift> shifts) {
     return alike(
             shifts.stream().filter(it -> it.before.loss() != it.after.loss()).toList(),
             it -> List.of(it.before.loss(), it.after.loss(), it.after.certain()))
@@ -62,7 +62,7 @@ final class OutcomeDifferences {
   }
 
   /** Reads usually follow writes, so only those that change alone get a sentence. */
-  static List<Difference> ofReads(List<Shift> shifts) {
+  static List<StoreDifference> ofReads(List<Shift> shifts) {
     return alike(
             shifts.stream()
                 .filter(it -> it.before.reads() != it.after.reads())
@@ -80,7 +80,7 @@ final class OutcomeDifferences {
     return List.copyOf(groups.values());
   }
 
-  private static Difference writes(List<Shift> group) {
+  private static StoreDifference writes(List<Shift> group) {
     Writes before = group.get(0).before.writes();
     Writes after = group.get(0).after.writes();
     boolean certain = group.get(0).after.certain();
@@ -122,7 +122,7 @@ final class OutcomeDifferences {
     };
   }
 
-  private static Difference loss(List<Shift> group) {
+  private static StoreDifference loss(List<Shift> group) {
     Loss before = group.get(0).before.loss();
     Loss after = group.get(0).after.loss();
     String faults = faults(group);
@@ -157,7 +157,7 @@ final class OutcomeDifferences {
     };
   }
 
-  private static Difference reads(List<Shift> group) {
+  private static StoreDifference reads(List<Shift> group) {
     Reads before = group.get(0).before.reads();
     Reads after = group.get(0).after.reads();
     String clause =
@@ -175,16 +175,16 @@ final class OutcomeDifferences {
     };
   }
 
-  private static <T extends Comparable<T>> Direction direction(T before, T after, T unknown) {
+  private static <T extends Comparable<T>> ChangeDirection direction(T before, T after, T unknown) {
     if (before.equals(unknown) || after.equals(unknown)) {
-      return Direction.NEUTRAL;
+      return ChangeDirection.NEUTRAL;
     }
-    return after.compareTo(before) > 0 ? Direction.WORSE : Direction.BETTER;
+    return after.compareTo(before) > 0 ? ChangeDirection.WORSE : ChangeDirection.BETTER;
   }
 
-  private static Difference difference(
-      List<Shift> group, String suffix, Direction direction, Stake stake, String clause) {
-    return new Difference(
+  private static StoreDifference difference(
+      List<Shift> group, String suffix, ChangeDirection direction, Stake stake, String clause) {
+    return new StoreDifference(
         group.get(0).fault() + suffix,
         direction,
         stake,

@@ -1,6 +1,6 @@
 package godmode.core.failure;
 
-import static godmode.core.failure.Derived.constant;
+import static godmode.core.failure.DerivedValue.constant;
 
 import godmode.core.design.Design;
 import godmode.core.fact.Attribute;
@@ -30,16 +30,16 @@ final class Placement {
    * @param reason why so many, as a clause; unknown if a fact is missing, and then the true worst
    *     case lies between the two numbers
    */
-  record Share(int best, int worst, Derived<String> reason) {
-    static Share exactly(int count, Derived<String> reason) {
+  record Share(int best, int worst, DerivedValue<String> reason) {
+    static Share exactly(int count, DerivedValue<String> reason) {
       return new Share(count, count, reason);
     }
   }
 
   private final Design design;
   private final EffectiveFacts facts;
-  private final Derived<Integer> size;
-  private final Derived<Integer> copies;
+  private final DerivedValue<Integer> size;
+  private final DerivedValue<Integer> copies;
   private final boolean ofVoters;
 
   Placement(Design design, EffectiveFacts facts, Replication store, boolean ofVoters) {
@@ -54,7 +54,7 @@ final class Placement {
     return ofVoters ? attribute.ofVoters() : attribute;
   }
 
-  Derived<Integer> size() {
+  DerivedValue<Integer> size() {
     return size;
   }
 
@@ -67,8 +67,8 @@ final class Placement {
   }
 
   /** The least durable storage in the group. */
-  Derived<Storage> storage() {
-    Derived<Storage> stated = facts.least(own(Attributes.STORAGE));
+  DerivedValue<Storage> storage() {
+    DerivedValue<Storage> stated = facts.least(own(Attributes.STORAGE));
     if (ofVoters || facts.states(Attributes.STORAGE) || stated.is(Storage.MEMORY)) {
       return stated;
     }
@@ -78,60 +78,60 @@ final class Placement {
             : Storage.CLAIM;
     return stated
         .or(() -> facts.least(Attributes.PERSISTENT).map(kept -> kept ? volume : Storage.CONTAINER))
-        .or(() -> runsOn(Orchestrator.MACHINES) ? constant(Storage.NODE) : Derived.unknown());
+        .or(() -> runsOn(Orchestrator.MACHINES) ? constant(Storage.NODE) : DerivedValue.unknown());
   }
 
-  private Derived<String> spreadWord(Attribute<String> attribute) {
+  private DerivedValue<String> spreadWord(Attribute<String> attribute) {
     return facts.least(own(attribute), Comparator.comparing(SPREADS::indexOf));
   }
 
-  private Derived<String> nodeSpreadWord() {
+  private DerivedValue<String> nodeSpreadWord() {
     if (runsOn(Orchestrator.COMPOSE)) {
       return constant("pinned");
     }
-    Derived<String> stated = spreadWord(Attributes.NODE_SPREAD);
+    DerivedValue<String> stated = spreadWord(Attributes.NODE_SPREAD);
     return runsOn(Orchestrator.MANAGED) || runsOn(Orchestrator.MACHINES)
         ? stated.orElse("one-each")
         : stated;
   }
 
-  private static Spread strictness(String word) {
+  private static SpreadStrictness strictness(String word) {
     return switch (word) {
-      case "one-each", "even", "existing" -> Spread.REQUIRED;
-      case "preferred" -> Spread.PREFERRED;
-      default -> Spread.NONE;
+      case "one-each", "even", "existing" -> SpreadStrictness.REQUIRED;
+      case "preferred" -> SpreadStrictness.PREFERRED;
+      default -> SpreadStrictness.NONE;
     };
   }
 
   /** Members in different zones are on different nodes, too. */
-  Derived<Spread> nodeSpread() {
-    Derived<String> zones = spreadWord(Attributes.ZONE_SPREAD);
+  DerivedValue<SpreadStrictness> nodeSpread() {
+    DerivedValue<String> zones = spreadWord(Attributes.ZONE_SPREAD);
     return (zones.is("one-each") ? zones : nodeSpreadWord()).map(Placement::strictness);
   }
 
-  Derived<Spread> zoneSpread() {
+  DerivedValue<SpreadStrictness> zoneSpread() {
     return spreadWord(Attributes.ZONE_SPREAD).map(Placement::strictness);
   }
 
-  Derived<Integer> zones() {
+  DerivedValue<Integer> zones() {
     return facts
         .least(own(Attributes.ZONES))
         .or(() -> facts.least(Attributes.ZONES))
-        .or(() -> Derived.of(design.fact(Attributes.ZONES)));
+        .or(() -> DerivedValue.of(design.fact(Attributes.ZONES)));
   }
 
   boolean mentionsZones() {
     return runsOn(Orchestrator.MANAGED)
         || !zones().isAbsent()
-        || Derived.of(design.fact(Attributes.SURVIVES_DOMAIN))
+        || DerivedValue.of(design.fact(Attributes.SURVIVES_DOMAIN))
             .matches(it -> it.compareTo(FailureDomain.ZONE) >= 0)
         || facts.states(own(Attributes.MEMBERS_PER_ZONE))
-        || zoneSpread().matches(spread -> spread != Spread.NONE);
+        || zoneSpread().matches(spread -> spread != SpreadStrictness.NONE);
   }
 
   /** The public view of this group, of which so many further processes fail with any member. */
-  Group group(Derived<Integer> count, int beside) {
-    Function<Supplier<Share>, Derived<Integer>> most =
+  MemberGroup group(DerivedValue<Integer> count, int beside) {
+    Function<Supplier<Share>, DerivedValue<Integer>> most =
         fault -> {
           if (!size.matches(n -> n > 0) || !count.isKnown()) {
             return count.withoutValue();
@@ -139,7 +139,7 @@ final class Placement {
           Share share = fault.get();
           return share.reason().map(known -> Math.min(count.get(), share.worst() + beside));
         };
-    return new Group(
+    return new MemberGroup(
         count,
         most.apply(this::onOneNode),
         most.apply(this::inOneZone),
@@ -152,7 +152,7 @@ final class Placement {
 
   /** How many arbiters can fail with a member, because nothing keeps them away from it. */
   int looseArbiters() {
-    return nodeSpread().matches(spread -> spread != Spread.REQUIRED)
+    return nodeSpread().matches(spread -> spread != SpreadStrictness.REQUIRED)
         ? facts.least(Attributes.ARBITERS).value().orElse(0)
         : 0;
   }
@@ -162,7 +162,7 @@ final class Placement {
     int n = size.get();
     Share byNode = exact(Attributes.MEMBERS_PER_NODE, "node");
     if (!byNode.reason().isKnown()) {
-      Derived<String> word = nodeSpreadWord();
+      DerivedValue<String> word = nodeSpreadWord();
       byNode =
           switch (word.value().orElse("")) {
             case "one-each" ->
@@ -184,8 +184,8 @@ final class Placement {
     if (exact.reason().isKnown()) {
       return exact;
     }
-    Derived<String> word = spreadWord(Attributes.ZONE_SPREAD);
-    Derived<Integer> zones = zones().map(count -> Math.max(1, count));
+    DerivedValue<String> word = spreadWord(Attributes.ZONE_SPREAD);
+    DerivedValue<Integer> zones = zones().map(count -> Math.max(1, count));
     if (runsOn(Orchestrator.COMPOSE) || zones.is(1)) {
       return Share.exactly(n, zones.orElse(1).map(it -> all(n) + " run in one zone"));
     }
@@ -214,18 +214,18 @@ final class Placement {
     if (n == 1) {
       return Share.exactly(1, constant(""));
     }
-    Derived<Integer> most = facts.most(own(attribute)).map(it -> Math.max(1, Math.min(n, it)));
+    DerivedValue<Integer> most = facts.most(own(attribute)).map(it -> Math.max(1, Math.min(n, it)));
     return Share.exactly(
         most.value().orElse(n),
         most.map(it -> "one " + place + " holds " + it + " of " + n + " " + noun()));
   }
 
-  private Share spread(Derived<String> word, int fullest, String place) {
+  private Share spread(DerivedValue<String> word, int fullest, String place) {
     String clause = "one " + place + " may hold " + fullest + " of " + size.get() + " " + noun();
     return new Share(1, fullest, word.map(it -> clause));
   }
 
-  private Share unconstrained(Derived<String> word, String place) {
+  private Share unconstrained(DerivedValue<String> word, String place) {
     int n = size.get();
     String share = all(n) + " may share a " + place;
     String preference =
@@ -240,37 +240,37 @@ final class Placement {
   }
 
   /** How many a disruption budget lets drains evict at once: all of them if there is none. */
-  Derived<Integer> drainTakes() {
-    Derived<Integer> budget =
+  DerivedValue<Integer> drainTakes() {
+    DerivedValue<Integer> budget =
         facts
             .most(own(Attributes.MAX_UNAVAILABLE))
             .or(() -> fromMinimum(facts.least(own(Attributes.MIN_AVAILABLE))));
     return budget.isKnown() && size.isKnown() ? budget.with(size, Math::min) : budget;
   }
 
-  Derived<Boolean> drainFinishes() {
+  DerivedValue<Boolean> drainFinishes() {
     return drainTakes().map(count -> count > 0 || size.is(0));
   }
 
-  private Derived<Integer> fromMinimum(Derived<Integer> minimum) {
+  private DerivedValue<Integer> fromMinimum(DerivedValue<Integer> minimum) {
     return minimum.isKnown() ? minimum.with(size, (least, n) -> Math.max(0, n - least)) : minimum;
   }
 
-  Derived<Integer> updateTakes() {
-    return facts.most(own(Attributes.UPDATE_TAKES)).orElse(1);
+  DerivedValue<Integer> updateTakes() {
+    return facts.most(own(Attributes.STOPPED_PER_UPDATE)).orElse(1);
   }
 
   /** The worse of an update and the drain of one node. */
   Share inMaintenance() {
     int n = size.get();
-    Derived<Integer> update = updateTakes().map(count -> Math.min(n, count));
+    DerivedValue<Integer> update = updateTakes().map(count -> Math.min(n, count));
     int updated = update.value().orElse(1);
     Share node = onOneNode();
-    Derived<Integer> drain = runsOn(Orchestrator.SWARM) ? size : drainTakes();
+    DerivedValue<Integer> drain = runsOn(Orchestrator.SWARM) ? size : drainTakes();
     int drained = Math.min(node.worst(), drain.value().orElse(n));
     if (drained <= updated) {
       String clause = "an update or a drain takes " + updated + " of " + n + " " + noun();
-      Derived<String> reason = update.map(it -> n == 1 ? "" : clause);
+      DerivedValue<String> reason = update.map(it -> n == 1 ? "" : clause);
       return update.isKnown()
           ? Share.exactly(updated, reason.given(drain.orElse(n)))
           : new Share(1, n, reason);

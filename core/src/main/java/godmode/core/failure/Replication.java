@@ -18,26 +18,28 @@ import godmode.core.vocabulary.ReplicationFamily;
  * @param clientsFollow whether all clients reach the new leader after a failover
  */
 public record Replication(
-    Derived<ReplicationFamily> family,
-    Derived<Integer> members,
-    Derived<Integer> voters,
+    DerivedValue<ReplicationFamily> family,
+    DerivedValue<Integer> members,
+    DerivedValue<Integer> voters,
     boolean dedicatedVoters,
-    Derived<Integer> votesNeeded,
-    Derived<Integer> copies,
-    Derived<Integer> copiesNeeded,
-    Derived<Integer> acknowledgments,
-    Derived<Boolean> synchronous,
-    Derived<Boolean> automaticFailover,
-    Derived<Boolean> fenced,
-    Derived<Boolean> clientsFollow) {
+    DerivedValue<Integer> votesNeeded,
+    DerivedValue<Integer> copies,
+    DerivedValue<Integer> copiesNeeded,
+    DerivedValue<Integer> acknowledgments,
+    DerivedValue<Boolean> synchronous,
+    DerivedValue<Boolean> automaticFailover,
+    DerivedValue<Boolean> fenced,
+    DerivedValue<Boolean> clientsFollow) {
 
   /** How many voters may fail; unknown if there are none. */
-  public Derived<Integer> spareVoters() {
-    return voters.is(0) ? Derived.unknown() : voters.with(votesNeeded, (n, needed) -> n - needed);
+  public DerivedValue<Integer> spareVoters() {
+    return voters.is(0)
+        ? DerivedValue.unknown()
+        : voters.with(votesNeeded, (n, needed) -> n - needed);
   }
 
   /** How many copies of an item may fail; negative if a write needs more copies than exist. */
-  public Derived<Integer> spareCopies() {
+  public DerivedValue<Integer> spareCopies() {
     return copiesNeeded.with(copies, (needed, n) -> n - needed);
   }
 }

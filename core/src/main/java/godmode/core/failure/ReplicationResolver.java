@@ -1,6 +1,6 @@
 package godmode.core.failure;
 
-import static godmode.core.failure.Derived.constant;
+import static godmode.core.failure.DerivedValue.constant;
 import static godmode.core.vocabulary.ReplicationFamily.CONSENSUS;
 import static godmode.core.vocabulary.ReplicationFamily.IN_SYNC_REPLICAS;
 import static godmode.core.vocabulary.ReplicationFamily.LEADERLESS;
@@ -8,11 +8,11 @@ import static godmode.core.vocabulary.ReplicationFamily.PRIMARY_REPLICA;
 import static godmode.core.vocabulary.ReplicationFamily.SERVERLESS;
 import static godmode.core.vocabulary.ReplicationFamily.SINGLE_NODE;
 
-import godmode.core.catalog.ClusterTrait;
+import godmode.core.catalog.ClusteringTrait;
 import godmode.core.catalog.ReplicationProfile.Trait;
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Link;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
@@ -51,9 +51,9 @@ final class ReplicationResolver {
 
   private final Design design;
   private final EffectiveFacts facts;
-  private final List<Link> clients;
-  private final Derived<Integer> members;
-  private final Derived<ReplicationFamily> family;
+  private final List<DependencyLink> clients;
+  private final DerivedValue<Integer> members;
+  private final DerivedValue<ReplicationFamily> family;
 
   ReplicationResolver(Design design, EffectiveFacts facts) {
     this.design = design;
@@ -64,13 +64,13 @@ final class ReplicationResolver {
   }
 
   Replication resolve() {
-    Derived<Integer> copies = copies();
-    Derived<Integer> voters = voters();
-    Derived<Integer> votesNeeded = votesNeeded(voters);
-    Derived<Boolean> waits = waitsForCopies();
-    Derived<Integer> needed = copiesNeeded(copies, voters, waits);
-    Derived<Integer> acknowledgments = acknowledgments(copies, needed, waits);
-    Derived<Boolean> synchronous =
+    DerivedValue<Integer> copies = copies();
+    DerivedValue<Integer> voters = voters();
+    DerivedValue<Integer> votesNeeded = votesNeeded(voters);
+    DerivedValue<Boolean> waits = waitsForCopies();
+    DerivedValue<Integer> needed = copiesNeeded(copies, voters, waits);
+    DerivedValue<Integer> acknowledgments = acknowledgments(copies, needed, waits);
+    DerivedValue<Boolean> synchronous =
         family.is(IN_SYNC_REPLICAS) || family.is(SERVERLESS)
             ? copies.is(1) ? copies.map(one -> false) : waits
             : acknowledgments.map(n -> n > 1);
@@ -89,9 +89,9 @@ final class ReplicationResolver {
         clientsFollow());
   }
 
-  private Derived<ReplicationFamily> family() {
-    Derived<ReplicationFamily> product = facts.get(Attributes.REPLICATION_FAMILY);
-    Derived<String> style = facts.get(Attributes.REPLICATION_STYLE);
+  private DerivedValue<ReplicationFamily> family() {
+    DerivedValue<ReplicationFamily> product = facts.get(Attributes.REPLICATION_FAMILY);
+    DerivedValue<String> style = facts.get(Attributes.REPLICATION_STYLE);
     if ((product.isAbsent() || product.is(SINGLE_NODE))
         && style.matches(DECLARED_STYLES::containsKey)) {
       return style.map(DECLARED_STYLES::get);
@@ -105,19 +105,19 @@ final class ReplicationResolver {
     if (isCluster() || !product.evidence().isEmpty()) {
       return members.is(1) ? product.orElse(SINGLE_NODE) : product;
     }
-    Derived<Boolean> joined = facts.most(Attributes.JOINED);
-    Derived<Boolean> separate = facts.get(Attributes.SEPARATE_DATA);
+    DerivedValue<Boolean> joined = facts.most(Attributes.JOINED);
+    DerivedValue<Boolean> separate = facts.get(Attributes.SEPARATE_DATA);
     if (members.is(1)) {
       return constant(SINGLE_NODE);
     }
-    if (separate.is(true) || (joined.is(false) && !facts.has(ClusterTrait.JOINS_UNSEEN))) {
+    if (separate.is(true) || (joined.is(false) && !facts.has(ClusteringTrait.JOINS_UNSEEN))) {
       return (separate.is(true) ? separate : joined).map(unrelated -> SINGLE_NODE);
     }
     boolean needsPeers = product.is(CONSENSUS) || product.is(IN_SYNC_REPLICAS);
     boolean isStatefulSet = facts.states(Attributes.START_ORDER);
     return needsPeers
             && members.isKnown()
-            && !(isStatefulSet && facts.has(ClusterTrait.JOINS_UNSEEN))
+            && !(isStatefulSet && facts.has(ClusteringTrait.JOINS_UNSEEN))
         ? joined.withoutValue()
         : product;
   }
@@ -132,16 +132,16 @@ final class ReplicationResolver {
   }
 
   /** Chooses by the family, which is not a ground of the result unless it is unknown. */
-  private <T> Derived<T> byFamily(Function<ReplicationFamily, Derived<T>> how) {
+  private <T> DerivedValue<T> byFamily(Function<ReplicationFamily, DerivedValue<T>> how) {
     return family.value().map(how).orElseGet(family::withoutValue);
   }
 
-  private Derived<Integer> membersPerShard() {
-    Derived<Integer> shards = facts.most(Attributes.SHARDS).orElse(1);
+  private DerivedValue<Integer> membersPerShard() {
+    DerivedValue<Integer> shards = facts.most(Attributes.SHARDS).orElse(1);
     return members.with(shards, (n, groups) -> Math.max(1, n / Math.max(1, groups)));
   }
 
-  private Derived<Integer> copies() {
+  private DerivedValue<Integer> copies() {
     if (members.is(1)) {
       return members;
     }
@@ -149,9 +149,9 @@ final class ReplicationResolver {
         it ->
             switch (it) {
               case SINGLE_NODE, SHARDS -> family.map(unreplicated -> 1);
-              case SERVERLESS -> Derived.unknown();
+              case SERVERLESS -> DerivedValue.unknown();
               case PRIMARY_REPLICA, CONSENSUS, IN_SYNC_REPLICAS, LEADERLESS -> {
-                Derived<Integer> factor = replicationFactor().map(n -> Math.max(1, n));
+                DerivedValue<Integer> factor = replicationFactor().map(n -> Math.max(1, n));
                 yield (members.isKnown() && factor.isKnown()
                         ? factor.with(members, Math::min)
                         : factor)
@@ -163,27 +163,27 @@ final class ReplicationResolver {
   /**
    * The default that the files set, else the smallest factor of their topics, else the product's.
    */
-  private Derived<Integer> replicationFactor() {
-    Derived<Integer> factor = facts.least(Attributes.REPLICATION_FACTOR);
+  private DerivedValue<Integer> replicationFactor() {
+    DerivedValue<Integer> factor = facts.least(Attributes.REPLICATION_FACTOR);
     if (facts.states(Attributes.REPLICATION_FACTOR) && !factor.evidence().isEmpty()) {
       return factor;
     }
     return design.channels().stream()
         .filter(topic -> topic.broker().id().equals(facts.store().id()))
-        .map(topic -> Derived.of(topic.fact(Attributes.REPLICATION_FACTOR)))
-        .filter(Derived::isKnown)
-        .min(Comparator.comparing(Derived::get))
+        .map(topic -> DerivedValue.of(topic.fact(Attributes.REPLICATION_FACTOR)))
+        .filter(DerivedValue::isKnown)
+        .min(Comparator.comparing(DerivedValue::get))
         .orElse(factor);
   }
 
-  private Derived<Integer> voters() {
+  private DerivedValue<Integer> voters() {
     if (facts.states(Attributes.SENTINELS)) {
       return facts.least(Attributes.SENTINELS);
     }
     return facts.least(Attributes.VOTERS).or(() -> byFamily(this::impliedVoters));
   }
 
-  private Derived<Integer> impliedVoters(ReplicationFamily known) {
+  private DerivedValue<Integer> impliedVoters(ReplicationFamily known) {
     if (known == SINGLE_NODE) {
       return constant(0);
     }
@@ -192,16 +192,16 @@ final class ReplicationResolver {
     }
     if (facts.has(Trait.MEMBERS_VOTE)
         || (family.is(CONSENSUS) && facts.least(Attributes.REPLICATION_FACTOR).isAbsent())) {
-      Derived<Integer> group = family.is(CONSENSUS) ? membersPerShard() : members;
+      DerivedValue<Integer> group = family.is(CONSENSUS) ? membersPerShard() : members;
       return group.with(facts.least(Attributes.ARBITERS).orElse(0), Integer::sum);
     }
-    return facts.has(ClusterTrait.LISTS_VOTERS)
+    return facts.has(ClusteringTrait.LISTS_VOTERS)
         ? facts.least(Attributes.PEERS).orElse(0)
         : constant(0);
   }
 
   private boolean hasDedicatedVoters() {
-    Derived<Integer> sentinels = facts.least(Attributes.SENTINELS);
+    DerivedValue<Integer> sentinels = facts.least(Attributes.SENTINELS);
     // Sentinels are sidecars of the members unless their number or Compose says otherwise.
     boolean apart =
         sentinels.isKnown()
@@ -212,11 +212,11 @@ final class ReplicationResolver {
         && facts.most(Attributes.DEDICATED_VOTERS).value().orElse(apart);
   }
 
-  private Derived<Integer> votesNeeded(Derived<Integer> voters) {
+  private DerivedValue<Integer> votesNeeded(DerivedValue<Integer> voters) {
     if (voters.is(0)) {
       return voters;
     }
-    Derived<Integer> majority = voters.map(Majority::of);
+    DerivedValue<Integer> majority = voters.map(Majority::of);
     if (facts.states(Attributes.SENTINELS)) {
       return majority.with(facts.most(Attributes.SENTINEL_QUORUM).orElse(1), Math::max);
     }
@@ -226,8 +226,8 @@ final class ReplicationResolver {
   }
 
   /** Whether writes wait for other copies, as the server and the least careful client have it. */
-  private Derived<Boolean> waitsForCopies() {
-    Derived<Boolean> server =
+  private DerivedValue<Boolean> waitsForCopies() {
+    DerivedValue<Boolean> server =
         facts
             .least(Attributes.REPLICATION_MODE)
             .map("synchronous"::equals)
@@ -241,16 +241,16 @@ final class ReplicationResolver {
         .or(() -> server);
   }
 
-  private <T> Derived<T> ofClients(Attribute<T> attribute, Predicate<T> wanted) {
+  private <T> DerivedValue<T> ofClients(Attribute<T> attribute, Predicate<T> wanted) {
     return clients.stream()
-        .map(link -> Derived.of(link.fact(attribute)))
+        .map(link -> DerivedValue.of(link.fact(attribute)))
         .filter(value -> value.matches(wanted))
         .findFirst()
-        .orElseGet(Derived::unknown);
+        .orElseGet(DerivedValue::unknown);
   }
 
-  private Derived<Integer> copiesNeeded(
-      Derived<Integer> copies, Derived<Integer> voters, Derived<Boolean> waits) {
+  private DerivedValue<Integer> copiesNeeded(
+      DerivedValue<Integer> copies, DerivedValue<Integer> voters, DerivedValue<Boolean> waits) {
     return byFamily(
         it ->
             switch (it) {
@@ -266,7 +266,7 @@ final class ReplicationResolver {
                   yield waits.map(no -> 1);
                 }
                 boolean hasArbiters = facts.least(Attributes.ARBITERS).matches(n -> n > 0);
-                Derived<Integer> group = hasArbiters ? voters : copies;
+                DerivedValue<Integer> group = hasArbiters ? voters : copies;
                 yield group.with(copies, (n, all) -> Math.min(all, n / 2 + 1));
               }
               case IN_SYNC_REPLICAS -> facts.most(Attributes.MIN_INSYNC_REPLICAS).orElse(1);
@@ -281,8 +281,8 @@ final class ReplicationResolver {
             });
   }
 
-  private Derived<Integer> acknowledgments(
-      Derived<Integer> copies, Derived<Integer> needed, Derived<Boolean> waits) {
+  private DerivedValue<Integer> acknowledgments(
+      DerivedValue<Integer> copies, DerivedValue<Integer> needed, DerivedValue<Boolean> waits) {
     if (copies.is(1)) {
       return copies;
     }
@@ -296,13 +296,13 @@ final class ReplicationResolver {
         });
   }
 
-  private Derived<Boolean> automaticFailover() {
+  private DerivedValue<Boolean> automaticFailover() {
     if (facts.has(Trait.SNAPSHOTS)
         && family.is(PRIMARY_REPLICA)
         && facts.get(Attributes.FAILOVER).isAbsent()
         && design.hasUnassignedSentinels()) {
       String why = "godmode could not tell which server the Sentinels watch";
-      return Derived.of(new Fact.Unknown<>(Attributes.FAILOVER, facts.store().id(), why))
+      return DerivedValue.of(new Fact.Unknown<>(Attributes.FAILOVER, facts.store().id(), why))
           .withoutValue();
     }
     return facts
@@ -320,16 +320,18 @@ final class ReplicationResolver {
                             })));
   }
 
-  private Derived<Boolean> fenced(
-      Derived<Integer> voters, Derived<Integer> votesNeeded, Derived<Integer> copiesNeeded) {
-    Derived<String> override = facts.least(Attributes.QUORUM_OVERRIDE);
+  private DerivedValue<Boolean> fenced(
+      DerivedValue<Integer> voters,
+      DerivedValue<Integer> votesNeeded,
+      DerivedValue<Integer> copiesNeeded) {
+    DerivedValue<String> override = facts.least(Attributes.QUORUM_OVERRIDE);
     if (override.isKnown()) {
       return override.map(setting -> false);
     }
     if (facts.orchestrator().is(Orchestrator.MANAGED)) {
       return constant(true);
     }
-    Derived<Boolean> twoQuorums = votesNeeded.with(voters, (q, n) -> q > 0 && 2 * q <= n);
+    DerivedValue<Boolean> twoQuorums = votesNeeded.with(voters, (q, n) -> q > 0 && 2 * q <= n);
     if (twoQuorums.is(true)) {
       return twoQuorums.map(yes -> false);
     }
@@ -343,16 +345,16 @@ final class ReplicationResolver {
             () ->
                 family.is(CONSENSUS) || family.is(IN_SYNC_REPLICAS)
                     ? constant(true)
-                    : Derived.unknown());
+                    : DerivedValue.unknown());
   }
 
   /** Clients are assumed to follow unless the files show one that does not. */
-  private Derived<Boolean> clientsFollow() {
+  private DerivedValue<Boolean> clientsFollow() {
     return Stream.of(
             ofClients(Attributes.FOLLOWS_PRIMARY, follows -> !follows),
             facts.least(Attributes.FOLLOWS_PRIMARY),
             ofClients(Attributes.FOLLOWS_PRIMARY, follows -> follows))
-        .filter(Derived::isKnown)
+        .filter(DerivedValue::isKnown)
         .findFirst()
         .orElse(constant(true));
   }

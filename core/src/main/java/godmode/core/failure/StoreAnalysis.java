@@ -2,13 +2,13 @@ package godmode.core.failure;
 
 import godmode.core.catalog.ReplicationProfile.Trait;
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.evidence.Environment;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.Storage;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class StoreAnalysis {
   private final Map<Fault, Optional<FailureOutcome>> outcomes = new EnumMap<>(Fault.class);
   private @Nullable List<String> affected;
 
-  StoreAnalysis(Design design, Subject store) {
+  StoreAnalysis(Design design, RuleSubject store) {
     this.design = design;
     this.facts = new EffectiveFacts(store);
     this.replication = new ReplicationResolver(design, facts).resolve();
@@ -47,7 +47,7 @@ public final class StoreAnalysis {
   }
 
   /** The cluster, or the stateful service, that was analyzed. */
-  public Subject subject() {
+  public RuleSubject subject() {
     return facts.store();
   }
 
@@ -56,7 +56,7 @@ public final class StoreAnalysis {
   }
 
   /** How many members hold data. */
-  public Derived<Integer> members() {
+  public DerivedValue<Integer> members() {
     return replication.members();
   }
 
@@ -65,17 +65,17 @@ public final class StoreAnalysis {
   }
 
   /** Where the members keep their data; the least durable place if they differ. */
-  public Derived<Storage> storage() {
+  public DerivedValue<Storage> storage() {
     return placement.storage();
   }
 
   /** Whether each write is on disk before it is acknowledged. */
-  public Derived<Boolean> flushesEachWrite() {
-    return Durability.flush(facts).map("each-write"::equals);
+  public DerivedValue<Boolean> flushesEachWrite() {
+    return DataLossCalculator.flush(facts).map("each-write"::equals);
   }
 
   /** Whether backups are configured. */
-  public Derived<Boolean> backups() {
+  public DerivedValue<Boolean> backups() {
     return facts.least(Attributes.BACKUPS);
   }
 
@@ -90,26 +90,26 @@ public final class StoreAnalysis {
   }
 
   /** Where the members run. */
-  public Group memberGroup() {
+  public MemberGroup memberGroup() {
     return placement.group(members(), 0);
   }
 
   /** Where the voters run, be they members or processes of their own. */
-  public Group voterGroup() {
+  public MemberGroup voterGroup() {
     return replication.dedicatedVoters()
         ? voterPlacement.group(replication.voters(), 0)
         : placement.group(replication.voters(), voterPlacement.looseArbiters());
   }
 
-  public Margins margins() {
-    return new Margins(
-        new Availability(facts, replication).tolerated(),
+  public SafetyMargins margins() {
+    return new SafetyMargins(
+        new AvailabilityCalculator(facts, replication).tolerated(),
         replication.copies(),
         placement.nodeSpread(),
         placement.zoneSpread(),
         placement.drainTakes(),
         placement.drainFinishes(),
-        Dependencies.users(design, component()));
+        StoreDependencies.users(design, component()));
   }
 
   /** The outcome of a fault; empty if the fault does not apply, as a partition of one member. */
@@ -139,30 +139,30 @@ public final class StoreAnalysis {
   }
 
   /** Where the store is defined. */
-  List<Place> definition() {
-    List<Place> places =
-        Derived.places(
+  List<SourceLocation> definition() {
+    List<SourceLocation> places =
+        DerivedValue.places(
             List.of(subject().fact(Attributes.MEMBERS), subject().fact(Attributes.ORCHESTRATOR)));
     return places.isEmpty()
-        ? Derived.places(subject().facts().all()).stream().limit(1).toList()
+        ? DerivedValue.places(subject().facts().all()).stream().limit(1).toList()
         : places;
   }
 
-  private Optional<Effect> effect(Fault fault) {
+  private Optional<PartialOutcome> effect(Fault fault) {
     return new FaultEffects(facts, replication, placement, voterPlacement).of(fault);
   }
 
-  private FailureOutcome finish(Fault fault, Effect effect) {
+  private FailureOutcome finish(Fault fault, PartialOutcome effect) {
     if (facts.has(Trait.WRITES_NEED_COORDINATOR) || facts.has(Trait.FAILOVER_NEEDS_COORDINATOR)) {
-      for (Subject coordinator : Dependencies.coordinators(design, subject())) {
+      for (RuleSubject coordinator : StoreDependencies.coordinators(design, subject())) {
         addCoordinator(fault, effect, new StoreAnalysis(design, coordinator));
       }
     }
     if (affected == null) {
-      affected = Dependencies.affected(design, component());
+      affected = StoreDependencies.affected(design, component());
     }
     List<Fact<?>> grounds = effect.facts();
-    List<Place> evidence = Derived.places(grounds);
+    List<SourceLocation> evidence = DerivedValue.places(grounds);
     boolean losesCache = isCache() && effect.loss.compareTo(Loss.RECENT) >= 0;
     return new FailureOutcome(
         fault,
@@ -181,12 +181,12 @@ public final class StoreAnalysis {
   private String whyDisposable() {
     boolean isDecided =
         subject().fact(Attributes.CACHE_ONLY).origins().stream()
-            .anyMatch(it -> it instanceof Origin.Declared || it instanceof Origin.Answered);
+            .anyMatch(it -> it instanceof FactOrigin.Declared || it instanceof FactOrigin.Answered);
     return isDecided ? "the design record accepts this loss" : "it holds only a cache";
   }
 
   /** A fault that hits the store can hit its coordinator, too. */
-  private void addCoordinator(Fault fault, Effect effect, StoreAnalysis coordinator) {
+  private void addCoordinator(Fault fault, PartialOutcome effect, StoreAnalysis coordinator) {
     boolean ownVoters =
         EffectiveFacts.productOf(coordinator.subject()).equals(EffectiveFacts.productOf(subject()));
     boolean alwaysNeeded = ownVoters || facts.has(Trait.WRITES_NEED_COORDINATOR);
@@ -198,8 +198,8 @@ public final class StoreAnalysis {
         .effect(fault)
         .ifPresent(
             its -> {
-              Derived<?> grounds =
-                  new Derived<>(
+              DerivedValue<?> grounds =
+                  new DerivedValue<>(
                       Optional.empty(),
                       its.facts().stream()
                           .<Fact<?>>flatMap(it -> about(coordinator, it).stream())

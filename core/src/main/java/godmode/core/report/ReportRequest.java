@@ -1,6 +1,6 @@
 package godmode.core.report;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.MergeGate;
 import java.util.List;
@@ -28,13 +28,13 @@ import java.util.function.Consumer;
  * @param fixes the edits for findings
  */
 public record ReportRequest(
-    List<DesignPart> parts,
+    List<ReviewSection> parts,
     TextStyle style,
-    AllowedValues legalValues,
+    AllowedDecisionValues legalValues,
     OptionalInt filesRead,
     List<String> artifacts,
     MergeGate gate,
-    Optional<RevisionChanges> changes,
+    Optional<FailureChangesSinceRevision> changes,
     int columns,
     String below,
     SourceLines sources,
@@ -50,7 +50,7 @@ public record ReportRequest(
       new ReportRequest(
           List.of(),
           TextStyle.PLAIN,
-          AllowedValues.NONE,
+          AllowedDecisionValues.NONE,
           OptionalInt.empty(),
           List.of(),
           MergeGate.STANDARD,
@@ -69,7 +69,7 @@ public record ReportRequest(
   }
 
   /** A copy with only these parts. */
-  public ReportRequest forParts(List<DesignPart> wanted) {
+  public ReportRequest forParts(List<ReviewSection> wanted) {
     return copy(copy -> copy.parts = wanted);
   }
 
@@ -79,7 +79,7 @@ public record ReportRequest(
   }
 
   /** A copy with the legal values of open decisions. */
-  public ReportRequest with(AllowedValues known) {
+  public ReportRequest with(AllowedDecisionValues known) {
     return copy(copy -> copy.legalValues = known);
   }
 
@@ -99,7 +99,7 @@ public record ReportRequest(
   }
 
   /** A copy with the changes since a revision. */
-  public ReportRequest comparing(Optional<RevisionChanges> found) {
+  public ReportRequest comparing(Optional<FailureChangesSinceRevision> found) {
     return copy(copy -> copy.changes = found);
   }
 
@@ -139,12 +139,12 @@ public record ReportRequest(
   }
 
   /** A place relative to the root of the repository, as CI systems need it. */
-  public Place inRepository(Place at) {
-    return below.isEmpty() ? at : new Place(below + at.file(), at.line(), at.column());
+  public SourceLocation inRepository(SourceLocation at) {
+    return below.isEmpty() ? at : new SourceLocation(below + at.file(), at.line(), at.column());
   }
 
   /** Whether this part was asked for by its flag. */
-  public boolean asksFor(DesignPart part) {
+  public boolean asksFor(ReviewSection part) {
     return parts.contains(part);
   }
 
@@ -156,18 +156,18 @@ public record ReportRequest(
   /** The checklist items that it is about, in their order: all of them for the whole design. */
   public List<ChecklistItem> items() {
     return isWhole()
-        ? DesignPart.VALIDATE.items()
+        ? ReviewSection.VALIDATE.items()
         : parts.stream().flatMap(part -> part.items().stream()).distinct().sorted().toList();
   }
 
   /** Whether the topology was asked for and nothing else. */
   public boolean isTopologyOnly() {
-    return parts.equals(List.of(DesignPart.TOPOLOGY));
+    return parts.equals(List.of(ReviewSection.TOPOLOGY));
   }
 
   /** Whether the failure analysis was asked for and nothing else. */
   public boolean isFailuresOnly() {
-    return parts.equals(List.of(DesignPart.FAILURES));
+    return parts.equals(List.of(ReviewSection.FAILURES));
   }
 
   private ReportRequest copy(Consumer<Copy> edit) {
@@ -191,13 +191,13 @@ public record ReportRequest(
   }
 
   private final class Copy {
-    List<DesignPart> parts = parts();
+    List<ReviewSection> parts = parts();
     TextStyle style = style();
-    AllowedValues legalValues = legalValues();
+    AllowedDecisionValues legalValues = legalValues();
     OptionalInt filesRead = filesRead();
     List<String> artifacts = artifacts();
     MergeGate gate = gate();
-    Optional<RevisionChanges> changes = changes();
+    Optional<FailureChangesSinceRevision> changes = changes();
     int columns = columns();
     String below = below();
     SourceLines sources = sources();

@@ -3,7 +3,7 @@ package godmode.core.requirement;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.failure.Cause;
-import godmode.core.failure.Derived;
+import godmode.core.failure.DerivedValue;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.failure.Loss;
@@ -26,7 +26,7 @@ import java.util.Set;
 final class RegionLoss {
   private RegionLoss() {}
 
-  static Optional<Scenario> of(StoreAnalysis store) {
+  static Optional<FaultDescription> of(StoreAnalysis store) {
     Fact<Integer> regions = store.subject().fact(Attributes.REGIONS);
     Optional<FailureOutcome> member = store.outcome(Fault.MEMBER);
     Optional<Integer> members = store.members().value();
@@ -37,7 +37,7 @@ final class RegionLoss {
     int spread = Math.min(regions.value().get(), all);
     int lost = (all + spread - 1) / spread;
     return Optional.of(
-        new Scenario(
+        new FaultDescription(
             "a region is lost",
             outcome(store, member.get(), all, lost, regions),
             !store.replication().copies().is(1)));
@@ -64,7 +64,7 @@ final class RegionLoss {
       causes.add(Cause.SHARED_PLACEMENT);
       because += ", and a safe failover needs a majority, which two regions cannot both hold";
     } else if (lost > 1) {
-      Derived<Integer> tolerated = store.margins().tolerated();
+      DerivedValue<Integer> tolerated = store.margins().tolerated();
       if (tolerated.matches(spare -> spare < lost)) {
         writes = Writes.STOP;
         reads = Reads.UNKNOWN;

@@ -2,9 +2,9 @@ package godmode.core.requirement;
 
 import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Link;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.Cause;
@@ -13,7 +13,7 @@ import godmode.core.failure.Loss;
 import godmode.core.failure.Reads;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.review.Fix;
-import godmode.core.review.RequirementScope;
+import godmode.core.review.RequirementEnvironments;
 import godmode.core.vocabulary.FailureDomain;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.Storage;
@@ -45,7 +45,7 @@ final class Remedies {
 
   private final Design design;
   private final StoreAnalysis analysis;
-  private final Subject store;
+  private final RuleSubject store;
   private final int failures;
   private final FailureDomain domain;
 
@@ -85,7 +85,7 @@ final class Remedies {
     return topics.isEmpty() ? availability(causes) : fix(topics);
   }
 
-  Fix freshness(Assessment have) {
+  Fix freshness(RequirementAssessment have) {
     List<String> topics = new ArrayList<>(topics(have.causes().stream().filter(OF_LOSS::contains)));
     if (have.scenarios().stream().anyMatch(it -> it.outcome().reads() == Reads.STALE)) {
       topics.add("stale-reads");
@@ -129,7 +129,7 @@ final class Remedies {
     if (store.fact(Attributes.MISPLACED_VOLUME).value().isPresent()) {
       return "misplaced-volume";
     }
-    return Scenario.isOnKubernetes(analysis) ? "no-claim" : "no-volume";
+    return FaultDescription.isOnKubernetes(analysis) ? "no-claim" : "no-volume";
   }
 
   /** Whether a write could wait for two copies and the failures would still be tolerated. */
@@ -161,7 +161,7 @@ final class Remedies {
                     .value()
                     .filter(by -> by.equals("none") || by.equals("leader"))
                     .isPresent())
-        .map(Link::source)
+        .map(DependencyLink::source)
         .distinct()
         .toList();
   }
@@ -182,7 +182,7 @@ final class Remedies {
     String[] steps =
         rows.stream()
             .map(RemedyTable.Row::step)
-            .filter(step -> !step.isEmpty() && !RequirementScope.isPlanned(store))
+            .filter(step -> !step.isEmpty() && !RequirementEnvironments.isPlanned(store))
             .distinct()
             .toArray(String[]::new);
     return Fix.needsDecision(action, steps);
@@ -197,7 +197,7 @@ final class Remedies {
         .replace("{factor}", key(Attributes.REPLICATION_FACTOR, "default.replication.factor"))
         .replace(
             "{unclean}", key(Attributes.UNCLEAN_LEADER_ELECTION, "unclean.leader.election.enable"))
-        .replace("{clients}", Phrases.list(hastyClients()))
+        .replace("{clients}", SharedPhrases.list(hastyClients()))
         .replace(
             "{directory}",
             store.fact(Attributes.DATA_DIRECTORY).value().orElse("its data directory"));

@@ -2,10 +2,10 @@ package godmode.core.requirement;
 
 import godmode.core.evidence.Environment;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Fix;
 import godmode.core.review.MissingFact;
-import godmode.core.review.Outcome;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
 import godmode.core.review.SupportingFact;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ public record Requirement(
     Optional<Fix> change,
     String path,
     Fact<?> promise,
-    List<Place> evidence,
+    List<SourceLocation> evidence,
     List<Fact<?>> facts) {
   public Requirement {
     evidence = List.copyOf(evidence);
@@ -81,24 +81,24 @@ public record Requirement(
   }
 
   /** The requirement as the outcome of a rule. */
-  public Outcome outcome() {
+  public RuleOutcome outcome() {
     return switch (status) {
-      case MET -> Outcome.holds("%s can %s", subject, need);
+      case MET -> RuleOutcome.holds("%s can %s", subject, need);
       case NOT_CHECKED ->
-          Outcome.notApplicable("files cannot show whether %s can %s", subject, need);
-      case UNKNOWN -> new Outcome.Undecided(MissingFact.among(facts));
+          RuleOutcome.notApplicable("files cannot show whether %s can %s", subject, need);
+      case UNKNOWN -> new RuleOutcome.Undecided(MissingFact.among(facts));
       case BROKEN -> violation(Severity.ERROR, "does not");
       case AT_RISK -> violation(Severity.WARNING, "may not");
     };
   }
 
-  private Outcome violation(Severity severity, String verb) {
+  private RuleOutcome violation(Severity severity, String verb) {
     List<SupportingFact> grounds =
         Stream.concat(facts.stream(), Stream.of(promise))
             .flatMap(fact -> SupportingFact.of(fact).stream())
             .sorted(Comparator.comparing(this::rank))
             .toList();
-    return Outcome.violated(severity, "%s %s %s", subject, verb, need)
+    return RuleOutcome.violated(severity, "%s %s %s", subject, verb, need)
         .because(have + " The design record requires it in '" + path + "'.")
         .fix(change.orElseThrow())
         .withEvidence(grounds);

@@ -1,12 +1,12 @@
 package godmode.core.requirement;
 
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.Design;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.Operation;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.review.Fix;
-import godmode.core.review.RequirementScope;
+import godmode.core.review.RequirementEnvironments;
 import godmode.core.review.Review;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,9 +22,9 @@ public final class Requirements {
     return of(review.designs());
   }
 
-  /** Those of the environments in {@link RequirementScope}, the worst first. */
+  /** Those of the environments in {@link RequirementEnvironments}, the worst first. */
   public static List<Requirement> of(List<Design> designs) {
-    RequirementScope scope = new RequirementScope(designs);
+    RequirementEnvironments scope = new RequirementEnvironments(designs);
     List<Requirement> all = new ArrayList<>();
     for (Design design : designs) {
       design.clusters().stream()
@@ -39,7 +39,7 @@ public final class Requirements {
   }
 
   /** That an operation takes effect once; empty if the record is silent or a repeat is harmless. */
-  public static Optional<Requirement> duplicates(Design design, Operation operation) {
+  public static Optional<Requirement> duplicates(Design design, BusinessOperation operation) {
     Fact<String> handling = operation.fact(Attributes.DUPLICATES);
     if (handling.isAbsent() || handling.value().equals(Optional.of("harmless"))) {
       return Optional.empty();

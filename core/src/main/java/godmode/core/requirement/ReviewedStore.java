@@ -5,7 +5,7 @@ import godmode.core.design.Design;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.StoreAnalysis;
-import godmode.core.review.RequirementScope;
+import godmode.core.review.RequirementEnvironments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public record ReviewedStore(
 
   /** Every store of the designs once, sorted by id. */
   public static List<ReviewedStore> all(List<Design> designs) {
-    RequirementScope scope = new RequirementScope(designs);
+    RequirementEnvironments scope = new RequirementEnvironments(designs);
     Map<String, ReviewedStore> stores = new TreeMap<>();
     for (Design design : designs) {
       for (Cluster cluster : design.clusters()) {
@@ -53,7 +53,7 @@ public record ReviewedStore(
   }
 
   public boolean isPlanned() {
-    return RequirementScope.isPlanned(cluster);
+    return RequirementEnvironments.isPlanned(cluster);
   }
 
   /** The components that use it directly, sorted. */
@@ -61,8 +61,8 @@ public record ReviewedStore(
     return analysis.margins().users();
   }
 
-  public List<Scenario> scenarios() {
-    return Scenario.all(analysis);
+  public List<FaultDescription> scenarios() {
+    return FaultDescription.all(analysis);
   }
 
   /** Whether a read can miss an acknowledged write. */
@@ -72,6 +72,6 @@ public record ReviewedStore(
 
   /** {@code 3 members}; empty if the number is unknown. */
   public Optional<String> size() {
-    return analysis.members().value().map(n -> Phrases.count(n, "member"));
+    return analysis.members().value().map(n -> SharedPhrases.count(n, "member"));
   }
 }

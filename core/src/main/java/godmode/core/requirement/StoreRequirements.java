@@ -7,7 +7,7 @@ import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
@@ -29,7 +29,7 @@ public final class StoreRequirements {
   private final Cluster store;
   private final StoreAnalysis analysis;
   private final FailureDomain domain;
-  private final StoreAssessor assessor;
+  private final StoreRequirementChecker assessor;
 
   public StoreRequirements(Design design, Cluster store) {
     this.design = design;
@@ -41,7 +41,7 @@ public final class StoreRequirements {
     boolean isContainer = declared == FailureDomain.NODE && analysis.isOnOneHost();
     boolean mayStop = store.fact(Attributes.SURVIVES).value().equals(Optional.of(0));
     this.domain = isContainer || mayStop ? FailureDomain.MEMBER : declared;
-    this.assessor = new StoreAssessor(analysis, domain);
+    this.assessor = new StoreRequirementChecker(analysis, domain);
   }
 
   /** All of them. */
@@ -54,7 +54,8 @@ public final class StoreRequirements {
   /** What people decided; the default of a product is no promise. */
   private <T> Optional<T> promised(Attribute<T> attribute) {
     Fact<T> fact = store.fact(attribute);
-    boolean isDefault = fact.origins().stream().allMatch(it -> it instanceof Origin.VendorDefault);
+    boolean isDefault =
+        fact.origins().stream().allMatch(it -> it instanceof FactOrigin.VendorDefault);
     return fact.value().filter(unused -> !isDefault && !isExempt());
   }
 
@@ -93,12 +94,12 @@ public final class StoreRequirements {
     if (failures == 0) {
       return Optional.empty();
     }
-    Assessment have = assessor.tolerance(failures);
+    RequirementAssessment have = assessor.tolerance(failures);
     return Optional.of(
         row(
             Kind.FAULT_TOLERANCE,
             promise.orElseThrow(),
-            "survive the loss of " + Phrases.count(failures, domain.toString()),
+            "survive the loss of " + SharedPhrases.count(failures, domain.toString()),
             have,
             () -> remedies().availability(have.causes())));
   }
@@ -107,13 +108,13 @@ public final class StoreRequirements {
     return promised(Attributes.RPO)
         .map(
             rpo -> {
-              Assessment loss = assessor.dataLoss(rpo);
-              Assessment have =
-                  Scenario.caveat(store)
+              RequirementAssessment loss = assessor.dataLoss(rpo);
+              RequirementAssessment have =
+                  FaultDescription.caveat(store)
                       .filter(unused -> loss.status() == Status.MET)
                       .map(loss::and)
                       .orElse(loss);
-              String time = Phrases.duration(rpo);
+              String time = SharedPhrases.duration(rpo);
               return row(
                   Kind.RPO,
                   store.fact(Attributes.RPO),
@@ -129,11 +130,11 @@ public final class StoreRequirements {
     return promised(Attributes.RTO)
         .map(
             rto -> {
-              Assessment have = assessor.recovery(rto);
+              RequirementAssessment have = assessor.recovery(rto);
               return row(
                   Kind.RTO,
                   store.fact(Attributes.RTO),
-                  "recover from a failure within " + Phrases.duration(rto) + " (RTO)",
+                  "recover from a failure within " + SharedPhrases.duration(rto) + " (RTO)",
                   have,
                   () ->
                       have.scenarios().get(0).stopsWrites()
@@ -154,7 +155,7 @@ public final class StoreRequirements {
   }
 
   private Requirement latestReads() {
-    Assessment have = assessor.latestReads(store.type());
+    RequirementAssessment have = assessor.latestReads(store.type());
     return row(
         Kind.READS,
         store.fact(Attributes.READS),
@@ -166,10 +167,10 @@ public final class StoreRequirements {
   }
 
   private Requirement boundedReads(String reads) {
-    Assessment latest = assessor.latestReads(store.type());
-    Assessment have =
+    RequirementAssessment latest = assessor.latestReads(store.type());
+    RequirementAssessment have =
         latest.status().isGap()
-            ? new Assessment(Status.NOT_CHECKED, latest.have(), latest.scenarios())
+            ? new RequirementAssessment(Status.NOT_CHECKED, latest.have(), latest.scenarios())
                 .and("Only the running system shows the replication lag.")
             : latest;
     return row(
@@ -184,7 +185,7 @@ public final class StoreRequirements {
     Optional<String> choice =
         promised(Attributes.PARTITION).filter(it -> !it.equals("single-copy"));
     return choice
-        .flatMap(unused -> Scenario.of(analysis, Fault.PARTITION))
+        .flatMap(unused -> FaultDescription.of(analysis, Fault.PARTITION))
         .map(
             split ->
                 choice.get().equals("refuse")
@@ -203,8 +204,9 @@ public final class StoreRequirements {
   }
 
   private Requirement row(
-      Kind kind, Fact<?> promise, String need, Assessment have, Supplier<Fix> change) {
-    List<FailureOutcome> outcomes = have.scenarios().stream().map(Scenario::outcome).toList();
+      Kind kind, Fact<?> promise, String need, RequirementAssessment have, Supplier<Fix> change) {
+    List<FailureOutcome> outcomes =
+        have.scenarios().stream().map(FaultDescription::outcome).toList();
     return new Requirement(
         kind,
         store.id(),

@@ -1,7 +1,7 @@
 package godmode.core.review;
 
 import godmode.core.evidence.FilePattern;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.time.LocalDate;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ public record Acceptance(
     String because,
     String owner,
     Optional<LocalDate> until,
-    Place at) {
+    SourceLocation at) {
   /** Creates an acceptance without a line. */
   public Acceptance(
       String rule,
@@ -35,7 +35,7 @@ public record Acceptance(
       String because,
       String owner,
       Optional<LocalDate> until,
-      Place at) {
+      SourceLocation at) {
     this(rule, component, subject, path, Optional.empty(), because, owner, until, at);
   }
 
@@ -60,7 +60,7 @@ public record Acceptance(
         && subject.map(finding.subject()::equals).orElse(true);
   }
 
-  private boolean isAt(Place place) {
+  private boolean isAt(SourceLocation place) {
     if (line.isPresent()) {
       return path.filter(place.file()::equals).isPresent() && line.get() == place.line();
     }

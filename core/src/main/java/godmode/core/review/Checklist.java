@@ -41,7 +41,7 @@ final class Checklist {
   private static Optional<ChecklistRow> broken(ChecklistItem item, List<RuleResult> requirements) {
     List<RuleResult> broken =
         requirements.stream()
-            .filter(it -> it.item() == item && it.outcome() instanceof Outcome.Violated)
+            .filter(it -> it.item() == item && it.outcome() instanceof RuleOutcome.Violated)
             .toList();
     return broken.stream()
         .findFirst()
@@ -50,7 +50,7 @@ final class Checklist {
                 new ChecklistRow(
                     item,
                     ChecklistRow.Status.FAIL,
-                    ((Outcome.Violated) first.outcome()).what() + more(broken.size() - 1),
+                    ((RuleOutcome.Violated) first.outcome()).what() + more(broken.size() - 1),
                     rules(broken)));
   }
 
@@ -79,7 +79,7 @@ final class Checklist {
     }
     List<RuleResult> holding =
         judgements.stream()
-            .filter(j -> j.answers() && j.outcome() instanceof Outcome.Holds)
+            .filter(j -> j.answers() && j.outcome() instanceof RuleOutcome.Holds)
             .toList();
     if (!holding.isEmpty()) {
       return new ChecklistRow(item, ChecklistRow.Status.PASS, reasons(holding), rules(holding));
@@ -109,7 +109,7 @@ final class Checklist {
   private static String because(List<RuleResult> judgements) {
     List<RuleResult> reasons =
         judgements.stream()
-            .filter(judgement -> judgement.outcome() instanceof Outcome.NotApplicable)
+            .filter(judgement -> judgement.outcome() instanceof RuleOutcome.NotApplicable)
             .sorted(Comparator.comparing(Checklist::remoteness))
             .toList();
     if (reasons.isEmpty() && !judgements.isEmpty()) {
@@ -126,7 +126,7 @@ final class Checklist {
       List<String> parts = like.stream().map(reason -> reason.subject().id()).distinct().toList();
       return "none of its " + rules.size() + " rules applies to " + some(parts);
     }
-    return ((Outcome.NotApplicable) first.outcome()).because();
+    return ((RuleOutcome.NotApplicable) first.outcome()).because();
   }
 
   /**
@@ -154,7 +154,7 @@ final class Checklist {
       return Verdict.OPEN_QUESTIONS;
     }
     boolean isUnknown =
-        requirements.stream().anyMatch(it -> it.outcome() instanceof Outcome.Undecided);
+        requirements.stream().anyMatch(it -> it.outcome() instanceof RuleOutcome.Undecided);
     return unchecked.isEmpty() && !isUnknown ? Verdict.SOUND : Verdict.INCOMPLETE;
   }
 
@@ -162,8 +162,8 @@ final class Checklist {
     return rows.stream().anyMatch(row -> row.status() == status);
   }
 
-  private static boolean waitsForDecision(Outcome outcome) {
-    return outcome instanceof Outcome.Undecided undecided && undecided.waitsForDecision();
+  private static boolean waitsForDecision(RuleOutcome outcome) {
+    return outcome instanceof RuleOutcome.Undecided undecided && undecided.waitsForDecision();
   }
 
   /** What is not decided, and for what: {@code reads, partition of orders-db, stock and 2 more}. */
@@ -172,7 +172,7 @@ final class Checklist {
     waiting.stream()
         .flatMap(
             j ->
-                j.outcome() instanceof Outcome.Undecided gaps
+                j.outcome() instanceof RuleOutcome.Undecided gaps
                     ? gaps.missing().stream()
                     : Stream.empty())
         .filter(missing -> missing.attribute().isDecision())
@@ -203,7 +203,8 @@ final class Checklist {
     List<String> reasons =
         holding.stream()
             .map(RuleResult::outcome)
-            .flatMap(o -> o instanceof Outcome.Holds h ? Stream.of(h.because()) : Stream.empty())
+            .flatMap(
+                o -> o instanceof RuleOutcome.Holds h ? Stream.of(h.because()) : Stream.empty())
             .distinct()
             .toList();
     return reasons.get(0) + more(reasons.size() - 1);

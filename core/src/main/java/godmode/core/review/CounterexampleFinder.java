@@ -1,7 +1,7 @@
 package godmode.core.review;
 
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,10 +55,10 @@ public interface CounterexampleFinder {
   List<String> rules();
 
   /** Whether a rule has a model for this subject, given the design's facts. */
-  boolean models(String rule, Subject subject, Design design);
+  boolean models(String rule, RuleSubject subject, Design design);
 
   /** Searches for a shortest execution that exposes a rule's hazard for a subject. */
-  SearchResult find(String rule, Subject subject, Design design, Budget budget);
+  CounterexampleSearchResult find(String rule, RuleSubject subject, Design design, Budget budget);
 
   /**
    * Replays one execution.
@@ -66,16 +66,19 @@ public interface CounterexampleFinder {
    * @param token the choices, as a counterexample names them
    * @return empty if no model applies, or if the token has an invalid choice
    */
-  Optional<Counterexample> replay(String rule, Subject subject, Design design, String token);
+  Optional<Counterexample> replay(String rule, RuleSubject subject, Design design, String token);
 
   /** Searches for the counterexample of a finding. */
-  default SearchResult find(Finding finding, Design design, Budget budget) {
+  default CounterexampleSearchResult find(Finding finding, Design design, Budget budget) {
     return design.subjects().stream()
         .filter(subject -> subject.id().equals(finding.subject()))
         .filter(subject -> subject.component().equals(finding.component()))
         .filter(subject -> models(finding.rule(), subject, design))
         .findFirst()
         .map(subject -> find(finding.rule(), subject, design, budget))
-        .orElseGet(() -> new SearchResult.NotModelled(finding.rule() + " has no model for it"));
+        .orElseGet(
+            () ->
+                new CounterexampleSearchResult.NotModelled(
+                    finding.rule() + " has no model for it"));
   }
 }

@@ -1,10 +1,10 @@
 package godmode.core.review;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /**
  * New text for a range of a file. Columns count code points.
  *
  * @param end exclusive; the same as the start for an insertion
  */
-public record Edit(Place start, Place end, String text) {}
+public record Edit(SourceLocation start, SourceLocation end, String text) {}

@@ -1,9 +1,9 @@
 package godmode.core.review;
 
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.FlowStep;
 import godmode.core.fact.Confidence;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ public record Finding(
     List<SupportingFact> grounds,
     String fingerprint,
     Optional<Counterexample> counterexample,
-    List<FlowStep> path) {
+    List<CodeFlowStep> path) {
   public Finding {
     path = List.copyOf(path);
     environments = List.copyOf(environments);
@@ -135,7 +135,7 @@ public record Finding(
   }
 
   /** The places of its facts, each once. The finding is shown at the first. */
-  public List<Place> places() {
+  public List<SourceLocation> places() {
     return grounds.stream().flatMap(ground -> ground.origin().place().stream()).distinct().toList();
   }
 }

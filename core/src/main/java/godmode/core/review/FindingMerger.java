@@ -1,13 +1,13 @@
 package godmode.core.review;
 
-import godmode.core.design.Flow;
-import godmode.core.design.Subject;
+import godmode.core.design.CodeFlow;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.FlowStep;
 import godmode.core.evidence.Topology;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -45,11 +45,11 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
 
   private static final class Merged {
     final RuleResult judgement;
-    final Outcome.Violated violated;
+    final RuleOutcome.Violated violated;
     final TreeSet<Environment> environments = new TreeSet<>();
     final List<SupportingFact> grounds = new ArrayList<>();
 
-    Merged(RuleResult judgement, Outcome.Violated violated) {
+    Merged(RuleResult judgement, RuleOutcome.Violated violated) {
       this.judgement = judgement;
       this.violated = violated;
     }
@@ -57,11 +57,12 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
 
   static FindingMerger of(List<Reviewer.Row> rows, Topology topology, FindingPolicy policy) {
     Map<Key, Merged> merged = new LinkedHashMap<>();
-    RuleOverlaps overlaps = new RuleOverlaps(rows.stream().map(Reviewer.Row::judgement).toList());
+    OverlappingFindingFilter overlaps =
+        new OverlappingFindingFilter(rows.stream().map(Reviewer.Row::judgement).toList());
     for (Reviewer.Row row : rows) {
-      if (row.judgement().outcome() instanceof Outcome.Violated violated
+      if (row.judgement().outcome() instanceof RuleOutcome.Violated violated
           && !overlaps.isReplaced(row.judgement())) {
-        Subject subject = row.judgement().subject();
+        RuleSubject subject = row.judgement().subject();
         Merged group =
             merged.computeIfAbsent(
                 new Key(
@@ -91,7 +92,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
           a -> accepted.add(new AcceptedFinding(marked, a)), () -> findings.add(marked));
     }
     return new FindingMerger(
-        ChartDefaults.once(findings, topology.choices()), List.copyOf(accepted));
+        ChartDefaultFindingMerger.once(findings, topology.choices()), List.copyOf(accepted));
   }
 
   /** Code that several components run is reported once, with the environments of all of them. */
@@ -120,16 +121,16 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
 
   /** The rule's severity, as far as the evidence and the configuration allow it. */
   private static Severity severity(
-      RuleResult result, Outcome.Violated violated, FindingPolicy policy) {
+      RuleResult result, RuleOutcome.Violated violated, FindingPolicy policy) {
     return violated
         .severity()
-        .atMost(Grade.of(violated, result.subject()).ceiling())
+        .atMost(EvidenceGrade.of(violated, result.subject()).ceiling())
         .atMost(policy.ceiling(result.rule()));
   }
 
   /** Code is the same everywhere, so a setup for development says nothing about where it runs. */
   private static List<Environment> environments(Merged group) {
-    if (!(group.judgement.subject() instanceof Flow)) {
+    if (!(group.judgement.subject() instanceof CodeFlow)) {
       return List.copyOf(group.environments);
     }
     List<Environment> deployed =
@@ -139,7 +140,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
     return deployed.isEmpty() ? List.of(Environment.DEFAULT) : deployed;
   }
 
-  private static String reason(Outcome.Violated violated) {
+  private static String reason(RuleOutcome.Violated violated) {
     return violated.assumptions().isEmpty()
         ? violated.because()
         : violated.because()
@@ -153,15 +154,15 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
     if (grounds.stream().noneMatch(ground -> ground.origin().place().isPresent())) {
       grounds.addAll(sightings(key.component(), topology));
     }
-    List<FlowStep> path =
-        group.judgement.subject() instanceof Flow flow ? flow.steps() : group.violated.path();
+    List<CodeFlowStep> path =
+        group.judgement.subject() instanceof CodeFlow flow ? flow.steps() : group.violated.path();
     grounds = along(path, grounds);
     grounds.sort(Comparator.comparing(ground -> ground.origin().place().isEmpty()));
     return new Finding(
         key.rule(),
         group.judgement.item(),
         key.severity(),
-        Grade.of(group.violated, group.judgement.subject()).confidence(),
+        EvidenceGrade.of(group.violated, group.judgement.subject()).confidence(),
         key.component(),
         key.subject(),
         key.what(),
@@ -175,14 +176,14 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
   }
 
   /** The steps of a path, then the facts at other places. */
-  private static List<SupportingFact> along(List<FlowStep> path, List<SupportingFact> grounds) {
+  private static List<SupportingFact> along(List<CodeFlowStep> path, List<SupportingFact> grounds) {
     List<SupportingFact> all = new ArrayList<>();
     String detector =
         grounds.stream().map(ground -> ground.origin().label()).findFirst().orElse("java-code");
-    for (FlowStep step : path) {
+    for (CodeFlowStep step : path) {
       all.add(
           new SupportingFact(
-              step.text(), new Origin.Detected(step.at(), detector, Directness.INFERRED)));
+              step.text(), new FactOrigin.Detected(step.at(), detector, InferenceLevel.INFERRED)));
     }
     grounds.stream()
         .filter(
@@ -201,7 +202,8 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
         .map(
             seen ->
                 new SupportingFact(
-                    component, new Origin.Detected(seen.at(), seen.detector(), Directness.STATED)))
+                    component,
+                    new FactOrigin.Detected(seen.at(), seen.detector(), InferenceLevel.STATED)))
         .toList();
   }
 

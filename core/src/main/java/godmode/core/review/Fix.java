@@ -2,7 +2,7 @@ package godmode.core.review;
 
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +44,7 @@ public record Fix(
    * @param attribute a fact of our vocabulary, or a key of a product ({@link Attribute#setting})
    * @param places where the current value comes from; empty if no file sets it
    */
-  public record Change(Attribute<?> attribute, String value, List<Place> places) {
+  public record Change(Attribute<?> attribute, String value, List<SourceLocation> places) {
     public Change {
       places = List.copyOf(places);
     }
@@ -89,7 +89,8 @@ public record Fix(
 
   /** This fix, which gives a fact a new value. */
   public Fix changing(Fact<?> current, Object value) {
-    List<Place> places = current.origins().stream().flatMap(it -> it.place().stream()).toList();
+    List<SourceLocation> places =
+        current.origins().stream().flatMap(it -> it.place().stream()).toList();
     return changing(new Change(current.attribute(), String.valueOf(value), places));
   }
 

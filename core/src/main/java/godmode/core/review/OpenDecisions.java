@@ -3,7 +3,7 @@ package godmode.core.review;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.Guard;
+import godmode.core.design.MutualExclusionGuard;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ final class OpenDecisions {
         .orElse(cluster);
   }
 
-  private Optional<Guard> guard(String id) {
+  private Optional<MutualExclusionGuard> guard(String id) {
     return designs.stream()
         .flatMap(design -> design.guards().stream())
         .filter(guard -> guard.id().equals(id))

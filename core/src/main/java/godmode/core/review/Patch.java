@@ -1,7 +1,7 @@
 package godmode.core.review;
 
 import godmode.core.failure.Change;
-import godmode.core.failure.Direction;
+import godmode.core.failure.ChangeDirection;
 import java.util.List;
 
 /**
@@ -34,7 +34,7 @@ public record Patch(
   /** One clause for each effect; those for the worse start with "trade-off". */
   public List<String> effectTexts() {
     return effects.stream()
-        .map(it -> (it.direction() == Direction.WORSE ? "trade-off: " : "") + it.message())
+        .map(it -> (it.direction() == ChangeDirection.WORSE ? "trade-off: " : "") + it.message())
         .distinct()
         .toList();
   }

@@ -1,19 +1,19 @@
 package godmode.core.review;
 
-import static godmode.core.review.Outcome.notApplicable;
+import static godmode.core.review.RuleOutcome.notApplicable;
 
-import godmode.core.design.Channel;
 import godmode.core.design.Cluster;
+import godmode.core.design.CodeFlow;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Flow;
-import godmode.core.design.Link;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.RuleSubject;
 import godmode.core.design.Service;
-import godmode.core.design.Subject;
-import godmode.core.evidence.ChartOverrides;
+import godmode.core.evidence.ChartValueOrigins;
 import godmode.core.evidence.Environment;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 
 /**
@@ -30,22 +30,22 @@ import java.util.List;
  * @param choices which files belong to charts of others
  * @param remarks whether the first two are reported anyway, as remarks
  */
-record RelevanceFilter(ChartOverrides choices, boolean remarks) {
+record RelevanceFilter(ChartValueOrigins choices, boolean remarks) {
   private static final List<Attribute<?>> OF_CLUSTER_MODE =
       List.of(
           Attributes.UNREADY_ADDRESSES,
           Attributes.START_ORDER,
           Attributes.NODE_SPREAD,
-          Attributes.IDLE_BUDGET,
+          Attributes.MISMATCHED_BUDGET,
           Attributes.MAX_UNAVAILABLE,
           Attributes.MIN_AVAILABLE);
 
   /** The outcome, or why a finding would not concern the repository. */
-  Outcome of(Outcome outcome, Subject subject, Design design) {
+  RuleOutcome of(RuleOutcome outcome, RuleSubject subject, Design design) {
     if (design.environment().equals(Environment.CLUSTER_MODE) && !isOfClusterMode(outcome)) {
       return notApplicable("whoever turns on the cluster mode decides this for %s", subject.id());
     }
-    if (!(outcome instanceof Outcome.Violated found)) {
+    if (!(outcome instanceof RuleOutcome.Violated found)) {
       return outcome;
     }
     if (found.severity() == Severity.INFO && (isDeployed(subject) || isUsed(subject))) {
@@ -66,28 +66,28 @@ record RelevanceFilter(ChartOverrides choices, boolean remarks) {
         : outcome;
   }
 
-  private static boolean isOfClusterMode(Outcome outcome) {
-    return outcome instanceof Outcome.Violated found
+  private static boolean isOfClusterMode(RuleOutcome outcome) {
+    return outcome instanceof RuleOutcome.Violated found
         && found.grounds().stream()
             .anyMatch(ground -> OF_CLUSTER_MODE.stream().anyMatch(ground::isOf));
   }
 
   /** Decisions and code are the same wherever they run. */
-  private static boolean isDeployed(Subject subject) {
+  private static boolean isDeployed(RuleSubject subject) {
     return subject instanceof Cluster
         || subject instanceof Service
-        || subject instanceof Channel
-        || subject instanceof Link;
+        || subject instanceof MessageChannel
+        || subject instanceof DependencyLink;
   }
 
   /** Remarks about unused code are kept, because it may be used later. */
-  private static boolean isUsed(Subject subject) {
-    return subject instanceof Flow flow
+  private static boolean isUsed(RuleSubject subject) {
+    return subject instanceof CodeFlow flow
         && flow.fact(Attributes.ONLY_USED_BY).value().filter(by -> !by.isEmpty()).isEmpty();
   }
 
-  private boolean isInChartOfOthers(Outcome.Violated found) {
-    List<Place> places =
+  private boolean isInChartOfOthers(RuleOutcome.Violated found) {
+    List<SourceLocation> places =
         found.grounds().stream().flatMap(ground -> ground.origin().place().stream()).toList();
     return !places.isEmpty() && places.stream().allMatch(choices::isThirdParty);
   }

@@ -2,6 +2,6 @@ package godmode.core.review;
 
 /**
  * Marks a rule that reports a broken promise of the design record. It applies within {@link
- * RequirementScope}, and no acceptance or lowered severity makes the verdict {@code SOUND}.
+ * RequirementEnvironments}, and no acceptance or lowered severity makes the verdict {@code SOUND}.
  */
 public interface RequirementRule {}

@@ -1,6 +1,6 @@
 package godmode.core.review;
 
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.Design;
 import godmode.core.evidence.Topology;
 import godmode.core.failure.FailureModel;
@@ -30,16 +30,16 @@ public record Review(
     String system,
     Topology topology,
     List<Design> designs,
-    Declarations declared,
+    DeclaredValues declared,
     Verdict verdict,
     List<ChecklistRow> checklist,
     List<Finding> findings,
     List<AcceptedFinding> accepted,
-    List<UndecidedRow> undecided,
+    List<UndecidedRuleResult> undecided,
     List<OpenDecision> open,
     List<RuleResult> judgements,
     List<PassedModelCheck> tried,
-    List<Notice> notices) {
+    List<RunNotice> notices) {
   public Review {
     designs = List.copyOf(designs);
     checklist = List.copyOf(checklist);
@@ -54,12 +54,12 @@ public record Review(
 
   /** Whether a part of this program failed, so that what it would have found is missing. */
   public boolean isDefective() {
-    return notices.stream().anyMatch(Notice::defect);
+    return notices.stream().anyMatch(RunNotice::defect);
   }
 
   /** The relevant parts of the system that no rule could judge. */
   public List<UncheckedPart> unchecked() {
-    return Coverage.gaps(topology, designs, undecided, checklist);
+    return ReviewCoverage.gaps(topology, designs, undecided, checklist);
   }
 
   /** What happens to each store of each environment when something fails. */
@@ -84,8 +84,8 @@ public record Review(
    * @param further additional notices
    */
   public Review withModelChecks(
-      List<Finding> shown, List<PassedModelCheck> everySchedule, List<Notice> further) {
-    List<Notice> all = new ArrayList<>(notices);
+      List<Finding> shown, List<PassedModelCheck> everySchedule, List<RunNotice> further) {
+    List<RunNotice> all = new ArrayList<>(notices);
     all.addAll(further);
     return with(shown, everySchedule, all);
   }
@@ -134,7 +134,7 @@ public record Review(
   }
 
   private Review with(
-      List<Finding> named, List<PassedModelCheck> everySchedule, List<Notice> said) {
+      List<Finding> named, List<PassedModelCheck> everySchedule, List<RunNotice> said) {
     return new Review(
         system,
         topology,

@@ -1,12 +1,12 @@
 package godmode.core.review;
 
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
-import godmode.core.evidence.FlowKind;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,13 +38,13 @@ public final class Reviewer {
       String system,
       Topology topology,
       List<Design> designs,
-      Declarations declared,
+      DeclaredValues declared,
       FindingPolicy policy,
-      List<Notice> notices) {
-    List<Notice> all = new ArrayList<>(notices);
+      List<RunNotice> notices) {
+    List<RunNotice> all = new ArrayList<>(notices);
     List<Row> rows = new ArrayList<>();
     RelevanceFilter relevance = new RelevanceFilter(topology.choices(), policy.remarks());
-    RequirementScope scope = new RequirementScope(designs);
+    RequirementEnvironments scope = new RequirementEnvironments(designs);
     List<RuleResult> requirements = new ArrayList<>();
     for (Design design : designs) {
       for (Rule rule : rules) {
@@ -73,18 +73,18 @@ public final class Reviewer {
     }
     FindingMerger findings = FindingMerger.of(rows, topology, policy);
     OpenDecisions open = new OpenDecisions(designs);
-    Map<String, UndecidedRow> undecided = new LinkedHashMap<>();
+    Map<String, UndecidedRuleResult> undecided = new LinkedHashMap<>();
     for (Row row : rows) {
-      if (row.judgement().outcome() instanceof Outcome.Undecided gaps) {
+      if (row.judgement().outcome() instanceof RuleOutcome.Undecided gaps) {
         gaps.missing().forEach(missing -> open.add(row.judgement(), missing));
         undecided.merge(
             row.judgement().rule() + " " + row.judgement().subject().id(),
-            new UndecidedRow(
+            new UndecidedRuleResult(
                 row.judgement().rule(),
                 row.judgement().subject().id(),
                 List.of(row.design().environment()),
                 gaps.missing()),
-            UndecidedRow::and);
+            UndecidedRuleResult::and);
       }
     }
     List<RuleResult> judgements = rows.stream().map(Row::judgement).toList();
@@ -98,7 +98,7 @@ public final class Reviewer {
             checklist,
             findings.findings(),
             requirements,
-            Coverage.gaps(topology, designs, List.copyOf(undecided.values()), checklist)),
+            ReviewCoverage.gaps(topology, designs, List.copyOf(undecided.values()), checklist)),
         checklist,
         findings.findings(),
         findings.accepted(),
@@ -109,41 +109,43 @@ public final class Reviewer {
         all);
   }
 
-  private record Judged(Subject subject, Outcome outcome) {}
+  private record Judged(RuleSubject subject, RuleOutcome outcome) {}
 
   /** Leaves out what cannot exist: settings of a planned store, operations that nothing shows. */
-  private static Outcome applicable(Judged judged, Topology topology) {
-    if (judged.outcome instanceof Outcome.Violated found
-        && RequirementScope.isPlanned(judged.subject)
-        && found.grounds().stream().anyMatch(it -> it.origin() instanceof Origin.VendorDefault)) {
-      return Outcome.notApplicable("%s is planned and has no settings yet", judged.subject.id());
+  private static RuleOutcome applicable(Judged judged, Topology topology) {
+    if (judged.outcome instanceof RuleOutcome.Violated found
+        && RequirementEnvironments.isPlanned(judged.subject)
+        && found.grounds().stream()
+            .anyMatch(it -> it.origin() instanceof FactOrigin.VendorDefault)) {
+      return RuleOutcome.notApplicable(
+          "%s is planned and has no settings yet", judged.subject.id());
     }
-    if (judged.outcome instanceof Outcome.Undecided gaps
+    if (judged.outcome instanceof RuleOutcome.Undecided gaps
         && gaps.missing().stream().anyMatch(it -> it.attribute().equals(Attributes.OPERATIONS))
-        && topology.flows().stream().noneMatch(it -> it.kind() == FlowKind.OPERATION)) {
-      return Outcome.notApplicable("neither the code nor the design record shows an operation");
+        && topology.flows().stream().noneMatch(it -> it.kind() == CodeFlowKind.OPERATION)) {
+      return RuleOutcome.notApplicable("neither the code nor the design record shows an operation");
     }
     return judged.outcome;
   }
 
-  private static List<Judged> judge(Rule rule, Design design, List<Notice> notices) {
+  private static List<Judged> judge(Rule rule, Design design, List<RunNotice> notices) {
     List<Judged> judged = new ArrayList<>();
-    for (Subject subject : subjects(rule, design)) {
-      if (rule instanceof DescribedRule described && !described.isAbout(subject)) {
+    for (RuleSubject subject : subjects(rule, design)) {
+      if (rule instanceof DataDefinedRule described && !described.isAbout(subject)) {
         continue;
       }
       try {
         judged.add(new Judged(subject, outcome(rule, subject, design)));
       } catch (RuntimeException | StackOverflowError defect) {
         notices.add(
-            new Notice(
+            new RunNotice(
                 "rule " + Rules.name(rule) + " failed on " + subject.id() + ": " + defect, true));
       }
     }
     return judged;
   }
 
-  private static List<? extends Subject> subjects(Rule rule, Design design) {
+  private static List<? extends RuleSubject> subjects(Rule rule, Design design) {
     if (rule instanceof Rule.OfCluster) {
       return design.clusters();
     }
@@ -171,7 +173,7 @@ public final class Reviewer {
     return List.of(design);
   }
 
-  private static Outcome outcome(Rule rule, Subject subject, Design design) {
+  private static RuleOutcome outcome(Rule rule, RuleSubject subject, Design design) {
     if (rule instanceof Rule.OfDesign ofDesign) {
       return ofDesign.judge(design);
     }
@@ -184,21 +186,24 @@ public final class Reviewer {
     if (rule instanceof Rule.OfService of && subject instanceof godmode.core.design.Service it) {
       return of.judge(it, design);
     }
-    if (rule instanceof Rule.OfChannel of && subject instanceof godmode.core.design.Channel it) {
+    if (rule instanceof Rule.OfChannel of
+        && subject instanceof godmode.core.design.MessageChannel it) {
       return of.judge(it, design);
     }
-    if (rule instanceof Rule.OfGuard of && subject instanceof godmode.core.design.Guard it) {
+    if (rule instanceof Rule.OfGuard of
+        && subject instanceof godmode.core.design.MutualExclusionGuard it) {
       return of.judge(it, design);
     }
     if (rule instanceof Rule.OfOperation of
-        && subject instanceof godmode.core.design.Operation it) {
+        && subject instanceof godmode.core.design.BusinessOperation it) {
       return of.judge(it, design);
     }
-    if (rule instanceof Rule.OfLink of && subject instanceof godmode.core.design.Link it) {
+    if (rule instanceof Rule.OfLink of
+        && subject instanceof godmode.core.design.DependencyLink it) {
       return of.judge(it, design);
     }
-    if (rule instanceof Rule.OfFlow of && subject instanceof godmode.core.design.Flow it) {
-      return UnusedCode.tell(of.judge(it, design), it);
+    if (rule instanceof Rule.OfFlow of && subject instanceof godmode.core.design.CodeFlow it) {
+      return UnusedCodeDowngrade.tell(of.judge(it, design), it);
     }
     throw new IllegalStateException(rule.getClass() + " judges no kind of subject");
   }

@@ -1,15 +1,15 @@
 package godmode.core.review;
 
-import godmode.core.design.Channel;
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
+import godmode.core.design.CodeFlow;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Flow;
-import godmode.core.design.Guard;
-import godmode.core.design.Link;
-import godmode.core.design.Operation;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.RuleSubject;
 import godmode.core.design.Service;
-import godmode.core.design.Subject;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 
 /**
  * One hazard. A rule sees one subject at a time and the design around it, and nothing else: no
@@ -19,50 +19,50 @@ import godmode.core.evidence.FlowKind;
 public sealed interface Rule {
   /** Judges the system as a whole. */
   non-sealed interface OfDesign extends Rule {
-    Outcome judge(Design design);
+    RuleOutcome judge(Design design);
   }
 
   /** Judges each store, broker and coordinator. */
   non-sealed interface OfCluster extends Rule {
-    Outcome judge(Cluster cluster, Design design);
+    RuleOutcome judge(Cluster cluster, Design design);
   }
 
   /** Judges each service. */
   non-sealed interface OfService extends Rule {
-    Outcome judge(Service service, Design design);
+    RuleOutcome judge(Service service, Design design);
   }
 
   /** Judges everything that is deployed: each cluster and each service. */
   non-sealed interface OfWorkload extends Rule {
     /** Judges a {@code Cluster} or a {@code Service}. */
-    Outcome judge(Subject workload, Design design);
+    RuleOutcome judge(RuleSubject workload, Design design);
   }
 
   /** Judges each topic and queue. */
   non-sealed interface OfChannel extends Rule {
-    Outcome judge(Channel channel, Design design);
+    RuleOutcome judge(MessageChannel channel, Design design);
   }
 
   /** Judges each lock, leader election and schedule. */
   non-sealed interface OfGuard extends Rule {
-    Outcome judge(Guard guard, Design design);
+    RuleOutcome judge(MutualExclusionGuard guard, Design design);
   }
 
   /** Judges each operation. */
   non-sealed interface OfOperation extends Rule {
-    Outcome judge(Operation operation, Design design);
+    RuleOutcome judge(BusinessOperation operation, Design design);
   }
 
   /** Judges each path through the code. */
   non-sealed interface OfFlow extends Rule {
     /** The only kind of flow that it receives. */
-    FlowKind kind();
+    CodeFlowKind kind();
 
-    Outcome judge(Flow flow, Design design);
+    RuleOutcome judge(CodeFlow flow, Design design);
   }
 
   /** Judges each connection. */
   non-sealed interface OfLink extends Rule {
-    Outcome judge(Link link, Design design);
+    RuleOutcome judge(DependencyLink link, Design design);
   }
 }

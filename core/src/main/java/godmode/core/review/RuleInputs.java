@@ -60,7 +60,7 @@ public final class RuleInputs {
 
   /** The attributes that it may look at, sorted by name. */
   public static List<Attribute<?>> of(Rule rule) throws IOException {
-    if (rule instanceof DescribedRule described) {
+    if (rule instanceof DataDefinedRule described) {
       return described.evidence();
     }
     String rules = shared(rule.getClass());

@@ -1,6 +1,6 @@
 package godmode.core.review;
 
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.evidence.Environment;
 
 /**
@@ -13,6 +13,6 @@ public record RuleResult(
     String rule,
     ChecklistItem item,
     boolean answers,
-    Subject subject,
-    Outcome outcome,
+    RuleSubject subject,
+    RuleOutcome outcome,
     Environment environment) {}

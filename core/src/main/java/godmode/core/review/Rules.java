@@ -17,6 +17,7 @@ public final class Rules {
         @Override
         protected String computeValue(Class<?> rule) {
           return rule.getSimpleName()
+              .replaceFirst("Rule$", "")
               .replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-")
               .toLowerCase(Locale.ROOT);
         }
@@ -27,7 +28,7 @@ public final class Rules {
   /** Every rule, be it a class or data of the catalog, sorted by name. */
   public static List<Rule> onClassPath() {
     List<Rule> rules = new ArrayList<>(classes());
-    for (RuleSource source : ServiceLoader.load(RuleSource.class)) {
+    for (RuleProvider source : ServiceLoader.load(RuleProvider.class)) {
       rules.addAll(source.rules());
     }
     rules.sort(Comparator.comparing(Rules::name));
@@ -45,13 +46,13 @@ public final class Rules {
   /** The rules that have pages with examples: all but those that technologies describe. */
   public static List<Rule> withPages() {
     return onClassPath().stream()
-        .filter(rule -> !(rule instanceof DescribedRule described) || described.hasWrittenPage())
+        .filter(rule -> !(rule instanceof DataDefinedRule described) || described.hasWrittenPage())
         .toList();
   }
 
-  /** The name in reports; of a class its name in kebab-case, {@code disjoint-quorums}. */
+  /** The id in reports: {@code disjoint-quorums} for the class {@code DisjointQuorumsRule}. */
   public static String name(Rule rule) {
-    return rule instanceof DescribedRule described ? described.name() : name(rule.getClass());
+    return rule instanceof DataDefinedRule described ? described.name() : name(rule.getClass());
   }
 
   /** The name of a rule class. */
@@ -61,12 +62,12 @@ public final class Rules {
 
   /** How well the rule with this id has proved itself. */
   public static Stability stability(String rule) {
-    return RuleIndex.of(rule).stability();
+    return RuleStabilityTable.of(rule).stability();
   }
 
   /** Whether a released version had the rule with this id. */
   public static boolean isReleased(String rule) {
-    return RuleIndex.of(rule).released();
+    return RuleStabilityTable.of(rule).released();
   }
 
   /**
@@ -74,7 +75,7 @@ public final class Rules {
    * not count.
    */
   public static boolean matches(Rule rule, List<String> words) {
-    String keywords = String.join(" ", RuleIndex.of(name(rule)).keywords());
+    String keywords = String.join(" ", RuleStabilityTable.of(name(rule)).keywords());
     String text = searchable(name(rule) + " " + metadata(rule).title() + " " + keywords);
     return words.stream().map(Rules::searchable).allMatch(text::contains);
   }
@@ -85,7 +86,7 @@ public final class Rules {
 
   /** The metadata of a rule; a rule without one is a defect. */
   public static RuleMetadata metadata(Rule rule) {
-    if (rule instanceof DescribedRule described) {
+    if (rule instanceof DataDefinedRule described) {
       return described.card();
     }
     RuleMetadata card = rule.getClass().getAnnotation(RuleMetadata.class);
@@ -95,12 +96,12 @@ public final class Rules {
     return card;
   }
 
-  /** The page of a rule as Markdown, which lies beside its class. */
+  /** The page of a rule as Markdown, from the file ID.md in the package of its class. */
   public static Optional<String> page(Rule rule) throws IOException {
-    if (rule instanceof DescribedRule described) {
+    if (rule instanceof DataDefinedRule described) {
       return Optional.of(described.page());
     }
-    String file = rule.getClass().getSimpleName() + ".md";
+    String file = name(rule) + ".md";
     try (InputStream page = rule.getClass().getResourceAsStream(file)) {
       return page == null
           ? Optional.empty()

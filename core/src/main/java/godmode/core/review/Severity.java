@@ -1,8 +1,8 @@
 package godmode.core.review;
 
 import godmode.core.design.Cluster;
+import godmode.core.design.RuleSubject;
 import godmode.core.design.Service;
-import godmode.core.design.Subject;
 import godmode.core.evidence.Environment;
 import java.util.Locale;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public enum Severity {
    * by default, and a remark in development, in tests, and in a Compose file beside which manifests
    * for a cluster exist.
    */
-  public static Severity forLowRedundancy(Environment environment, Subject workload) {
+  public static Severity forLowRedundancy(Environment environment, RuleSubject workload) {
     boolean local =
         (workload instanceof Cluster cluster && cluster.onOneHost())
             || (workload instanceof Service service && service.onOneHost());

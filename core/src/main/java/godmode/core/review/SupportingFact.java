@@ -2,7 +2,7 @@ package godmode.core.review;
 
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
 import java.util.List;
 
 /**
@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param text the fact as {@code name = value}
  */
-public record SupportingFact(String text, Origin origin) {
+public record SupportingFact(String text, FactOrigin origin) {
   /** Every reason behind a fact. */
   public static List<SupportingFact> of(Fact<?> fact) {
     return fact.match(
@@ -27,7 +27,7 @@ public record SupportingFact(String text, Origin origin) {
     return text.startsWith(attribute.label() + " = ");
   }
 
-  private static SupportingFact of(Attribute<?> attribute, Object value, Origin origin) {
+  private static SupportingFact of(Attribute<?> attribute, Object value, FactOrigin origin) {
     return new SupportingFact(attribute.label() + " = " + value, origin);
   }
 }

@@ -1,6 +1,6 @@
 package godmode.core.review;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param at its location, if any
  */
 public record UncheckedPart(
-    String subject, String what, String why, String action, Optional<Place> at) {
+    String subject, String what, String why, String action, Optional<SourceLocation> at) {
   /** The part as a phrase: {@code redis, settings}. */
   public String part() {
     return subject.isEmpty() ? what : subject + ", " + what;

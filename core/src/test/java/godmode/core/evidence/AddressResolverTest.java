@@ -51,7 +51,10 @@ class AddressResolverTest {
             "x1.rds.example.com database postgresql [default]");
     assertThat(files.topology().components())
         .extracting(Component::presence)
-        .containsExactly(Presence.ADDRESSED, Presence.DEPLOYED, Presence.ADDRESSED);
+        .containsExactly(
+            ExistenceEvidenceKind.ADDRESSED,
+            ExistenceEvidenceKind.DEPLOYED,
+            ExistenceEvidenceKind.ADDRESSED);
   }
 
   @Test

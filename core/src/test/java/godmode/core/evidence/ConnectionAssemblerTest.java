@@ -159,7 +159,7 @@ class ConnectionAssemblerTest {
         .uses("stock", "tech:mysql", "mysql", "shop")
         .uses("lesson", "tech:mysql", "mysql", "shop")
         .connects("order", "stock", call(), "http");
-    SystemGrouping ties = new SystemGrouping();
+    ConnectedApplicationGroups ties = new ConnectedApplicationGroups();
     for (Connection one : files.topology().connections()) {
       ties.add(one.source(), one.target(), one.kind(), one.isNamed(), ComponentType.SERVICE);
     }

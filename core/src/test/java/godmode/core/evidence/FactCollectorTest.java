@@ -3,7 +3,7 @@ package godmode.core.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class FactCollectorTest {
   void what_manifests_deploy_takes_no_setting_from_a_compose_file() {
     Files files = new Files();
     ObservedValue<Integer> peers =
-        ObservedValue.stated(Attributes.PEERS, 1, Place.startOf("compose.yml"));
+        ObservedValue.stated(Attributes.PEERS, 1, SourceLocation.startOf("compose.yml"));
     files.compose("compose.yml").deploys("db", "etcd").states(new Claim.AttributeSeen("db", peers));
     assertThat(peers(files)).contains(1);
 

@@ -2,8 +2,8 @@ package godmode.core.evidence;
 
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Evidence as if detectors had read it from files; every claim stands on the next line. */
 final class Files {
   /** A catalog of the technologies that the tests speak of. */
-  static final TechnologyTypes TYPES =
+  static final TechnologyTypeLookup TYPES =
       id ->
           Optional.ofNullable(
               Map.ofEntries(
@@ -43,11 +43,12 @@ final class Files {
   }
 
   Speaker compose(String file) {
-    return new Speaker(file, new Evidence.Source(file, Platform.COMPOSE, Environment.DEFAULT));
+    return new Speaker(
+        file, new Evidence.Source(file, SourceFileKind.COMPOSE, Environment.DEFAULT));
   }
 
   Speaker compose(String file, Environment environment) {
-    return new Speaker(file, new Evidence.Source(file, Platform.COMPOSE, environment));
+    return new Speaker(file, new Evidence.Source(file, SourceFileKind.COMPOSE, environment));
   }
 
   Speaker manifests(String file) {
@@ -56,7 +57,7 @@ final class Files {
 
   Speaker manifests(String file, Environment environment) {
     return new Speaker(
-        file, new Evidence.Source(FolderPaths.of(file), Platform.CLUSTER, environment));
+        file, new Evidence.Source(FolderPaths.of(file), SourceFileKind.CLUSTER, environment));
   }
 
   Speaker application(String file) {
@@ -64,7 +65,7 @@ final class Files {
   }
 
   Speaker application(String file, Environment environment) {
-    return new Speaker(file, new Evidence.Source(file, Platform.APPLICATION, environment));
+    return new Speaker(file, new Evidence.Source(file, SourceFileKind.APPLICATION, environment));
   }
 
   /** One file of one unit. */
@@ -77,34 +78,37 @@ final class Files {
       this.source = source;
     }
 
-    private Place next() {
-      return new Place(file, lines.merge(file, 1, Integer::sum), 1);
+    private SourceLocation next() {
+      return new SourceLocation(file, lines.merge(file, 1, Integer::sum), 1);
     }
 
     Speaker states(Claim claim) {
-      all.add(new Evidence(claim, next(), "test", Directness.STATED, source));
+      all.add(new Evidence(claim, next(), "test", InferenceLevel.STATED, source));
       return this;
     }
 
     Speaker infers(Claim claim) {
-      all.add(new Evidence(claim, next(), "test", Directness.INFERRED, source));
+      all.add(new Evidence(claim, next(), "test", InferenceLevel.INFERRED, source));
       return this;
     }
 
     Speaker deploys(String name) {
-      return states(seen(name, Optional.empty(), Optional.empty(), Presence.DEPLOYED));
+      return states(seen(name, Optional.empty(), Optional.empty(), ExistenceEvidenceKind.DEPLOYED));
     }
 
     Speaker deploys(String name, String technology) {
-      return states(seen(name, Optional.empty(), Optional.of(technology), Presence.DEPLOYED));
+      return states(
+          seen(name, Optional.empty(), Optional.of(technology), ExistenceEvidenceKind.DEPLOYED));
     }
 
     Speaker deploys(String name, ComponentType type) {
-      return states(seen(name, Optional.of(type), Optional.empty(), Presence.DEPLOYED));
+      return states(
+          seen(name, Optional.of(type), Optional.empty(), ExistenceEvidenceKind.DEPLOYED));
     }
 
     Speaker builds(String name, String technology) {
-      return states(seen(name, Optional.empty(), Optional.of(technology), Presence.BUILT));
+      return states(
+          seen(name, Optional.empty(), Optional.of(technology), ExistenceEvidenceKind.BUILT));
     }
 
     Speaker is(String name, String other) {
@@ -112,9 +116,9 @@ final class Files {
     }
 
     <T> Speaker says(String component, Attribute<T> attribute, T value) {
-      Place at = next();
+      SourceLocation at = next();
       Claim claim = new Claim.AttributeSeen(component, ObservedValue.stated(attribute, value, at));
-      all.add(new Evidence(claim, at, "test", Directness.STATED, source));
+      all.add(new Evidence(claim, at, "test", InferenceLevel.STATED, source));
       return this;
     }
 
@@ -132,7 +136,7 @@ final class Files {
     }
 
     Speaker uses(String from, String to, String protocol, String database) {
-      Place at = next();
+      SourceLocation at = next();
       return connects(
           from,
           to,
@@ -147,7 +151,10 @@ final class Files {
   }
 
   static Claim seen(
-      String name, Optional<ComponentType> type, Optional<String> technology, Presence presence) {
+      String name,
+      Optional<ComponentType> type,
+      Optional<String> technology,
+      ExistenceEvidenceKind presence) {
     return new Claim.ComponentSeen(name, type, technology, presence);
   }
 }

@@ -3,7 +3,7 @@ package godmode.core.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -47,7 +47,9 @@ class TopologyAssemblerTest {
         .connects("path:services/order", "tech:kafka", ConnectionKind.PUBLISH, "kafka")
         .connects("path:services/order", "billing", ConnectionKind.CALL, "http")
         .states(new Claim.ChannelSeen("tech:kafka", "orders", List.of()))
-        .states(new Claim.GuardSeen("nightly", GuardKind.SCHEDULE, "order-service", List.of()));
+        .states(
+            new Claim.GuardSeen(
+                "nightly", MutualExclusionKind.SCHEDULE, "order-service", List.of()));
     files
         .application("services/billing/application.yml")
         .builds("path:services/billing", "spring-boot")
@@ -85,7 +87,7 @@ class TopologyAssemblerTest {
         .containsExactly("order/nightly[default]");
     assertThat(topology.classification())
         .isEqualTo(
-            new SystemClassification(
+            new ArchitectureStyle(
                 "event-driven",
                 "2 of 2 services (billing, order) publish to or consume from kafka"));
     assertThat(topology.environments()).containsExactly(DEFAULT);
@@ -125,7 +127,8 @@ class TopologyAssemblerTest {
     assertThat(topology.component("kafka").orElseThrow().members())
         .containsExactly("kafka1", "kafka2", "kafka3");
     assertThat(topology.component("order").orElseThrow().platforms())
-        .containsExactly(Map.entry(DEFAULT, List.of(Platform.CLUSTER, Platform.COMPOSE)));
+        .containsExactly(
+            Map.entry(DEFAULT, List.of(SourceFileKind.CLUSTER, SourceFileKind.COMPOSE)));
   }
 
   @Test
@@ -134,7 +137,9 @@ class TopologyAssemblerTest {
     files
         .application("pom.xml")
         .builds("path:orders", "spring-boot")
-        .states(Files.seen("tech:redis", Optional.empty(), Optional.of("redis"), Presence.USED))
+        .states(
+            Files.seen(
+                "tech:redis", Optional.empty(), Optional.of("redis"), ExistenceEvidenceKind.USED))
         .connects("path:library", "path:orders", ConnectionKind.CALL, "http");
 
     assertThat(Lines.components(files.topology()))
@@ -170,7 +175,7 @@ class TopologyAssemblerTest {
         .containsExactly("docker-compose.yml:1 not YAML: remove the tab");
     assertThat(topology.isEmpty()).isTrue();
     assertThat(topology.classification())
-        .isEqualTo(new SystemClassification("unknown", "no service and no store was found"));
+        .isEqualTo(new ArchitectureStyle("unknown", "no service and no store was found"));
   }
 
   @Test
@@ -218,7 +223,7 @@ class TopologyAssemblerTest {
                 "orders",
                 List.of(
                     ObservedValue.stated(
-                        Attributes.PARTITIONS, 6, new Place("order/Events.java", 9, 1)))));
+                        Attributes.PARTITIONS, 6, new SourceLocation("order/Events.java", 9, 1)))));
 
     TopicDefinition topic = files.topology().topics().get(0);
     assertThat(topic.broker() + "/" + topic.name()).isEqualTo("tech:kafka/orders");
@@ -231,7 +236,7 @@ class TopologyAssemblerTest {
     Files files = new Files();
     files
         .application("common/Lock.java")
-        .states(new Claim.GuardSeen("stock", GuardKind.LOCK, "path:common", List.of()));
+        .states(new Claim.GuardSeen("stock", MutualExclusionKind.LOCK, "path:common", List.of()));
 
     assertThat(files.topology().guards()).isEmpty();
     assertThat(Lines.unread(files.topology()))

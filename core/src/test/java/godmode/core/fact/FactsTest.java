@@ -6,8 +6,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FactsTest {
-  private static final Origin HERE = detected("compose.yaml", 3);
-  private static final Origin THERE = detected("deploy.yaml", 7);
+  private static final FactOrigin HERE = detected("compose.yaml", 3);
+  private static final FactOrigin THERE = detected("deploy.yaml", 7);
 
   @Test
   void what_nobody_said_is_unknown() {
@@ -89,7 +89,7 @@ class FactsTest {
     assertThat(
             Confidence.weakest(List.of(Confidence.CERTAIN, Confidence.POSSIBLE, Confidence.LIKELY)))
         .isEqualTo(Confidence.POSSIBLE);
-    assertThat(new Origin.VendorDefault("kafka", "docs", false).confidence())
+    assertThat(new FactOrigin.VendorDefault("kafka", "docs", false).confidence())
         .isEqualTo(Confidence.POSSIBLE);
   }
 
@@ -102,7 +102,8 @@ class FactsTest {
         .allSatisfy(decision -> assertThat(decision.question()).endsWith("?"));
   }
 
-  private static Origin detected(String file, int line) {
-    return new Origin.Detected(new Place(file, line, 1), "compose", Directness.STATED);
+  private static FactOrigin detected(String file, int line) {
+    return new FactOrigin.Detected(
+        new SourceLocation(file, line, 1), "compose", InferenceLevel.STATED);
   }
 }

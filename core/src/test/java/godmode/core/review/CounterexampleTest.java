@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import godmode.core.design.Design;
-import godmode.core.design.Guard;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.RuleSubject;
 import godmode.core.design.Service;
-import godmode.core.design.Subject;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.GuardKind;
-import godmode.core.evidence.SystemClassification;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Confidence;
 import godmode.core.fact.Facts;
 import java.util.List;
@@ -38,18 +38,19 @@ class CounterexampleTest {
         }
 
         @Override
-        public boolean models(String rule, Subject subject, Design design) {
-          return rules().contains(rule) && subject instanceof Guard;
+        public boolean models(String rule, RuleSubject subject, Design design) {
+          return rules().contains(rule) && subject instanceof MutualExclusionGuard;
         }
 
         @Override
-        public SearchResult find(String rule, Subject subject, Design design, Budget budget) {
-          return new SearchResult.Found(LOST);
+        public CounterexampleSearchResult find(
+            String rule, RuleSubject subject, Design design, Budget budget) {
+          return new CounterexampleSearchResult.Found(LOST);
         }
 
         @Override
         public Optional<Counterexample> replay(
-            String rule, Subject subject, Design design, String token) {
+            String rule, RuleSubject subject, Design design, String token) {
           return Optional.empty();
         }
       };
@@ -73,22 +74,24 @@ class CounterexampleTest {
         new Design(
             "shop",
             Environment.DEFAULT,
-            new SystemClassification("microservices", "test"),
+            new ArchitectureStyle("microservices", "test"),
             List.of(),
             List.of(
                 new Service(
                     "stock", List.of("stock"), ComponentType.SERVICE, false, Facts.none("stock"))),
             List.of(),
-            List.of(new Guard("stock", GuardKind.LOCK, "", Optional.empty(), Facts.none("stock"))),
+            List.of(
+                new MutualExclusionGuard(
+                    "stock", MutualExclusionKind.LOCK, "", Optional.empty(), Facts.none("stock"))),
             List.of(),
             List.of(),
             Facts.none("shop"));
     CounterexampleFinder.Budget budget = CounterexampleFinder.Budget.ofStates(10);
 
     assertThat(OF_GUARDS.find(finding("lost-write"), design, budget))
-        .isEqualTo(new SearchResult.Found(LOST));
+        .isEqualTo(new CounterexampleSearchResult.Found(LOST));
     assertThat(OF_GUARDS.find(finding("other"), design, budget))
-        .isEqualTo(new SearchResult.NotModelled("other has no model for it"));
+        .isEqualTo(new CounterexampleSearchResult.NotModelled("other has no model for it"));
   }
 
   private static Finding finding(String rule) {

@@ -4,38 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.SystemClassification;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FindingMergerTest {
-  private static final SystemClassification SHAPE = new SystemClassification("microservices", "");
-  private static final Origin DOCUMENTED =
-      new Origin.VendorDefault("etcd", "https://etcd.io", true);
+  private static final ArchitectureStyle SHAPE = new ArchitectureStyle("microservices", "");
+  private static final FactOrigin DOCUMENTED =
+      new FactOrigin.VendorDefault("etcd", "https://etcd.io", true);
 
-  private static Origin read(Directness how) {
-    return new Origin.Detected(new Place("compose.yaml", 1, 1), "test", how);
+  private static FactOrigin read(InferenceLevel how) {
+    return new FactOrigin.Detected(new SourceLocation("compose.yaml", 1, 1), "test", how);
   }
 
-  private static Outcome error(Origin... origins) {
-    return Outcome.violated(Severity.ERROR, "db fails")
+  private static RuleOutcome error(FactOrigin... origins) {
+    return RuleOutcome.violated(Severity.ERROR, "db fails")
         .because("It does.")
         .fix(Fix.safe("Fix it."))
         .withEvidence(Stream.of(origins).map(it -> new SupportingFact("members = 2", it)).toList());
   }
 
   private static Reviewer.Row row(
-      String rule, Outcome outcome, Directness product, Environment in) {
+      String rule, RuleOutcome outcome, InferenceLevel product, Environment in) {
     Facts facts = Facts.about("db").add(Attributes.TECHNOLOGY, "etcd", read(product)).facts();
     Cluster db =
         new Cluster(
@@ -77,58 +77,64 @@ class FindingMergerTest {
     return FindingMerger.of(List.of(rows), topology, FindingPolicy.NONE).findings();
   }
 
-  private static Finding finding(Outcome outcome, Directness product) {
+  private static Finding finding(RuleOutcome outcome, InferenceLevel product) {
     return merge(row("some-rule", outcome, product, Environment.DEFAULT)).get(0);
   }
 
-  private static String grade(Outcome outcome, Directness product) {
+  private static String grade(RuleOutcome outcome, InferenceLevel product) {
     Finding finding = finding(outcome, product);
     return finding.severity().word() + ", " + finding.confidence().word();
   }
 
   @Test
   void errors_rest_on_statements_and_documented_defaults() {
-    assertThat(grade(error(read(Directness.STATED)), Directness.INFERRED))
+    assertThat(grade(error(read(InferenceLevel.STATED)), InferenceLevel.INFERRED))
         .isEqualTo("error, certain");
-    assertThat(grade(error(read(Directness.DEFAULT)), Directness.STATED))
+    assertThat(grade(error(read(InferenceLevel.DEFAULT)), InferenceLevel.STATED))
         .isEqualTo("error, likely");
-    assertThat(grade(error(DOCUMENTED), Directness.STATED)).isEqualTo("error, likely");
+    assertThat(grade(error(DOCUMENTED), InferenceLevel.STATED)).isEqualTo("error, likely");
   }
 
   @Test
   void interpretations_and_doubtful_defaults_support_only_warnings() {
-    assertThat(grade(error(read(Directness.INFERRED)), Directness.STATED))
+    assertThat(grade(error(read(InferenceLevel.INFERRED)), InferenceLevel.STATED))
         .isEqualTo("warning, likely");
-    assertThat(grade(error(DOCUMENTED), Directness.INFERRED)).isEqualTo("warning, possible");
-    assertThat(grade(error(new Origin.VendorDefault("etcd", "", false)), Directness.STATED))
+    assertThat(grade(error(DOCUMENTED), InferenceLevel.INFERRED)).isEqualTo("warning, possible");
+    assertThat(grade(error(new FactOrigin.VendorDefault("etcd", "", false)), InferenceLevel.STATED))
         .isEqualTo("warning, possible");
   }
 
   @Test
   void a_fact_is_as_strong_as_its_best_origin() {
-    assertThat(grade(error(read(Directness.INFERRED), read(Directness.STATED)), Directness.STATED))
+    assertThat(
+            grade(
+                error(read(InferenceLevel.INFERRED), read(InferenceLevel.STATED)),
+                InferenceLevel.STATED))
         .isEqualTo("error, certain");
   }
 
   @Test
   void an_assumption_is_printed_and_rules_out_an_error() {
-    Outcome assumed = error(read(Directness.STATED)).assuming(List.of("it has no volume"));
+    RuleOutcome assumed = error(read(InferenceLevel.STATED)).assuming(List.of("it has no volume"));
 
-    assertThat(grade(assumed, Directness.STATED)).isEqualTo("warning, possible");
-    assertThat(finding(assumed, Directness.STATED).because())
+    assertThat(grade(assumed, InferenceLevel.STATED)).isEqualTo("warning, possible");
+    assertThat(finding(assumed, InferenceLevel.STATED).because())
         .isEqualTo("It does. This assumes that it has no volume.");
   }
 
   @Test
   void a_general_rule_yields_to_a_specific_one_in_the_same_environment() {
-    Outcome error = error(read(Directness.STATED));
-    Reviewer.Row general = row("volatile-store", error, Directness.STATED, Environment.DEFAULT);
+    RuleOutcome error = error(read(InferenceLevel.STATED));
+    Reviewer.Row general = row("volatile-store", error, InferenceLevel.STATED, Environment.DEFAULT);
 
     assertThat(
-            merge(general, row("misplaced-volume", error, Directness.STATED, Environment.DEFAULT)))
+            merge(
+                general,
+                row("misplaced-volume", error, InferenceLevel.STATED, Environment.DEFAULT)))
         .extracting(Finding::rule)
         .containsExactly("misplaced-volume");
-    assertThat(merge(general, row("misplaced-volume", error, Directness.STATED, Environment.DEMO)))
+    assertThat(
+            merge(general, row("misplaced-volume", error, InferenceLevel.STATED, Environment.DEMO)))
         .extracting(Finding::rule)
         .containsExactly("misplaced-volume", "volatile-store");
   }

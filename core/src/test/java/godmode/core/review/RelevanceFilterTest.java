@@ -1,20 +1,20 @@
 package godmode.core.review;
 
-import static godmode.core.review.Outcome.violated;
+import static godmode.core.review.RuleOutcome.violated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.design.Design;
 import godmode.core.design.Service;
-import godmode.core.evidence.ChartOverrides;
+import godmode.core.evidence.ArchitectureStyle;
+import godmode.core.evidence.ChartValueOrigins;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.SystemClassification;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
 import godmode.core.fact.Fact;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +29,7 @@ class RelevanceFilterTest {
     return new Design(
         "shop",
         environment,
-        new SystemClassification("microservices", ""),
+        new ArchitectureStyle("microservices", ""),
         List.of(),
         List.of(WEB),
         List.of(),
@@ -39,13 +39,14 @@ class RelevanceFilterTest {
         Facts.none("shop"));
   }
 
-  private static Outcome found(Severity severity) {
+  private static RuleOutcome found(Severity severity) {
     Fact<String> order =
         Facts.about("web")
             .add(
                 Attributes.UPDATE_ORDER,
                 "overlap",
-                new Origin.Detected(new Place(TEMPLATE, 7, 1), "test", Directness.STATED))
+                new FactOrigin.Detected(
+                    new SourceLocation(TEMPLATE, 7, 1), "test", InferenceLevel.STATED))
             .facts()
             .get(Attributes.UPDATE_ORDER);
     return violated(severity, "web hangs")
@@ -54,8 +55,9 @@ class RelevanceFilterTest {
   }
 
   private static boolean isTold(Severity severity, Environment environment) {
-    return new RelevanceFilter(ChartOverrides.NONE, false).of(found(severity), WEB, in(environment))
-        instanceof Outcome.Violated;
+    return new RelevanceFilter(ChartValueOrigins.NONE, false)
+            .of(found(severity), WEB, in(environment))
+        instanceof RuleOutcome.Violated;
   }
 
   @Test
@@ -67,9 +69,10 @@ class RelevanceFilterTest {
 
   @Test
   void whoever_asks_for_remarks_gets_them() {
-    Outcome remark = found(Severity.INFO);
+    RuleOutcome remark = found(Severity.INFO);
     assertThat(
-            new RelevanceFilter(ChartOverrides.NONE, true).of(remark, WEB, in(Environment.DEFAULT)))
+            new RelevanceFilter(ChartValueOrigins.NONE, true)
+                .of(remark, WEB, in(Environment.DEFAULT)))
         .isSameAs(remark);
   }
 
@@ -81,10 +84,10 @@ class RelevanceFilterTest {
 
   @Test
   void a_chart_of_others_is_theirs() {
-    ChartOverrides others = new ChartOverrides(Set.of(TEMPLATE), Map.of());
+    ChartValueOrigins others = new ChartValueOrigins(Set.of(TEMPLATE), Map.of());
     assertThat(
             new RelevanceFilter(others, false)
                 .of(found(Severity.ERROR), WEB, in(Environment.DEFAULT)))
-        .isInstanceOf(Outcome.NotApplicable.class);
+        .isInstanceOf(RuleOutcome.NotApplicable.class);
   }
 }

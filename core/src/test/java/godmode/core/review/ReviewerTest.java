@@ -1,23 +1,23 @@
 package godmode.core.review;
 
-import static godmode.core.review.Outcome.holds;
-import static godmode.core.review.Outcome.notApplicable;
-import static godmode.core.review.Outcome.violated;
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.design.Cluster;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.Design;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.SystemClassification;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Confidence;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ReviewerTest {
   private static final Topology NOTHING =
       new Topology(
-          new SystemClassification("microservices", "three services"),
+          new ArchitectureStyle("microservices", "three services"),
           List.of(),
           List.of(),
           List.of(),
@@ -43,11 +43,11 @@ class ReviewerTest {
       sources = "test")
   static final class TooFewCopies implements Rule.OfCluster {
     @Override
-    public Outcome judge(Cluster cluster, Design design) {
+    public RuleOutcome judge(Cluster cluster, Design design) {
       if (!cluster.type().keepsState()) {
         return notApplicable("%s keeps nothing", cluster.id());
       }
-      return Premises.judge(
+      return ConsultedFacts.judge(
           given -> {
             int n = given.require(cluster.fact(Attributes.MEMBERS));
             return n >= 3
@@ -67,8 +67,8 @@ class ReviewerTest {
       sources = "test")
   static final class TooManyCopies implements Rule.OfCluster {
     @Override
-    public Outcome judge(Cluster cluster, Design design) {
-      return Premises.judge(
+    public RuleOutcome judge(Cluster cluster, Design design) {
+      return ConsultedFacts.judge(
           given -> holds("%d, 7 at most", given.require(cluster.fact(Attributes.MEMBERS))));
     }
   }
@@ -80,8 +80,8 @@ class ReviewerTest {
       sources = "test")
   static final class UndecidedReads implements Rule.OfCluster {
     @Override
-    public Outcome judge(Cluster cluster, Design design) {
-      return Premises.judge(
+    public RuleOutcome judge(Cluster cluster, Design design) {
+      return ConsultedFacts.judge(
           given -> holds("reads are %s", given.require(cluster.fact(Attributes.READS))));
     }
   }
@@ -93,7 +93,7 @@ class ReviewerTest {
       sources = "test")
   static final class EarlyCopies implements Rule.OfCluster {
     @Override
-    public Outcome judge(Cluster cluster, Design design) {
+    public RuleOutcome judge(Cluster cluster, Design design) {
       return notApplicable("%s is no clock", cluster.id());
     }
   }
@@ -106,7 +106,7 @@ class ReviewerTest {
       sources = "test")
   static final class Drift implements Rule.OfDesign {
     @Override
-    public Outcome judge(Design design) {
+    public RuleOutcome judge(Design design) {
       return notApplicable("nothing is recorded");
     }
   }
@@ -118,7 +118,7 @@ class ReviewerTest {
       sources = "test")
   static final class Broken implements Rule.OfDesign {
     @Override
-    public Outcome judge(Design design) {
+    public RuleOutcome judge(Design design) {
       throw new IllegalStateException("defect");
     }
   }
@@ -136,13 +136,15 @@ class ReviewerTest {
     assertThat(finding.what()).isEqualTo("db has 1 copies");
     assertThat(finding.environments()).containsExactly(Environment.DEFAULT, Environment.PRODUCTION);
     assertThat(finding.grounds().stream().map(g -> g.origin().place().orElseThrow()))
-        .containsExactly(new Place("a.yaml", 3, 1), new Place("b.yaml", 4, 1));
+        .containsExactly(new SourceLocation("a.yaml", 3, 1), new SourceLocation("b.yaml", 4, 1));
   }
 
   @Test
   void what_is_worse_in_one_environment_is_not_said_again_for_a_milder_one() {
-    Origin sure = new Origin.Detected(new Place("a.yaml", 3, 1), "compose", Directness.STATED);
-    Origin guess = new Origin.VendorDefault("acme", "", false);
+    FactOrigin sure =
+        new FactOrigin.Detected(
+            new SourceLocation("a.yaml", 3, 1), "compose", InferenceLevel.STATED);
+    FactOrigin guess = new FactOrigin.VendorDefault("acme", "", false);
     Facts stated = Facts.about("db").add(Attributes.MEMBERS, 1, sure).facts();
     Facts guessed = Facts.about("db").add(Attributes.MEMBERS, 1, guess).facts();
 
@@ -160,7 +162,7 @@ class ReviewerTest {
     Review review = review(design(Environment.DEFAULT, cluster(Facts.none("db"))));
 
     assertThat(review.findings()).isEmpty();
-    assertThat(review.undecided().stream().map(UndecidedRow::rule))
+    assertThat(review.undecided().stream().map(UndecidedRuleResult::rule))
         .containsExactly("too-few-copies", "undecided-reads");
     assertThat(review.open().stream().map(OpenDecision::path))
         .containsExactly("data.records.reads");
@@ -174,7 +176,7 @@ class ReviewerTest {
 
   @Test
   void what_is_only_possible_is_no_error() {
-    Origin guess = new Origin.VendorDefault("acme", "", false);
+    FactOrigin guess = new FactOrigin.VendorDefault("acme", "", false);
     Facts facts = Facts.about("db").add(Attributes.MEMBERS, 1, guess).facts();
 
     Finding finding = review(design(Environment.DEFAULT, cluster(facts))).findings().get(0);
@@ -191,7 +193,7 @@ class ReviewerTest {
                 "shop",
                 NOTHING,
                 List.of(design(Environment.DEFAULT, cluster(1, "a.yaml", 3))),
-                Declarations.NONE,
+                DeclaredValues.NONE,
                 new FindingPolicy(
                     List.of(),
                     new TreeMap<>(java.util.Map.of("too-few-copies", Severity.INFO)),
@@ -233,14 +235,14 @@ class ReviewerTest {
                 "shop",
                 NOTHING,
                 List.of(design(Environment.DEFAULT, cluster(1, "a.yaml", 3))),
-                Declarations.NONE,
+                DeclaredValues.NONE,
                 FindingPolicy.NONE,
                 List.of());
 
     assertThat(review.findings()).hasSize(1);
     assertThat(review.notices())
         .containsExactly(
-            new Notice(
+            new RunNotice(
                 "rule broken failed on shop: java.lang.IllegalStateException: defect", true));
   }
 
@@ -252,7 +254,7 @@ class ReviewerTest {
                 "shop",
                 NOTHING,
                 List.of(design(Environment.DEFAULT, cluster(3, "a.yaml", 3))),
-                Declarations.NONE,
+                DeclaredValues.NONE,
                 FindingPolicy.NONE,
                 List.of());
 
@@ -287,7 +289,7 @@ class ReviewerTest {
                 "shop",
                 NOTHING,
                 List.of(design(Environment.DEFAULT, cluster)),
-                Declarations.NONE,
+                DeclaredValues.NONE,
                 FindingPolicy.NONE,
                 List.of());
     return review.checklist().stream()
@@ -308,7 +310,7 @@ class ReviewerTest {
             "rebuilt from the log in a minute",
             "team-shop",
             Optional.of(LocalDate.of(2026, 12, 31)),
-            new Place(".godmode/accepted.yaml", 1, 1));
+            new SourceLocation(".godmode/accepted.yaml", 1, 1));
 
     Review review =
         new Reviewer(List.of(new TooFewCopies()))
@@ -316,7 +318,7 @@ class ReviewerTest {
                 "shop",
                 NOTHING,
                 List.of(design(Environment.DEFAULT, cluster(1, "a.yaml", 3))),
-                Declarations.NONE,
+                DeclaredValues.NONE,
                 new FindingPolicy(List.of(acceptance), new TreeMap<>(), false),
                 List.of());
 
@@ -342,7 +344,7 @@ class ReviewerTest {
             "shop",
             NOTHING,
             Arrays.asList(designs),
-            Declarations.NONE,
+            DeclaredValues.NONE,
             FindingPolicy.NONE,
             List.of());
   }
@@ -362,7 +364,9 @@ class ReviewerTest {
   }
 
   private static Cluster cluster(int members, String file, int line) {
-    Origin origin = new Origin.Detected(new Place(file, line, 1), "compose", Directness.STATED);
+    FactOrigin origin =
+        new FactOrigin.Detected(
+            new SourceLocation(file, line, 1), "compose", InferenceLevel.STATED);
     return cluster(Facts.about("db").add(Attributes.MEMBERS, members, origin).facts());
   }
 

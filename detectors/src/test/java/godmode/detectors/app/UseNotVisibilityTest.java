@@ -3,15 +3,15 @@ package godmode.detectors.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Connection;
 import godmode.core.evidence.Topology;
 import godmode.core.evidence.TopologyAssembler;
 import godmode.core.evidence.UnreadInput;
-import godmode.detectors.Detectors;
+import godmode.detectors.DetectorRunner;
 import godmode.formats.MemorySnapshot;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Components and connections follow from what applications use, not from what they can see. */
 class UseNotVisibilityTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static final String COMPOSE =
       """
@@ -35,7 +35,7 @@ class UseNotVisibilityTest {
 
   private Topology topology() {
     return new TopologyAssembler(id -> KNOWN.byId(id).map(Technology::type))
-        .assemble(Detectors.run(files, KNOWN));
+        .assemble(DetectorRunner.run(files, KNOWN));
   }
 
   /** Possible connections end with a question mark. */

@@ -3,9 +3,9 @@ package godmode.detectors.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
-import godmode.core.design.Declarations;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignBuilder;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.Connection;
@@ -15,7 +15,7 @@ import godmode.core.evidence.TopologyAssembler;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Facts;
-import godmode.detectors.Detectors;
+import godmode.detectors.DetectorRunner;
 import godmode.formats.MemorySnapshot;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The facts that reach the failure model, after the evidence of all detectors is joined. */
 class StoreFactsTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static Topology topology(String... pathsAndTexts) {
     MemorySnapshot files = new MemorySnapshot();
@@ -32,7 +32,7 @@ class StoreFactsTest {
       files = files.with(pathsAndTexts[i], pathsAndTexts[i + 1]);
     }
     return new TopologyAssembler(id -> KNOWN.byId(id).map(Technology::type))
-        .assemble(Detectors.run(files, KNOWN));
+        .assemble(DetectorRunner.run(files, KNOWN));
   }
 
   private static String facts(Topology topology, String component, Attribute<?>... attributes) {
@@ -181,7 +181,7 @@ services:
         """);
 
     assertThat(
-            new DesignBuilder("shop", topology, Declarations.NONE, KNOWN)
+            new DesignBuilder("shop", topology, DeclaredValues.NONE, KNOWN)
                 .designs()
                 .get(0)
                 .clusters())

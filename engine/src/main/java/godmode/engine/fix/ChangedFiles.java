@@ -2,7 +2,7 @@ package godmode.engine.fix;
 
 import godmode.core.evidence.SourceFile;
 import godmode.engine.Session;
-import godmode.engine.Snapshots;
+import godmode.engine.SnapshotFactory;
 import godmode.engine.UserError;
 import godmode.formats.DirectorySnapshot;
 import godmode.formats.edit.EditedSnapshot;
@@ -109,7 +109,7 @@ public final class ChangedFiles {
 
   /** A link that the user named is followed, so that it stays a link. */
   private Path onDisk(String file) throws IOException {
-    List<Path> roots = Snapshots.roots(session.request().roots());
+    List<Path> roots = SnapshotFactory.roots(session.request().roots());
     Path path = DirectorySnapshot.locate(roots, file).orElse(roots.get(0).resolve(file));
     if (!Files.isRegularFile(path)) {
       throw new UserError("cannot write " + file + ": it is not a regular file");

@@ -1,9 +1,9 @@
 package godmode.engine.fix;
 
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
 import godmode.engine.fix.Target.Site;
@@ -36,7 +36,7 @@ final class EditPlanner {
    *
    * @param at the place that it works from; places further up stay valid
    */
-  record Addition(Place at, UnaryOperator<String> edit) {}
+  record Addition(SourceLocation at, UnaryOperator<String> edit) {}
 
   private record Replacement(List<Definition> definitions, String value, String key) {}
 
@@ -45,7 +45,7 @@ final class EditPlanner {
   private final References references;
   private final MissingSettings missing;
 
-  EditPlanner(EditedSnapshot files, Review review, Technologies catalog) {
+  EditPlanner(EditedSnapshot files, Review review, TechnologyLookup catalog) {
     this.files = files;
     this.review = review;
     this.references = new References(files);
@@ -60,7 +60,7 @@ final class EditPlanner {
   List<SortedMap<String, String>> candidates(Finding finding) {
     List<Replacement> replacements = new ArrayList<>();
     List<Addition> additions = new ArrayList<>();
-    Set<Place> judged = new HashSet<>();
+    Set<SourceLocation> judged = new HashSet<>();
     for (var change : finding.remedy().changes()) {
       Target target = Target.of(change, finding, review);
       List<Addition> structural = WorkloadEdits.of(target, files);
@@ -82,7 +82,7 @@ final class EditPlanner {
       throw new EditRefused("no edit is known for it");
     }
     for (String file : candidates.get(0).keySet()) {
-      if (review.topology().choices().isThirdParty(Place.startOf(file))) {
+      if (review.topology().choices().isThirdParty(SourceLocation.startOf(file))) {
         throw new EditRefused(file + " belongs to a chart that others maintain");
       }
     }
@@ -90,9 +90,12 @@ final class EditPlanner {
   }
 
   private void plan(
-      Target target, List<Replacement> replacements, List<Addition> additions, Set<Place> judged) {
+      Target target,
+      List<Replacement> replacements,
+      List<Addition> additions,
+      Set<SourceLocation> judged) {
     List<Site> written =
-        target.sites().stream().filter(it -> it.directness() != Directness.DEFAULT).toList();
+        target.sites().stream().filter(it -> it.directness() != InferenceLevel.DEFAULT).toList();
     if (target.attribute().equals(Attributes.MISPLACED_VOLUME)) {
       VolumeEdits.requireOwnDirectory(target.value());
     }
@@ -135,9 +138,10 @@ final class EditPlanner {
   }
 
   /** Refuses a variable that other settings use, too. */
-  private void requireUnshared(Replacement replacement, Set<Place> judged, List<Replacement> all) {
+  private void requireUnshared(
+      Replacement replacement, Set<SourceLocation> judged, List<Replacement> all) {
     Definition strongest = replacement.definitions().get(0);
-    for (Place use : strongest.uses()) {
+    for (SourceLocation use : strongest.uses()) {
       if (strongest.uses().size() > 1
           && !judged.contains(use)
           && all.stream().noneMatch(it -> references.sets(use, it.key()))) {

@@ -1,6 +1,6 @@
 package godmode.engine.fix;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Edit;
 import godmode.core.secret.Secrets;
 import java.nio.charset.StandardCharsets;
@@ -84,9 +84,9 @@ final class FileDiff {
     return Character.isLetterOrDigit(c) || Character.isSurrogate(c) || c == '_';
   }
 
-  private Place place(int line, String passed) {
+  private SourceLocation place(int line, String passed) {
     int start = passed.lastIndexOf('\n') + 1;
-    return new Place(
+    return new SourceLocation(
         file,
         line + 1 + (int) passed.chars().filter(c -> c == '\n').count(),
         1 + passed.codePointCount(start, passed.length()));

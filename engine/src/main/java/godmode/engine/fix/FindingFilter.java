@@ -4,7 +4,7 @@ import godmode.core.evidence.Environment;
 import godmode.core.review.Finding;
 import godmode.core.review.Rules;
 import godmode.engine.MergeCheck;
-import godmode.engine.RuleNames;
+import godmode.engine.RuleNameResolver;
 import godmode.engine.Session;
 import godmode.engine.UserError;
 import java.io.IOException;
@@ -24,7 +24,7 @@ public final class FindingFilter {
   public static Predicate<Finding> of(
       Session session, List<String> rules, Optional<Environment> environment, boolean preview)
       throws IOException {
-    RuleNames known = session.rules();
+    RuleNameResolver known = session.rules();
     List<String> names =
         rules.stream()
             .map(it -> known.find(it).orElseThrow(() -> new UserError(known.unknown(it))))

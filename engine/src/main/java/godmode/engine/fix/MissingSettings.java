@@ -2,12 +2,12 @@ package godmode.engine.fix;
 
 import godmode.core.catalog.DocumentedSetting;
 import godmode.core.catalog.SettingSyntax;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.design.Cluster;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.engine.fix.EditPlanner.Addition;
 import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
@@ -32,9 +32,9 @@ final class MissingSettings {
   private static final Set<String> OF_CONTAINER =
       Set.of("FLOATING_IMAGE", "CONTAINER_MEMORY", "PROBE", "NETWORK_STORAGE");
 
-  private final Technologies catalog;
+  private final TechnologyLookup catalog;
 
-  MissingSettings(Technologies catalog) {
+  MissingSettings(TechnologyLookup catalog) {
     this.catalog = catalog;
   }
 
@@ -56,7 +56,7 @@ final class MissingSettings {
             .filter(site -> !site.key().isEmpty() && !OF_CONTAINER.contains(site.key()))
             .distinct()
             .toList();
-    List<Place> servers =
+    List<SourceLocation> servers =
         target.sites(Attribute.setting(wanted.technology().id(), "configuration")).stream()
             .map(Site::at)
             .distinct()
@@ -97,7 +97,8 @@ final class MissingSettings {
   /**
    * @param at the first setting of a server, or the server itself if it has none
    */
-  private static Addition addition(Wanted wanted, Place at, List<Site> neighbors, Target target) {
+  private static Addition addition(
+      Wanted wanted, SourceLocation at, List<Site> neighbors, Target target) {
     if (wanted.key().startsWith("spec.")) {
       return new Addition(
           at,
@@ -107,7 +108,7 @@ final class MissingSettings {
                   .text());
     }
     List<Site> near = neighbors.stream().filter(it -> it.at().file().equals(at.file())).toList();
-    Optional<Place> image =
+    Optional<SourceLocation> image =
         target.sites(Attributes.VERSION).stream()
             .map(Site::at)
             .filter(it -> it.file().equals(at.file()))
@@ -121,7 +122,7 @@ final class MissingSettings {
                   .map(Site::key)
                   .findFirst()
                   .or(() -> SettingInserter.keyAt(text, at));
-          Place container = written.isPresent() ? at : image.orElse(at);
+          SourceLocation container = written.isPresent() ? at : image.orElse(at);
           Setting setting = spelled(wanted, container, written.orElse(""), near, text);
           return written.isPresent()
               ? SettingInserter.beside(text, at, written.get(), setting)
@@ -130,7 +131,7 @@ final class MissingSettings {
   }
 
   private static Setting spelled(
-      Wanted wanted, Place at, String neighbor, List<Site> near, String text) {
+      Wanted wanted, SourceLocation at, String neighbor, List<Site> near, String text) {
     SettingSyntax syntax = wanted.technology().spelling();
     String dashed = wanted.key().replace('_', '-');
     boolean singleDash = syntax.options().contains("-{key}={value}"); // Go's flag package
@@ -144,7 +145,7 @@ final class MissingSettings {
   }
 
   /** The key with the sections above it, for products whose settings have some. */
-  private static String nestedKey(Wanted wanted, Place at, List<Site> near) {
+  private static String nestedKey(Wanted wanted, SourceLocation at, List<Site> near) {
     SettingSyntax syntax = wanted.technology().spelling();
     if (syntax.below().isEmpty() || !YamlSource.isYaml(at.file())) {
       return wanted.key();
@@ -164,7 +165,8 @@ final class MissingSettings {
   }
 
   /** The variable in the pattern that the file uses, or else the documented one. */
-  private static Optional<String> variable(Wanted wanted, Place at, String neighbor, String text) {
+  private static Optional<String> variable(
+      Wanted wanted, SourceLocation at, String neighbor, String text) {
     Technology technology = wanted.technology();
     Optional<String> documented =
         technology.setting(wanted.key()).flatMap(DocumentedSetting::environment);

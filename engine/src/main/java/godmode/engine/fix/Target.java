@@ -1,12 +1,12 @@
 package godmode.engine.fix;
 
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
-import godmode.core.fact.Directness;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Finding;
 import godmode.core.review.Fix;
 import godmode.core.review.Review;
@@ -19,15 +19,15 @@ import java.util.stream.Stream;
  *
  * @param owners the subject in each environment of the finding
  */
-record Target(Fix.Change change, List<Subject> owners) {
+record Target(Fix.Change change, List<RuleSubject> owners) {
 
   /** A place that gives an attribute a value. */
-  record Site(Place at, String key, String value, Directness directness) {}
+  record Site(SourceLocation at, String key, String value, InferenceLevel directness) {}
 
   /** The owner is who has the value from the places of the change, or else the subject. */
   static Target of(Fix.Change change, Finding finding, Review review) {
-    List<Subject> subjects = subjects(finding, review).toList();
-    List<Subject> having =
+    List<RuleSubject> subjects = subjects(finding, review).toList();
+    List<RuleSubject> having =
         subjects.stream()
             .filter(
                 subject ->
@@ -47,7 +47,7 @@ record Target(Fix.Change change, List<Subject> owners) {
   }
 
   /** Everything in the environments of a finding. */
-  static Stream<Subject> subjects(Finding finding, Review review) {
+  static Stream<RuleSubject> subjects(Finding finding, Review review) {
     return review.designs().stream()
         .filter(design -> finding.environments().contains(design.environment()))
         .flatMap(design -> design.subjects().stream())
@@ -77,8 +77,8 @@ record Target(Fix.Change change, List<Subject> owners) {
         .flatMap(
             side ->
                 side.reasons().stream()
-                    .filter(Origin.Detected.class::isInstance)
-                    .map(Origin.Detected.class::cast)
+                    .filter(FactOrigin.Detected.class::isInstance)
+                    .map(FactOrigin.Detected.class::cast)
                     .map(
                         it ->
                             new Site(it.at(), it.key(), side.known().toString(), it.directness())));

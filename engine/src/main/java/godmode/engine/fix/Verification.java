@@ -1,16 +1,16 @@
 package godmode.engine.fix;
 
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Link;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.evidence.Environment;
 import godmode.core.fact.Fact;
 import godmode.core.failure.Change;
-import godmode.core.failure.Direction;
+import godmode.core.failure.ChangeDirection;
 import godmode.core.failure.FailureModel;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
-import godmode.core.review.UndecidedRow;
+import godmode.core.review.UndecidedRuleResult;
 import godmode.formats.edit.Literals;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,8 +50,8 @@ final class Verification {
     return components;
   }
 
-  private static Stream<String> components(Subject subject) {
-    return subject instanceof Link link
+  private static Stream<String> components(RuleSubject subject) {
+    return subject instanceof DependencyLink link
         ? Stream.of(link.source(), link.target())
         : Stream.of(subject.component());
   }
@@ -88,7 +88,7 @@ final class Verification {
   private static Map<String, Map<String, String>> values(Review review, Set<String> scope) {
     Map<String, Map<String, String>> values = new HashMap<>();
     for (Design design : review.designs()) {
-      for (Subject subject : design.subjects()) {
+      for (RuleSubject subject : design.subjects()) {
         if (!subject.component().isEmpty() && components(subject).noneMatch(scope::contains)) {
           Map<String, String> own =
               values.computeIfAbsent(subject.component(), it -> new TreeMap<>());
@@ -115,7 +115,7 @@ final class Verification {
       return Optional.of("the edited files do not show the new value");
     }
     List<Change> effects = effects(scope);
-    boolean gains = effects.stream().anyMatch(it -> it.direction() == Direction.BETTER);
+    boolean gains = effects.stream().anyMatch(it -> it.direction() == ChangeDirection.BETTER);
     return added.stream()
         .filter(it -> scope.contains(it.component()))
         .findFirst()
@@ -133,7 +133,7 @@ final class Verification {
   }
 
   private static boolean isUndecided(Review review, Finding finding) {
-    for (UndecidedRow row : review.undecided()) {
+    for (UndecidedRuleResult row : review.undecided()) {
       if (row.rule().equals(finding.rule()) && row.subject().equals(finding.subject())) {
         return true;
       }
@@ -145,7 +145,7 @@ final class Verification {
   private boolean hasValues(Finding finding) {
     for (var change : finding.remedy().changes()) {
       List<String> owners =
-          Target.of(change, finding, before).owners().stream().map(Subject::id).toList();
+          Target.of(change, finding, before).owners().stream().map(RuleSubject::id).toList();
       boolean comparable =
           change.attribute().isSetting() || change.attribute().type() == Integer.class;
       if (comparable
@@ -175,7 +175,7 @@ final class Verification {
   /** What gets better or worse for these components. */
   List<Change> effects(Set<String> scope) {
     return changes.stream()
-        .filter(it -> scope.contains(it.component()) && it.direction() != Direction.NEUTRAL)
+        .filter(it -> scope.contains(it.component()) && it.direction() != ChangeDirection.NEUTRAL)
         .toList();
   }
 

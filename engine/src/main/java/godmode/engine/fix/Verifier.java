@@ -1,7 +1,7 @@
 package godmode.engine.fix;
 
 import godmode.core.evidence.DetectionSite;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Change;
 import godmode.core.review.Finding;
 import godmode.core.review.Fix;
@@ -54,7 +54,7 @@ final class Verifier {
       finding.places().forEach(it -> touched.add(it.file()));
       components.stream()
           .flatMap(it -> review.topology().component(it).stream())
-          .flatMap(it -> it.sightings().stream().map(DetectionSite::at).map(Place::file))
+          .flatMap(it -> it.sightings().stream().map(DetectionSite::at).map(SourceLocation::file))
           .forEach(touched::add);
     }
 

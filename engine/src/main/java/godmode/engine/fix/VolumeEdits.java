@@ -3,7 +3,7 @@ package godmode.engine.fix;
 import static godmode.formats.edit.YamlSource.path;
 
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.engine.fix.EditPlanner.Addition;
 import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
@@ -23,7 +23,7 @@ final class VolumeEdits {
 
   /** The edits; empty where a switch such as {@code persistence.enabled} decides. */
   static List<Addition> of(Target target, EditedSnapshot files) {
-    List<Place> places =
+    List<SourceLocation> places =
         target.sites().stream()
             .filter(it -> it.value().equals("false"))
             .map(Site::at)
@@ -39,7 +39,7 @@ final class VolumeEdits {
             .findFirst()
             .orElseThrow(() -> new EditRefused("the data directory is unknown"));
     requireOwnDirectory(directory);
-    List<Place> images = target.sites(Attributes.VERSION).stream().map(Site::at).toList();
+    List<SourceLocation> images = target.sites(Attributes.VERSION).stream().map(Site::at).toList();
     return places.stream()
         .map(at -> new Addition(at, text -> add(YamlSource.at(text, at), at, directory, images)))
         .toList();
@@ -64,7 +64,7 @@ final class VolumeEdits {
     }
   }
 
-  private static boolean isWorkload(EditedSnapshot files, Place at) {
+  private static boolean isWorkload(EditedSnapshot files, SourceLocation at) {
     if (!YamlSource.isYaml(at.file())) {
       return false;
     }
@@ -78,7 +78,8 @@ final class VolumeEdits {
     return path.size() > 1 && path.get(0).equals("services");
   }
 
-  private static String add(YamlSource yaml, Place at, String directory, List<Place> images) {
+  private static String add(
+      YamlSource yaml, SourceLocation at, String directory, List<SourceLocation> images) {
     List<String> path = yaml.pathAt(at);
     if (isService(path)) {
       return namedVolume(yaml, path.subList(0, 2), directory).text();
@@ -96,7 +97,8 @@ final class VolumeEdits {
     return claim(yaml, container, directory).text();
   }
 
-  private static boolean hasImage(YamlSource yaml, List<String> container, List<Place> images) {
+  private static boolean hasImage(
+      YamlSource yaml, List<String> container, List<SourceLocation> images) {
     return images.stream()
         .filter(at -> at.file().equals(yaml.file()))
         .anyMatch(at -> yaml.pathAt(at).equals(path(container, "image")));

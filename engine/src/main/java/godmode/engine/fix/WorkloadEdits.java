@@ -2,10 +2,10 @@ package godmode.engine.fix;
 
 import static godmode.formats.edit.YamlSource.path;
 
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.engine.fix.EditPlanner.Addition;
 import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
@@ -50,7 +50,7 @@ final class WorkloadEdits {
     if (sites.isEmpty() && target.attribute().equals(Attributes.MAX_UNAVAILABLE)) {
       sites = target.sites(Attributes.MIN_AVAILABLE);
     }
-    List<Place> places =
+    List<SourceLocation> places =
         sites.stream()
             .filter(
                 it -> !Literals.same(it.value(), target.value()) || !target.sites().contains(it))
@@ -94,7 +94,7 @@ final class WorkloadEdits {
     }
   }
 
-  private static YamlSource document(EditedSnapshot files, Place at) {
+  private static YamlSource document(EditedSnapshot files, SourceLocation at) {
     return YamlSource.at(files.text(at.file()), at);
   }
 
@@ -105,7 +105,7 @@ final class WorkloadEdits {
 
   /** The selector of one workload would leave out the members in the others. */
   private static void requireOneSelector(
-      Subject owner, Attribute<?> attribute, EditedSnapshot files) {
+      RuleSubject owner, Attribute<?> attribute, EditedSnapshot files) {
     long selectors =
         Target.sites(owner.fact(attribute))
             .map(site -> document(files, site.at()))
@@ -126,7 +126,7 @@ final class WorkloadEdits {
   }
 
   private static String apply(
-      BiFunction<YamlSource, List<String>, YamlSource> edit, String text, Place at) {
+      BiFunction<YamlSource, List<String>, YamlSource> edit, String text, SourceLocation at) {
     YamlSource yaml = YamlSource.at(text, at);
     return edit.apply(yaml, yaml.pathAt(at)).text();
   }

@@ -1,7 +1,7 @@
 package godmode.engine.operation;
 
-import godmode.core.design.Declarations;
-import godmode.core.fact.Origin;
+import godmode.core.design.DeclaredValues;
+import godmode.core.fact.FactOrigin;
 import godmode.engine.operation.SystemDescription.Consistency;
 import godmode.engine.operation.SystemDescription.KeyOrder;
 import godmode.engine.operation.SystemDescription.KeyValues;
@@ -42,9 +42,9 @@ final class DescribedSystem {
    *
    * @param technology the store, by its id in the catalog
    */
-  static Declarations of(Topic topic, SystemDescription it, Optional<String> technology) {
+  static DeclaredValues of(Topic topic, SystemDescription it, Optional<String> technology) {
     Map<String, String> record = new DescribedSystem(topic, it, technology).record();
-    Map<String, Declarations.Declared> declared = new LinkedHashMap<>();
+    Map<String, DeclaredValues.Declared> declared = new LinkedHashMap<>();
     record.forEach(
         (path, text) ->
             DesignRecordSchema.expand(path, text)
@@ -52,8 +52,9 @@ final class DescribedSystem {
                     (field, value) ->
                         declared.put(
                             field,
-                            new Declarations.Declared(value, new Origin.Answered("the request")))));
-    return Declarations.of(declared);
+                            new DeclaredValues.Declared(
+                                value, new FactOrigin.Answered("the request")))));
+    return DeclaredValues.of(declared);
   }
 
   private Map<String, String> record() {

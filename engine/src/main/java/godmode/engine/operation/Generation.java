@@ -4,8 +4,8 @@ import godmode.engine.UserError;
 import godmode.patterns.BuildFiles;
 import godmode.patterns.CodeGenerator;
 import godmode.patterns.CodeGenerator.SourceFile;
-import godmode.patterns.Namespace;
-import godmode.patterns.Patterns;
+import godmode.patterns.KubernetesNamespace;
+import godmode.patterns.PatternRegistry;
 import godmode.patterns.Zones;
 import godmode.templates.code.Flavour;
 import godmode.templates.code.Pattern;
@@ -20,7 +20,7 @@ final class Generation {
   private static final String PACKAGE = "com.example";
   private static final int MEMBERS_STANDARD = 3;
 
-  private final List<Pattern> known = Patterns.onClassPath();
+  private final List<Pattern> known = PatternRegistry.onClassPath();
 
   GenerateResponse of(GenerateRequest request) {
     if (request.patterns().isEmpty()) {
@@ -37,7 +37,7 @@ final class Generation {
       files.addAll(code.of(pattern, flavour(pattern, language)));
     }
     if (request.namespace().isPresent()) {
-      Namespace namespace = namespace(request.namespace().get(), files);
+      KubernetesNamespace namespace = namespace(request.namespace().get(), files);
       files.replaceAll(namespace::of);
     }
     return new GenerateResponse(
@@ -113,14 +113,15 @@ final class Generation {
     return language.flavour();
   }
 
-  private static Namespace namespace(String name, List<SourceFile> files) {
-    if (!Namespace.isName(name) || files.stream().noneMatch(Namespace::matters)) {
+  private static KubernetesNamespace namespace(String name, List<SourceFile> files) {
+    if (!KubernetesNamespace.isName(name)
+        || files.stream().noneMatch(KubernetesNamespace::matters)) {
       throw Refused.of(
           Problem.Code.INVALID_VALUE,
           "namespace",
           "use up to 63 lowercase letters, digits and dashes, and only for Kubernetes manifests");
     }
-    return new Namespace(name);
+    return new KubernetesNamespace(name);
   }
 
   private static List<String> libraries(List<Pattern> patterns, Flavour flavour) {

@@ -1,7 +1,7 @@
 package godmode.engine.operation;
 
 import godmode.core.catalog.FencingSupport;
-import godmode.core.catalog.Provenance;
+import godmode.core.catalog.SourceCitations;
 import godmode.core.catalog.Technology;
 import godmode.engine.operation.SkillResponse.Fact;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ final class KnownFacts {
                     fact(it.name() + ": fencing token", fencing.token(), fencing.provenance())));
   }
 
-  private static Fact fact(String name, String value, Provenance from) {
+  private static Fact fact(String name, String value, SourceCitations from) {
     return new Fact(name, from.verified() ? value : value + " (unverified)", from.sources());
   }
 }

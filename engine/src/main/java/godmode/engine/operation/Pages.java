@@ -2,8 +2,8 @@ package godmode.engine.operation;
 
 import godmode.core.review.Rule;
 import godmode.core.review.Rules;
-import godmode.engine.KnownNames;
-import godmode.engine.RuleNames;
+import godmode.engine.ExplainableNameIndex;
+import godmode.engine.RuleNameResolver;
 import godmode.engine.operation.ExplainResponse.Kind;
 import godmode.engine.operation.Problem.Code;
 import godmode.templates.document.TechnologyPage;
@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /** The pages of rules, technologies and concepts. */
 final class Pages {
-  private final RuleNames rules = RuleNames.standard();
-  private final KnownNames names = KnownNames.standard();
+  private final RuleNameResolver rules = RuleNameResolver.standard();
+  private final ExplainableNameIndex names = ExplainableNameIndex.standard();
 
   ExplainResponse of(ExplainRequest request) {
     String name = request.name();

@@ -1,6 +1,6 @@
 package godmode.engine.operation;
 
-import godmode.engine.KnownNames;
+import godmode.engine.ExplainableNameIndex;
 import godmode.engine.UserError;
 import godmode.templates.code.Pattern;
 import godmode.templates.code.Theme;
@@ -85,9 +85,10 @@ public record PatternSearch(List<Pattern> all) {
   }
 
   private List<Pattern> misspelt(String word) {
-    Optional<String> name = KnownNames.nearest(word, all.stream().map(Pattern::name).toList());
+    Optional<String> name =
+        ExplainableNameIndex.nearest(word, all.stream().map(Pattern::name).toList());
     List<String> parts = all.stream().flatMap(pattern -> words(pattern.name())).toList();
-    Optional<String> part = KnownNames.nearest(word, parts);
+    Optional<String> part = ExplainableNameIndex.nearest(word, parts);
     Predicate<Pattern> near =
         name.isPresent()
             ? pattern -> pattern.name().equals(name.get())

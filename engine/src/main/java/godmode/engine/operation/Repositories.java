@@ -3,17 +3,17 @@ package godmode.engine.operation;
 import godmode.core.consistency.ConflictingAnswers;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Topology;
-import godmode.core.review.Notice;
 import godmode.core.review.Review;
+import godmode.core.review.RunNotice;
+import godmode.engine.BaselineFile;
 import godmode.engine.Engine;
+import godmode.engine.GitWorkTree;
 import godmode.engine.Interview;
-import godmode.engine.KnownFindings;
 import godmode.engine.MergeCheck;
 import godmode.engine.Session;
 import godmode.engine.SessionFiles;
 import godmode.engine.SessionRequest;
 import godmode.engine.UserError;
-import godmode.engine.WorkTree;
 import godmode.engine.fix.FindingFilter;
 import godmode.engine.fix.Fixer;
 import godmode.engine.operation.Problem.Code;
@@ -168,7 +168,7 @@ final class Repositories {
         review.unchecked().stream()
             .map(it -> new ReviewResponse.Gap(it.subject(), it.what(), it.why(), it.action()))
             .toList(),
-        review.notices().stream().map(Notice::text).toList(),
+        review.notices().stream().map(RunNotice::text).toList(),
         Views.failures(review),
         check.changes().map(Views::changes).orElse(List.of()),
         check.gate().blocksAny(review.findings()));
@@ -178,7 +178,7 @@ final class Repositories {
   private MergeCheck check(Session session, Optional<String> since) throws IOException {
     if (since.isPresent()
         && workspace.confined()
-        && !WorkTree.hasHistoryInside(session.root(), workspace.root())) {
+        && !GitWorkTree.hasHistoryInside(session.root(), workspace.root())) {
       throw Refused.of(
           Code.OUTSIDE_ROOT,
           "since",
@@ -187,7 +187,7 @@ final class Repositories {
     return MergeCheck.of(
         session,
         session.withCounterexamples(),
-        new MergeCheck.Options(Optional.empty(), KnownFindings.configured(session), since, false));
+        new MergeCheck.Options(Optional.empty(), BaselineFile.configured(session), since, false));
   }
 
   FixResponse fix(FixRequest request) {

@@ -1,6 +1,6 @@
 package godmode.engine.operation;
 
-import godmode.core.review.SearchResult;
+import godmode.core.review.CounterexampleSearchResult;
 import godmode.core.simulation.Distribution;
 import godmode.core.simulation.SimulationReport;
 import godmode.engine.RuleSimulator;
@@ -122,7 +122,7 @@ final class Simulations {
   }
 
   private SimulateResponse model(SimulateRequest request, String about) {
-    SearchResult end =
+    CounterexampleSearchResult end =
         RuleSimulator.named(request.name(), request.with(), Optional.empty(), limits.budget())
             .end();
     return end.match(

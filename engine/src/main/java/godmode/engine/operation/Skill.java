@@ -1,15 +1,15 @@
 package godmode.engine.operation;
 
-import godmode.catalog.AdviceBook;
+import godmode.catalog.AdviceCatalog;
 import godmode.catalog.AdviceTopic;
 import godmode.core.catalog.Technology;
 import godmode.core.consistency.ConflictingAnswers;
-import godmode.core.design.Declarations;
-import godmode.core.report.DesignPart;
+import godmode.core.design.DeclaredValues;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Review;
 import godmode.engine.Engine;
-import godmode.engine.KnownNames;
+import godmode.engine.ExplainableNameIndex;
 import godmode.interview.advice.DecisionContext;
 import godmode.templates.Recommendations;
 import java.util.ArrayList;
@@ -25,8 +25,8 @@ import java.util.Optional;
 final class Skill {
   private static final int SHARDS_STANDARD = 3;
 
-  private final Map<String, AdviceTopic> topics = AdviceBook.load().topics();
-  private final KnownNames names = KnownNames.standard();
+  private final Map<String, AdviceTopic> topics = AdviceCatalog.load().topics();
+  private final ExplainableNameIndex names = ExplainableNameIndex.standard();
   private final Engine engine;
   private final Repositories repositories;
   private final Simulations simulations;
@@ -48,7 +48,7 @@ final class Skill {
     Optional<AdviceTopic.Algorithm> algorithm = algorithm(book, system);
     KnownFacts known = new KnownFacts(topic, system, technology);
     AdviceTopic.Choice choice = book.choice(known.words());
-    Declarations declared = DescribedSystem.of(topic, system, technology.map(Technology::id));
+    DeclaredValues declared = DescribedSystem.of(topic, system, technology.map(Technology::id));
     Review review =
         system.path().isPresent()
             ? repositories.at(system.path()).review()
@@ -117,7 +117,7 @@ final class Skill {
   }
 
   /** Guarantees that were asked for and exclude each other. */
-  private static List<ConflictingAnswers> impossible(Review review, Declarations declared) {
+  private static List<ConflictingAnswers> impossible(Review review, DeclaredValues declared) {
     return new DecisionContext(review.designs(), declared)
         .consistency().impossible().stream()
             .filter(it -> it.paths().stream().allMatch(path -> declared.text(path).isPresent()))
@@ -130,7 +130,7 @@ final class Skill {
       return "NEEDS REVISION";
     }
     List<ChecklistItem> items =
-        topic.parts().stream().map(DesignPart::items).flatMap(List::stream).toList();
+        topic.parts().stream().map(ReviewSection::items).flatMap(List::stream).toList();
     boolean open =
         review.open().stream()
             .anyMatch(

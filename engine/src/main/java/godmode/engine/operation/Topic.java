@@ -2,59 +2,59 @@ package godmode.engine.operation;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import java.util.List;
 
 /** What a request is about. The flags of {@code godmode distributed} are other names of them. */
 public enum Topic {
   /** CAP and PACELC. */
   @JsonProperty("cap")
-  CAP(DesignPart.CAP),
+  CAP(ReviewSection.CAP),
   /** Agreement between members. */
   @JsonProperty("consensus")
-  CONSENSUS(DesignPart.CONSENSUS),
+  CONSENSUS(ReviewSection.CONSENSUS),
   /** Replicas that converge. */
   @JsonAlias("consistency")
   @JsonProperty("eventual-consistency")
-  EVENTUAL_CONSISTENCY(DesignPart.CONSISTENCY),
+  EVENTUAL_CONSISTENCY(ReviewSection.CONSISTENCY),
   /** Changes in several stores or services. */
   @JsonProperty("transactions")
-  TRANSACTIONS(DesignPart.CONSISTENCY),
+  TRANSACTIONS(ReviewSection.CONSISTENCY),
   /** Data types that merge by themselves. */
   @JsonProperty("crdts")
-  CRDTS(DesignPart.CONSISTENCY),
+  CRDTS(ReviewSection.CONSISTENCY),
   /** One at a time. */
   @JsonAlias("lock")
   @JsonProperty("locks")
-  LOCKS(DesignPart.LOCK),
+  LOCKS(ReviewSection.LOCK),
   /** Data over several servers. */
   @JsonAlias("shard")
   @JsonProperty("sharding")
-  SHARDING(DesignPart.SHARD),
+  SHARDING(ReviewSection.SHARD),
   /** One member that leads. */
   @JsonAlias("leader")
   @JsonProperty("leader-election")
-  LEADER_ELECTION(DesignPart.LEADER),
+  LEADER_ELECTION(ReviewSection.LEADER),
   /** A network that is split. */
   @JsonAlias("partition")
   @JsonProperty("partitions")
-  PARTITIONS(DesignPart.PARTITION),
+  PARTITIONS(ReviewSection.PARTITION),
   /** Regions, zones and replicas. */
   @JsonProperty("topology")
-  TOPOLOGY(DesignPart.TOPOLOGY, DesignPart.CONSENSUS),
+  TOPOLOGY(ReviewSection.TOPOLOGY, ReviewSection.CONSENSUS),
   /** How an application is divided. */
   @JsonProperty("microservices")
-  MICROSERVICES(DesignPart.VALIDATE);
+  MICROSERVICES(ReviewSection.VALIDATE);
 
   @SuppressWarnings("ImmutableEnumChecker") // made by List.of
-  private final List<DesignPart> parts;
+  private final List<ReviewSection> parts;
 
-  Topic(DesignPart... parts) {
+  Topic(ReviewSection... parts) {
     this.parts = List.of(parts);
   }
 
   /** The parts of a design that it is about. */
-  List<DesignPart> parts() {
+  List<ReviewSection> parts() {
     return parts;
   }
 

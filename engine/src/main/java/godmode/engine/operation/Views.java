@@ -2,7 +2,7 @@ package godmode.engine.operation;
 
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.StoreAnalysis;
-import godmode.core.report.RevisionChanges;
+import godmode.core.report.FailureChangesSinceRevision;
 import godmode.core.review.Counterexample;
 import godmode.core.review.MergeGate;
 import godmode.core.review.Review;
@@ -54,7 +54,7 @@ final class Views {
         Location.all(it.evidence()));
   }
 
-  static List<StoreChange> changes(RevisionChanges since) {
+  static List<StoreChange> changes(FailureChangesSinceRevision since) {
     return since.changes().stream()
         .map(
             it ->

@@ -16,9 +16,9 @@ final class ClusterParameters {
   /** The protocol parameters for which the design has values. */
   static Map<String, String> with(String protocol, Cluster cluster) {
     Map<String, String> with = new LinkedHashMap<>();
-    Optional<Duration> heartbeat = DesignReader.known(cluster, Attributes.HEARTBEAT);
+    Optional<Duration> heartbeat = SimulationTargetFinder.known(cluster, Attributes.HEARTBEAT);
     Optional<Duration> election =
-        DesignReader.known(cluster, Attributes.ELECTION_TIMEOUT)
+        SimulationTargetFinder.known(cluster, Attributes.ELECTION_TIMEOUT)
             .or(() -> heartbeat.map(time -> time.multipliedBy(HEARTBEATS)));
     switch (protocol) {
       case "raft" -> {
@@ -35,9 +35,9 @@ final class ClusterParameters {
         put(with, "patience", election);
       }
       case "quorum" -> {
-        DesignReader.known(cluster, Attributes.READ_QUORUM)
+        SimulationTargetFinder.known(cluster, Attributes.READ_QUORUM)
             .ifPresent(count -> with.put("read-quorum", count.toString()));
-        DesignReader.known(cluster, Attributes.WRITE_QUORUM)
+        SimulationTargetFinder.known(cluster, Attributes.WRITE_QUORUM)
             .ifPresent(count -> with.put("write-quorum", count.toString()));
       }
       default -> {}
@@ -46,6 +46,6 @@ final class ClusterParameters {
   }
 
   private static void put(Map<String, String> with, String name, Optional<Duration> time) {
-    time.ifPresent(found -> with.put(name, DesignReader.millis(found)));
+    time.ifPresent(found -> with.put(name, SimulationTargetFinder.millis(found)));
   }
 }

@@ -33,13 +33,13 @@ public record DesignParameters(
 
   /** A copy without the node count if it is unsupported. */
   DesignParameters checked() {
-    if (names.size() > PlanReader.NODES_MAX) {
+    if (names.size() > SimulationPlanBuilder.NODES_MAX) {
       throw new UserError(
           of
               + " has "
               + names.size()
               + " nodes, but only "
-              + PlanReader.NODES_MAX
+              + SimulationPlanBuilder.NODES_MAX
               + " are possible; use fewer with --nodes");
     }
     return this;

@@ -1,9 +1,9 @@
 package godmode.engine.simulation;
 
 import godmode.engine.UserError;
-import godmode.record.ProblemMessages;
+import godmode.record.ValidationMessages;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
-import godmode.simulate.timed.fault.FaultSource;
+import godmode.simulate.timed.fault.RandomFaultGenerator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class FaultParser {
   /** The fault names, each with the qualifiers that may follow a colon. */
   public static Map<String, List<String>> known() {
     Map<String, List<String>> known = new LinkedHashMap<>();
-    for (FaultSource source : FaultSource.every()) {
+    for (RandomFaultGenerator source : RandomFaultGenerator.every()) {
       String[] words = source.name().split(":", 2);
       List<String> narrow = known.computeIfAbsent(words[0], w -> new ArrayList<>());
       if (words.length > 1) {
@@ -48,23 +48,23 @@ public final class FaultParser {
    * @param sites how many there are
    * @throws UserError if a word names none
    */
-  static List<FaultSource> sources(List<String> words, ProtocolMetadata card, int sites) {
+  static List<RandomFaultGenerator> sources(List<String> words, ProtocolMetadata card, int sites) {
     if (words.equals(List.of(NONE))) {
       return List.of();
     }
-    List<FaultSource> sources = new ArrayList<>();
+    List<RandomFaultGenerator> sources = new ArrayList<>();
     for (String word : words) {
       if (word.equals(ALL)) {
-        card.withstands().forEach(kind -> sources.add(FaultSource.of(kind)));
+        card.withstands().forEach(kind -> sources.add(RandomFaultGenerator.of(kind)));
         continue;
       }
-      FaultSource source =
-          FaultSource.named(word)
+      RandomFaultGenerator source =
+          RandomFaultGenerator.named(word)
               .orElseThrow(
                   () ->
                       new UserError(
                           "--faults: unknown fault "
-                              + ProblemMessages.quote(word)
+                              + ValidationMessages.quote(word)
                               + "; use one of "
                               + legal()
                               + ", or all for those that "

@@ -1,7 +1,7 @@
 package godmode.engine.simulation;
 
 import godmode.engine.UserError;
-import godmode.record.PlainTree;
+import godmode.record.LocatedYamlTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,9 +29,9 @@ public final class OptionsFile {
           "round-trip");
   private static final int RUNS_MAX = 10_000_000;
 
-  private final PlainTree options;
+  private final LocatedYamlTree options;
 
-  private OptionsFile(PlainTree options) {
+  private OptionsFile(LocatedYamlTree options) {
     this.options = options;
   }
 
@@ -41,8 +41,8 @@ public final class OptionsFile {
    * @throws UserError with file, line and what to write instead
    */
   public static OptionsFile read(Path path) throws IOException {
-    PlainTree tree = SimulationRunner.tree(path);
-    PlainTree inner = tree;
+    LocatedYamlTree tree = SimulationRunner.tree(path);
+    LocatedYamlTree inner = tree;
     if (tree.fields().size() == 1 && !tree.fields().containsKey("algorithm")) {
       inner = tree.fields().values().iterator().next();
     }
@@ -54,12 +54,12 @@ public final class OptionsFile {
     return new OptionsFile(inner);
   }
 
-  private Optional<PlainTree> field(String name) {
+  private Optional<LocatedYamlTree> field(String name) {
     return Optional.ofNullable(options.fields().get(name));
   }
 
   private Optional<String> word(String name) {
-    return field(name).map(PlainTree::text);
+    return field(name).map(LocatedYamlTree::text);
   }
 
   /** The protocol, if specified. */

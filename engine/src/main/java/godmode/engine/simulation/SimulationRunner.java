@@ -6,23 +6,23 @@ import godmode.core.simulation.SimulationReport;
 import godmode.core.simulation.SimulationReport.Failure;
 import godmode.core.simulation.SimulationReport.Violated;
 import godmode.engine.UserError;
-import godmode.record.PlainTree;
-import godmode.record.ProblemMessages;
-import godmode.record.RecordFile;
-import godmode.record.RecordProblem;
+import godmode.record.LocatedYamlTree;
+import godmode.record.UserWrittenFile;
+import godmode.record.ValidationError;
+import godmode.record.ValidationMessages;
 import godmode.simulate.timed.experiment.EventRecorder;
 import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.Experiments;
 import godmode.simulate.timed.experiment.Metric;
 import godmode.simulate.timed.experiment.MetricSample;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.RepeatedRuns;
 import godmode.simulate.timed.experiment.RunResult;
 import godmode.simulate.timed.fault.FaultSchedule;
-import godmode.simulate.timed.fault.FaultSource;
+import godmode.simulate.timed.fault.FaultScheduleFormatter;
 import godmode.simulate.timed.fault.FaultTargets;
-import godmode.simulate.timed.fault.FaultText;
+import godmode.simulate.timed.fault.RandomFaultGenerator;
 import godmode.simulate.timed.fault.ScheduleShrinker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ public final class SimulationRunner {
 
   private SimulationRunner(
       Experiment experiment,
-      PlanReader.Read read,
+      SimulationPlanBuilder.Read read,
       SimulationRequest request,
       Optional<FaultSchedule> given) {
     this.experiment = experiment;
@@ -87,30 +87,31 @@ public final class SimulationRunner {
                 () ->
                     new UserError(
                         "unknown protocol "
-                            + ProblemMessages.quote(request.protocol())
+                            + ValidationMessages.quote(request.protocol())
                             + "; use one of "
                             + String.join(", ", protocols().keySet())));
-    PlanReader.Read read = new PlanReader(experiment.card(), request).read();
-    ProtocolSetup setup = new ProtocolSetup(experiment.card(), read.plan());
+    SimulationPlanBuilder.Read read = new SimulationPlanBuilder(experiment.card(), request).read();
+    ProtocolRunConfiguration setup = new ProtocolRunConfiguration(experiment.card(), read.plan());
     Optional<FaultSchedule> given = Optional.empty();
     if (schedule.isPresent()) {
       given =
           Optional.of(
-              ScheduleFile.read(tree(schedule.get()), read.plan().names(), setup.faultTargets()));
+              FaultScheduleFile.read(
+                  tree(schedule.get()), read.plan().names(), setup.faultTargets()));
     }
     SimulationRunner lab = new SimulationRunner(experiment, read, request, given);
     lab.tryOnce();
     return lab;
   }
 
-  static PlainTree tree(Path path) throws IOException {
+  static LocatedYamlTree tree(Path path) throws IOException {
     String name = path.toString();
     if (!Files.isRegularFile(path)) {
       throw new UserError(name + " does not exist; use an existing file");
     }
-    RecordFile file = RecordFile.read(path, name);
-    PlainTree.Reading reading = PlainTree.read(name, file.text());
-    List<RecordProblem> problems = new ArrayList<>(file.problems());
+    UserWrittenFile file = UserWrittenFile.read(path, name);
+    LocatedYamlTree.Reading reading = LocatedYamlTree.read(name, file.text());
+    List<ValidationError> problems = new ArrayList<>(file.problems());
     problems.addAll(reading.problems());
     if (!problems.isEmpty()) {
       throw new UserError(problems.get(0).toString());
@@ -168,8 +169,8 @@ public final class SimulationRunner {
         timeline(study, seed, faults));
   }
 
-  private ProtocolSetup setup() {
-    return new ProtocolSetup(experiment.card(), plan);
+  private ProtocolRunConfiguration setup() {
+    return new ProtocolRunConfiguration(experiment.card(), plan);
   }
 
   private EventTimeline timeline(RepeatedRuns study, long seed, FaultSchedule faults) {
@@ -179,7 +180,9 @@ public final class SimulationRunner {
   }
 
   private List<String> lines(FaultSchedule schedule) {
-    return schedule.faults().stream().map(one -> FaultText.of(one, plan.names())).toList();
+    return schedule.faults().stream()
+        .map(one -> FaultScheduleFormatter.of(one, plan.names()))
+        .toList();
   }
 
   private Failure failure(RunResult trial, ScheduleShrinker.Shrunk shrunk) {
@@ -231,7 +234,7 @@ public final class SimulationRunner {
           "faults="
               + plan.faults().sources().stream()
                   .filter(source -> source.fits(scene))
-                  .map(FaultSource::name)
+                  .map(RandomFaultGenerator::name)
                   .collect(Collectors.joining("+")));
     }
     experiment.chosen(setup()).forEach((name, value) -> all.add(name + "=" + value));

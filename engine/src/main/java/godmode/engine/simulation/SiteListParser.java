@@ -39,7 +39,7 @@ final class SiteListParser {
    * @param near how long a message takes within a site that the matrix does not tell
    */
   static ServerPlacement place(
-      Map<String, Integer> sites, List<String> names, RoundTrips matrix, Latency near) {
+      Map<String, Integer> sites, List<String> names, RoundTripTimes matrix, Latency near) {
     List<String> all = List.copyOf(sites.keySet());
     List<List<Latency>> rows = new ArrayList<>();
     for (String from : all) {
@@ -64,7 +64,7 @@ final class SiteListParser {
     return new ServerPlacement(names.isEmpty() ? servers : names, siteOf, new Sites(all, rows));
   }
 
-  private static UserError unknown(RoundTrips matrix, String from, String to) {
+  private static UserError unknown(RoundTripTimes matrix, String from, String to) {
     return new UserError(
         "--sites: "
             + matrix.about()

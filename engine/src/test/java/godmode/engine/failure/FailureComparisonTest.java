@@ -4,9 +4,9 @@ import static godmode.engine.failure.Stores.design;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.design.Design;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Change;
-import godmode.core.failure.Direction;
+import godmode.core.failure.ChangeDirection;
 import godmode.core.failure.FailureModel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,7 +84,7 @@ class FailureComparisonTest {
     "postgresql members=1 storage=container>claim version=16.1>16.2"
   })
   void an_improvement_makes_nothing_worse(String store) {
-    assertThat(change(store)).isNotEmpty().noneMatch(it -> it.direction() == Direction.WORSE);
+    assertThat(change(store)).isNotEmpty().noneMatch(it -> it.direction() == ChangeDirection.WORSE);
   }
 
   @Test
@@ -93,7 +93,7 @@ class FailureComparisonTest {
             change("kafka members=3 min-insync-replicas=2 replication-factor=3>2")
                 .get(0)
                 .evidence())
-        .startsWith(new Place("db.yaml", 3, 1));
+        .startsWith(new SourceLocation("db.yaml", 3, 1));
   }
 
   @Test
@@ -137,7 +137,7 @@ class FailureComparisonTest {
             "worse node-2 was removed; if it formed a cluster with node-1, that has one member less");
     assertThat(compare(design(one, "sessions redis members=1"), design(one)))
         .map(Change::direction)
-        .containsExactly(Direction.NEUTRAL);
+        .containsExactly(ChangeDirection.NEUTRAL);
   }
 
   @Test

@@ -10,15 +10,15 @@ import godmode.core.failure.StoreAnalysis;
 import godmode.core.failure.Writes;
 import godmode.core.review.Counterexample;
 import godmode.core.review.CounterexampleFinder.Budget;
-import godmode.simulate.check.explore.Exploration;
+import godmode.simulate.check.explore.ExplorationResult;
 import godmode.simulate.check.explore.Explorer;
 import godmode.simulate.check.explore.Invariant;
 import godmode.simulate.check.explore.Model;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioNarrator;
-import godmode.simulate.check.model.Drain;
 import godmode.simulate.check.model.KafkaPartition;
 import godmode.simulate.check.model.MajorityVoters;
+import godmode.simulate.check.model.NodeDrain;
 import godmode.simulate.check.model.PrimaryBackup;
 import godmode.simulate.check.model.PrimaryIsolation;
 import godmode.simulate.check.model.ZonedVoters;
@@ -54,13 +54,13 @@ class FailureExplorerTest {
   }
 
   private static <W extends Record, A> boolean holds(Model<W, A> model, Invariant<W> invariant) {
-    Exploration<W, A> result =
+    ExplorationResult<W, A> result =
         Explorer.explore(
             new Scenario<>(model, invariant, List.of(), new Silent<>()),
             Budget.ofStates(1_000_000));
     assertThat(result)
-        .isInstanceOfAny(Exploration.Exhausted.class, Exploration.Counterexample.class);
-    return result instanceof Exploration.Exhausted;
+        .isInstanceOfAny(ExplorationResult.Exhausted.class, ExplorationResult.Counterexample.class);
+    return result instanceof ExplorationResult.Exhausted;
   }
 
   private static FailureOutcome outcome(String store, Fault fault) {
@@ -122,12 +122,12 @@ class FailureExplorerTest {
           int n = random.nextInt(2, 6);
           int budget = random.nextInt(0, n + 1);
           String store = "db etcd node-spread=none members=" + n + " max-unavailable=" + budget;
-          Drain drain = new Drain(n, n / 2 + 1, budget);
+          NodeDrain drain = new NodeDrain(n, n / 2 + 1, budget);
           return new Answers(
               store,
               continues(store, Fault.MAINTENANCE)
                   && analyze(store + PODS).margins().drainFinishes().is(true),
-              holds(drain, Drain.servesAndEnds(drain)));
+              holds(drain, NodeDrain.servesAndEnds(drain)));
         });
   }
 

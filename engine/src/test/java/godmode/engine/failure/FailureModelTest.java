@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Cause;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
@@ -178,7 +178,7 @@ class FailureModelTest {
 
     assertThat(outcome.because()).isEqualTo("min.insync.replicas=3 needs all 3 replicas");
     assertThat(outcome.causes()).containsExactly(Cause.TOO_FEW_COPIES);
-    assertThat(outcome.evidence()).startsWith(new Place("kafka.yaml", 3, 1));
+    assertThat(outcome.evidence()).startsWith(new SourceLocation("kafka.yaml", 3, 1));
     assertThat(outcome.affects()).containsExactly("orders", "web");
   }
 

@@ -3,19 +3,19 @@ package godmode.engine.failure;
 import godmode.catalog.Catalog;
 import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Link;
 import godmode.core.design.Service;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.SystemClassification;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.StoreAnalysis;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class Stores {
   static Design design(String... lines) {
     List<Cluster> clusters = new ArrayList<>();
     List<Service> services = new ArrayList<>();
-    List<Link> links = new ArrayList<>();
+    List<DependencyLink> links = new ArrayList<>();
     for (String line : lines) {
       List<String> words = List.of(line.split(" +", -1));
       String id = words.get(0);
@@ -46,7 +46,9 @@ final class Stores {
         String target = words.get(2);
         boolean isStore = clusters.stream().anyMatch(it -> it.id().equals(target));
         ConnectionKind kind = isStore ? ConnectionKind.DATA : ConnectionKind.CALL;
-        links.add(new Link(id, target, kind, "", facts(id, "", words.subList(3, words.size()))));
+        links.add(
+            new DependencyLink(
+                id, target, kind, "", facts(id, "", words.subList(3, words.size()))));
         continue;
       }
       Facts facts = facts(id, words.get(1), words.subList(2, words.size()));
@@ -62,7 +64,7 @@ final class Stores {
     return new Design(
         "system",
         Environment.DEFAULT,
-        new SystemClassification("unknown", ""),
+        new ArchitectureStyle("unknown", ""),
         clusters,
         services,
         List.of(),
@@ -78,20 +80,20 @@ final class Stores {
       String[] pair = pairs.get(i).split("=", 2);
       Attribute<?> attribute =
           Attributes.named(pair[0]).orElseGet(() -> Attribute.setting(product, pair[0]));
-      add(facts, attribute, pair[1], new Place(id + ".yaml", i + 1, 1));
+      add(facts, attribute, pair[1], new SourceLocation(id + ".yaml", i + 1, 1));
     }
     return facts.facts();
   }
 
   private static <T> void add(
-      Facts.Collector facts, Attribute<T> attribute, String text, Place at) {
+      Facts.Collector facts, Attribute<T> attribute, String text, SourceLocation at) {
     if (text.equals("?")) {
       facts.unknown(attribute, "${VALUE} has no value");
     } else {
       facts.add(
           attribute,
           attribute.parse(text).orElseThrow(),
-          new Origin.Detected(at, "test", Directness.STATED));
+          new FactOrigin.Detected(at, "test", InferenceLevel.STATED));
     }
   }
 }

@@ -3,12 +3,12 @@ package godmode.engine.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import godmode.catalog.AdviceBook;
+import godmode.catalog.AdviceCatalog;
 import godmode.catalog.AdviceTopic;
 import godmode.catalog.Concepts;
 import godmode.engine.Engine;
 import godmode.engine.operation.Problem.Code;
-import godmode.patterns.Patterns;
+import godmode.patterns.PatternRegistry;
 import godmode.templates.code.Pattern;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,8 +64,8 @@ class OperationsTest {
 
   @Test
   void advice_ends_with_a_choice_that_always_fits_and_names_what_exists() {
-    List<String> patterns = Patterns.onClassPath().stream().map(Pattern::name).toList();
-    Map<String, AdviceTopic> topics = AdviceBook.load().topics();
+    List<String> patterns = PatternRegistry.onClassPath().stream().map(Pattern::name).toList();
+    Map<String, AdviceTopic> topics = AdviceCatalog.load().topics();
     assertThat(topics.keySet())
         .containsExactlyInAnyOrderElementsOf(
             List.of(Topic.values()).stream().map(Topic::word).toList());

@@ -2,17 +2,17 @@ package godmode.flows.calls;
 
 import com.google.auto.service.AutoService;
 import godmode.code.program.AnnotationUse;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.FrameworkAnnotations;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Finds calls to other processes while a transaction of a database is open. */
 @AutoService(Detector.class)
-public final class CallInTransactionDetector extends FlowDetector {
+public final class CallInTransactionDetector extends JavaCodeDetector {
   private static final int NAMED_MAX = 3;
 
   public CallInTransactionDetector() {
@@ -29,21 +29,22 @@ public final class CallInTransactionDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
     boolean whole =
         !method.method().name().equals("new")
             && !method.method().isPrivate()
             && FrameworkAnnotations.requestedTransaction(
                     method.program(), method.type(), method.method())
                 .isPresent();
-    Predicate<TracedEffect> within =
+    Predicate<TracedSideEffect> within =
         event ->
-            (event.effect().is(Effect.Kind.REMOTE_CALL) || event.effect().is(Effect.Kind.MAIL))
+            (event.effect().is(SideEffect.Kind.REMOTE_CALL)
+                    || event.effect().is(SideEffect.Kind.MAIL))
                 && event.isInline()
                 && (whole
                     ? !endsBefore(method, event)
                     : event.first().is(CallSite.Context.TEMPLATE));
-    List<TracedEffect> calls = method.tracedEffects(within).toList();
+    List<TracedSideEffect> calls = method.tracedEffects(within).toList();
     if (calls.isEmpty() && whole) {
       // Clients are often behind layers that only delegate.
       calls = method.distantEffects().stream().filter(within).toList();
@@ -55,7 +56,7 @@ public final class CallInTransactionDetector extends FlowDetector {
    * Whether the transaction is suspended on the path, or another method on the path opens one and
    * is reported separately. Private methods do neither, because they bypass the proxy.
    */
-  private static boolean endsBefore(TracedMethod from, TracedEffect event) {
+  private static boolean endsBefore(TracedMethod from, TracedSideEffect event) {
     return event.path().stream()
         .skip(1)
         .filter(on -> !on.member().isPrivate())
@@ -63,23 +64,23 @@ public final class CallInTransactionDetector extends FlowDetector {
             on -> from.program().annotation(on.type(), on.member(), "Transactional").isPresent());
   }
 
-  private static FoundFlow flow(TracedMethod method, List<TracedEffect> found) {
+  private static CodeFlowMatch flow(TracedMethod method, List<TracedSideEffect> found) {
     // A remote change survives a rollback, so it is reported first.
-    List<TracedEffect> calls =
+    List<TracedSideEffect> calls =
         found.stream().sorted(Comparator.comparing(event -> !event.effect().writes())).toList();
-    TracedEffect first = calls.get(0);
+    TracedSideEffect first = calls.get(0);
     boolean open =
         first.first().is(CallSite.Context.TEMPLATE)
             || method.program().disabledCode().opensTransactions(method.type());
-    FoundFlow flow = method.flow(FlowKind.CALL_IN_TRANSACTION);
+    CodeFlowMatch flow = method.flow(CodeFlowKind.CALL_IN_TRANSACTION);
     flow.step("{} " + (open ? "begins" : "requests") + " a transaction", method.method().at());
     calls.forEach(call -> flow.steps(call.steps()));
     List<String> called =
         calls.stream().map(SagaDetector::words).distinct().limit(NAMED_MAX).toList();
     Optional<AnnotationUse> coordinator = SagaDetector.coordinator(method);
-    Place at = first.callSite().call().at();
+    SourceLocation at = first.callSite().call().at();
     flow.fact(Attributes.CALLED, String.join(", ", called), at)
-        .fact(Attributes.CHANGING, first.effect().writes(), at);
+        .fact(Attributes.MODIFIES_STATE, first.effect().writes(), at);
     String by =
         coordinator
             .map(use -> "@" + use.name())
@@ -90,14 +91,16 @@ public final class CallInTransactionDetector extends FlowDetector {
         coordinator.map(AnnotationUse::at).orElse(method.method().at()));
     return writtenBefore(method, found)
         .map(
-            one -> flow.fact(Attributes.WRITTEN, one.effect().target(), one.callSite().call().at()))
+            one ->
+                flow.fact(
+                    Attributes.WRITTEN_TYPE, one.effect().target(), one.callSite().call().at()))
         .orElse(flow);
   }
 
   /** An earlier write whose row locks are held during a modifying call. */
-  private static Optional<TracedEffect> writtenBefore(
-      TracedMethod method, List<TracedEffect> calls) {
-    List<TracedEffect> events = method.distantEffects();
+  private static Optional<TracedSideEffect> writtenBefore(
+      TracedMethod method, List<TracedSideEffect> calls) {
+    List<TracedSideEffect> events = method.distantEffects();
     int last =
         calls.stream()
             .filter(call -> call.effect().writes())

@@ -3,11 +3,11 @@ package godmode.flows.calls;
 import godmode.code.libraries.LibraryNames;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.flows.Call;
+import godmode.flows.CallChainStep;
 import godmode.flows.ModuleSettings;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.Program.Declared;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.TracedSideEffect;
 import godmode.formats.ParsedRepository;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class CircuitBreakers {
   }
 
   /** Describes the protection of a call on its path from a request. */
-  String on(TracedMethod request, TracedEffect event) {
+  String on(TracedMethod request, TracedSideEffect event) {
     Optional<JavaType> client = RemoteCall.of(request, event).declared();
     String folder = event.last().type().folder();
     if (settings.isWritten(MESH)) {
@@ -45,7 +45,7 @@ final class CircuitBreakers {
     if (client.filter(type -> breaksFeign(folder) || breaksFeign(type.folder())).isPresent()) {
       return "Feign's circuit breakers";
     }
-    if (client.filter(FallbackDetector::hasFallback).isPresent()) {
+    if (client.filter(InactiveFeignFallbackDetector::hasFallback).isPresent()) {
       return PERHAPS;
     }
     if (Stream.concat(event.path().stream().map(Declared::type), client.stream())
@@ -81,7 +81,7 @@ final class CircuitBreakers {
   }
 
   /** Whether the caller catches the call's exceptions and continues. */
-  private static boolean isForgiven(Call call) {
+  private static boolean isForgiven(CallChainStep call) {
     return call.act().statement().any(code -> code.text().startsWith("onError"))
         || call.in().body().enclosingTryBlocks(call.code()).stream()
             .map(attempt -> attempt.parts(Kind.CATCH))

@@ -5,7 +5,7 @@ import godmode.code.program.JavaType.Variable;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.flows.TracedMethod;
-import godmode.flows.trace.CodeSite;
+import godmode.flows.trace.AstNodeContext;
 import godmode.flows.trace.TypeReference;
 import godmode.formats.ParsedRepository;
 import java.util.List;
@@ -22,7 +22,7 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
 
   /** The clients that a type constructs. */
   static List<ConstructedClient> in(ParsedRepository units, JavaType type) {
-    return CodeSite.in(type, ClientLibrary::mayMake).stream()
+    return AstNodeContext.in(type, ClientLibrary::mayMake).stream()
         // Created only to get its body readers, and then discarded.
         .filter(
             site ->

@@ -3,19 +3,19 @@ package godmode.flows.calls;
 import com.google.auto.service.AutoService;
 import godmode.code.program.JavaType;
 import godmode.code.program.JavaType.Variable;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.ModuleSettings;
 import godmode.flows.TracedMethod;
 import godmode.flows.messages.RedeliveryEffects;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
 import godmode.flows.trace.ModuleTypes;
 import godmode.flows.trace.Program;
-import godmode.flows.trace.RemoteProcedures;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.RpcCallRecognizer;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import godmode.formats.ParsedRepository;
 import godmode.formats.RepositoryPath;
 import java.util.List;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * timed-out call twice.
  */
 @AutoService(Detector.class)
-public final class DubboRetryDetector extends FlowDetector {
+public final class DubboRetryDetector extends JavaCodeDetector {
   private static final String[] DECIDING = {"retries", "cluster", "methods", "parameters"};
   private static final Pattern XML = Pattern.compile("<dubbo:[^>]*\\b(retries|cluster)\\s*=");
   private static final Pattern FETCHED = Pattern.compile("\\bretries\\b");
@@ -38,31 +38,31 @@ public final class DubboRetryDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(ParsedRepository units, JavaType type) {
+  protected Stream<CodeFlowMatch> find(ParsedRepository units, JavaType type) {
     return type.fields().stream()
-        .filter(field -> RemoteProcedures.isReference(type, field))
+        .filter(field -> RpcCallRecognizer.isReference(type, field))
         .filter(
             field -> field.annotations().stream().allMatch(use -> use.first(DECIDING).isEmpty()))
         .flatMap(field -> TracedMethod.in(units, type).flatMap(in -> calls(in, field)).limit(1));
   }
 
-  private static Stream<FoundFlow> calls(TracedMethod in, Variable field) {
-    return in.callSites(act -> act.has(Effect::changesRemote))
+  private static Stream<CodeFlowMatch> calls(TracedMethod in, Variable field) {
+    return in.callSites(act -> act.has(SideEffect::changesRemote))
         .filter(act -> act.call().receiver().name().equals(field.name()))
         .flatMap(
             act -> repeated(new RemoteCall(in, act)).map(e -> flow(in, field, act, e)).stream());
   }
 
-  private static FoundFlow flow(
-      TracedMethod in, Variable field, CallSite sent, TracedEffect again) {
-    FoundFlow flow = in.flow(FlowKind.RETRIED_CALL);
+  private static CodeFlowMatch flow(
+      TracedMethod in, Variable field, CallSite sent, TracedSideEffect again) {
+    CodeFlowMatch flow = in.flow(CodeFlowKind.RETRIED_CALL);
     flow.step("Dubbo sends a request of " + field.name() + " up to three times", field.at());
     RetriedCallDetector.facts(flow, "Dubbo", again.effect().description(), false);
     return flow.step("{} sends one", sent.call()).steps(again.steps());
   }
 
   /** The effect that the single target service repeats for a second call. */
-  private static Optional<TracedEffect> repeated(RemoteCall call) {
+  private static Optional<TracedSideEffect> repeated(RemoteCall call) {
     TracedMethod in = call.in();
     List<TracedMethod> served =
         call.implementations().filter(one -> RpcServers.dubbo(one.type()).isPresent()).toList();

@@ -5,14 +5,14 @@ import godmode.code.libraries.LibraryNames;
 import godmode.code.program.JavaSource;
 import godmode.code.program.JavaType;
 import godmode.code.program.StringValue;
-import godmode.core.evidence.FlowKind;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.FrameworkAnnotations;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.ModuleSettings;
 import godmode.flows.trace.CallSiteCollector;
 import godmode.flows.trace.Program;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /** Finds hard-coded hosts and ports of other services. */
 @AutoService(Detector.class)
-public final class HardcodedAddressDetector extends FlowDetector {
+public final class HardcodedAddressDetector extends JavaCodeDetector {
   private static final LibraryNames CLIENTS = LibraryNames.of("clients.yaml");
   private static final Pattern URL =
       Pattern.compile(
@@ -56,7 +56,7 @@ public final class HardcodedAddressDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(ParsedRepository units) {
+  protected Stream<CodeFlowMatch> find(ParsedRepository units) {
     // The repository's own Services and containers have their names wherever they run.
     Set<String> named = new HashSet<>();
     units.of(KubernetesObjects.class).stream()
@@ -71,11 +71,11 @@ public final class HardcodedAddressDetector extends FlowDetector {
         .flatMap(source -> find(units, source, named).stream());
   }
 
-  private static Optional<FoundFlow> find(
+  private static Optional<CodeFlowMatch> find(
       ParsedRepository units, JavaSource source, Set<String> named) {
     Program program = Program.of(units);
     List<StringValue> given = given(source).toList();
-    Map<String, Place> found = new LinkedHashMap<>();
+    Map<String, SourceLocation> found = new LinkedHashMap<>();
     for (StringValue text : given) {
       Matcher url = URL.matcher(text.text());
       String address = url.matches() ? url.group(1) : "";
@@ -128,9 +128,10 @@ public final class HardcodedAddressDetector extends FlowDetector {
         : Stream.empty();
   }
 
-  private static FoundFlow flow(JavaType type, Map<String, Place> found) {
-    FoundFlow flow = new FoundFlow(type, type.name(), FlowKind.WRITTEN_ADDRESS);
-    found.forEach((address, at) -> flow.step(new FlowStep(type.name() + " calls " + address, at)));
+  private static CodeFlowMatch flow(JavaType type, Map<String, SourceLocation> found) {
+    CodeFlowMatch flow = new CodeFlowMatch(type, type.name(), CodeFlowKind.WRITTEN_ADDRESS);
+    found.forEach(
+        (address, at) -> flow.step(new CodeFlowStep(type.name() + " calls " + address, at)));
     String shown = found.keySet().stream().limit(SHOWN_MAX).collect(Collectors.joining(", "));
     String more = found.size() > SHOWN_MAX ? " and " + (found.size() - SHOWN_MAX) + " more" : "";
     return flow.fact(Attributes.ADDRESS, shown + more, found.values().iterator().next());

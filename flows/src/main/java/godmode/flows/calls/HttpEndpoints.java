@@ -5,8 +5,8 @@ import godmode.code.program.HttpMappings;
 import godmode.code.program.JavaType;
 import godmode.code.program.JavaType.Method;
 import godmode.code.syntax.AstNode;
-import godmode.core.evidence.FlowStep;
-import godmode.detectors.app.modules.KnownNames;
+import godmode.core.evidence.CodeFlowStep;
+import godmode.detectors.app.modules.ModuleAndServiceNames;
 import godmode.detectors.app.modules.Modules;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.Program;
@@ -30,7 +30,7 @@ final class HttpEndpoints {
 
   private final ParsedRepository units;
   private final Program program;
-  private final KnownNames names;
+  private final ModuleAndServiceNames names;
   private final Map<String, List<Endpoint>> byFolder = new LinkedHashMap<>();
 
   /**
@@ -69,7 +69,7 @@ final class HttpEndpoints {
   private HttpEndpoints(ParsedRepository units) {
     this.units = units;
     this.program = Program.of(units);
-    this.names = KnownNames.of(units, Modules.of(units));
+    this.names = ModuleAndServiceNames.of(units, Modules.of(units));
     for (Declared<Method> method : program.methods()) {
       List<Endpoint> offered =
           byFolder.computeIfAbsent(method.type().folder(), unused -> new ArrayList<>());
@@ -83,7 +83,7 @@ final class HttpEndpoints {
   }
 
   /** The step at which a synchronous request starts a method; empty if none does. */
-  static Optional<FlowStep> start(TracedMethod method) {
+  static Optional<CodeFlowStep> start(TracedMethod method) {
     Method own = method.method();
     boolean offered = !own.isPrivate() && !own.isStatic() && !own.name().equals("new");
     return method.program().declarations(method.type(), own).stream()
@@ -91,7 +91,7 @@ final class HttpEndpoints {
         .filter(HttpMappings::isAwaited)
         .findFirst()
         .or(() -> RpcServers.dubbo(method.type()).filter(unused -> offered))
-        .map(use -> new FlowStep("a request starts " + method.name(), use.at()));
+        .map(use -> new CodeFlowStep("a request starts " + method.name(), use.at()));
   }
 
   /** The method that handles a call; empty if it is unknown or ambiguous. */

@@ -2,11 +2,11 @@ package godmode.flows.calls;
 
 import com.google.auto.service.AutoService;
 import godmode.code.program.JavaType;
-import godmode.core.evidence.FlowKind;
-import godmode.core.fact.Place;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.ModuleSettings;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.ModuleTypes;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * timeout.
  */
 @AutoService(Detector.class)
-public final class MailClientDetector extends FlowDetector {
+public final class MailClientDetector extends JavaCodeDetector {
   private static final Pattern SENDER = Pattern.compile("(Java)?MailSender(Impl)?");
   private static final int CALLS_MAX = 8;
 
@@ -32,11 +32,11 @@ public final class MailClientDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(ParsedRepository units) {
+  protected Stream<CodeFlowMatch> find(ParsedRepository units) {
     return units.of(SpringApplication.class).stream().flatMap(one -> find(units, one));
   }
 
-  private static Stream<FoundFlow> find(ParsedRepository units, SpringApplication application) {
+  private static Stream<CodeFlowMatch> find(ParsedRepository units, SpringApplication application) {
     Optional<Property> host =
         application.view(SpringApplication.Activation.NONE).property("spring.mail.host");
     if (host.isEmpty()) {
@@ -57,8 +57,8 @@ public final class MailClientDetector extends FlowDetector {
     boolean limited =
         ModuleSettings.of(units)
             .has(application.folder(), key -> key.matches("spring\\.mail\\..*timeout"));
-    FoundFlow flow = calls.get(0).in().flow(FlowKind.REMOTE_CLIENT);
-    Place at = calls.get(0).act().call().at();
+    CodeFlowMatch flow = calls.get(0).in().flow(CodeFlowKind.REMOTE_CLIENT);
+    SourceLocation at = calls.get(0).act().call().at();
     flow.step("{} sends mail with JavaMail", at);
     RemoteClientDetector.facts(flow, "JavaMail", limited ? Timeout.SET : Timeout.NONE, at);
     calls.stream().skip(1).forEach(call -> flow.step(call.step("waits for it")));

@@ -6,9 +6,9 @@ import godmode.code.syntax.AstNode.Kind;
 import godmode.flows.SwallowedExceptions;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
-import godmode.flows.trace.RemoteProcedures;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.RpcCallRecognizer;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,12 +25,12 @@ public final class ReadOnlyRequests {
   private ReadOnlyRequests() {}
 
   /** Whether a name or the address marks it as read-only, or its handler changes nothing. */
-  public static boolean isReadOnly(TracedMethod from, TracedEffect event) {
+  public static boolean isReadOnly(TracedMethod from, TracedSideEffect event) {
     if (!event.effect().changesRemote()) {
       return false;
     }
     RemoteCall call = RemoteCall.of(from, event);
-    return RemoteProcedures.isReadOnly(event.callSite().call().text())
+    return RpcCallRecognizer.isReadOnly(event.callSite().call().text())
         || (event.path().size() > 1 && asks(event.last().member()))
         || SEARCH
             .matcher(RemoteTargets.of(from.repository()).address(event.callSite()).orElse(""))
@@ -41,7 +41,7 @@ public final class ReadOnlyRequests {
 
   /** Whether a method declares itself read-only. */
   static boolean asks(Method method) {
-    return RemoteProcedures.isReadOnly(method.name()) || method.has("Cacheable");
+    return RpcCallRecognizer.isReadOnly(method.name()) || method.has("Cacheable");
   }
 
   private static boolean mayChange(TracedMethod method, Set<Method> seen) {
@@ -51,7 +51,7 @@ public final class ReadOnlyRequests {
 
   private static boolean mayChange(TracedMethod in, CallSite act, Set<Method> seen) {
     if (act.effect().isPresent() || !act.targets().isEmpty()) {
-      return act.has(Effect::writes) || in.targets(act).anyMatch(next -> mayChange(next, seen));
+      return act.has(SideEffect::writes) || in.targets(act).anyMatch(next -> mayChange(next, seen));
     }
     // What a library does is known by the names of its methods at best.
     AstNode call = act.call();
@@ -59,7 +59,7 @@ public final class ReadOnlyRequests {
     return call.is(Kind.CALL)
         && !SwallowedExceptions.logs(call)
         && (in.program().field(in.type(), on).isPresent()
-            ? !RemoteProcedures.isReadOnly(call.text())
+            ? !RpcCallRecognizer.isReadOnly(call.text())
             : on.matches("\\p{Lu}.*") && call.calls(CHANGING));
   }
 }

@@ -3,11 +3,11 @@ package godmode.flows.calls;
 import godmode.code.libraries.LibraryNames;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
 import godmode.flows.trace.CallSiteCollector;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +25,7 @@ record RemoteCall(TracedMethod in, CallSite act) {
   private static final Pattern RESILIENCE4J = Pattern.compile(".*circuitbreaker.*resilience4j.*");
 
   /** The last call on the path to an effect. */
-  static RemoteCall of(TracedMethod from, TracedEffect event) {
+  static RemoteCall of(TracedMethod from, TracedSideEffect event) {
     return new RemoteCall(from.other(event.last()), event.callSite());
   }
 
@@ -48,8 +48,8 @@ record RemoteCall(TracedMethod in, CallSite act) {
     return RemoteTargets.of(in.repository()).host(this);
   }
 
-  FlowStep step(String does) {
-    return new FlowStep(in.name() + " " + does, act.call().at());
+  CodeFlowStep step(String does) {
+    return new CodeFlowStep(in.name() + " " + does, act.call().at());
   }
 
   /** Whether there are calls, and each has a time limit. */

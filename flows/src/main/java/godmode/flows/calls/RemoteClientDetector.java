@@ -6,13 +6,13 @@ import godmode.code.program.JavaType.Method;
 import godmode.code.program.JavaType.Variable;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.FrameworkAnnotations;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.Program;
 import godmode.flows.trace.UncalledMethods;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Finds where remote clients are constructed, and their timeouts. */
 @AutoService(Detector.class)
-public final class RemoteClientDetector extends FlowDetector {
+public final class RemoteClientDetector extends JavaCodeDetector {
   private static final Pattern TIME = Pattern.compile("(?i)\\d+|.*(time|millis|second|wait).*");
   private static final int CALLS_MAX = 16;
 
@@ -38,13 +38,13 @@ public final class RemoteClientDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(ParsedRepository units) {
+  protected Stream<CodeFlowMatch> find(ParsedRepository units) {
     return Stream.concat(super.find(units), feign(units));
   }
 
   @Override
-  protected Stream<FoundFlow> find(ParsedRepository units, JavaType type) {
-    List<FoundFlow> found = new ArrayList<>();
+  protected Stream<CodeFlowMatch> find(ParsedRepository units, JavaType type) {
+    List<CodeFlowMatch> found = new ArrayList<>();
     Map<ClientLibrary, List<ConstructedClient>> requests = new LinkedHashMap<>();
     for (ConstructedClient client : ConstructedClient.in(units, type)) {
       if (!client.library().is("static")) {
@@ -57,17 +57,17 @@ public final class RemoteClientDetector extends FlowDetector {
     for (Variable field : type.fields()) {
       if (field.has("GrpcClient") && field.type().matches(".*Blocking(V2)?Stub")) {
         ClientLibrary grpc = ClientLibrary.madeBy("*.newBlockingStub").orElseThrow();
-        FoundFlow flow = flow(type, type.name() + "." + field.name());
+        CodeFlowMatch flow = flow(type, type.name() + "." + field.name());
         flow.step("{} creates a client with gRPC", field.at());
-        boolean limited = ClientTimeout.isSetForAll(units, type, grpc);
+        boolean limited = ClientTimeoutResolver.isSetForAll(units, type, grpc);
         found.add(facts(flow, grpc.name(), limited ? Timeout.SET : Timeout.NONE, field.at()));
       }
     }
     return found.stream();
   }
 
-  private static Optional<FoundFlow> made(ConstructedClient client) {
-    ClientUsers users = new ClientUsers(client);
+  private static Optional<CodeFlowMatch> made(ConstructedClient client) {
+    ClientUsageFinder users = new ClientUsageFinder(client);
     List<RemoteCall> calls = users.calls();
     // A library may be the only user of a bean or its parts, and set limits that are not seen.
     boolean inside =
@@ -78,12 +78,13 @@ public final class RemoteClientDetector extends FlowDetector {
     if (!used || RemoteCall.areLimited(calls)) {
       return Optional.empty();
     }
-    return ClientTimeout.of(client).map(timeout -> made(client, timeout, calls));
+    return ClientTimeoutResolver.of(client).map(timeout -> made(client, timeout, calls));
   }
 
-  private static FoundFlow made(ConstructedClient client, Timeout timeout, List<RemoteCall> calls) {
+  private static CodeFlowMatch made(
+      ConstructedClient client, Timeout timeout, List<RemoteCall> calls) {
     String library = client.library().name();
-    FoundFlow flow = flow(client.type(), client.in().name());
+    CodeFlowMatch flow = flow(client.type(), client.in().name());
     flow.step("{} creates a client with " + library, client.code());
     facts(flow, library, timeout, client.code().at());
     Set<Method> told = new HashSet<>();
@@ -113,12 +114,12 @@ public final class RemoteClientDetector extends FlowDetector {
     return run
         && !timed
         && !UncalledMethods.of(in.repository()).isUncalled(in.type(), in.method())
-        && ClientTimeout.of(request).equals(Optional.of(Timeout.NONE));
+        && ClientTimeoutResolver.of(request).equals(Optional.of(Timeout.NONE));
   }
 
-  private static FoundFlow requests(List<ConstructedClient> alike) {
+  private static CodeFlowMatch requests(List<ConstructedClient> alike) {
     String library = alike.get(0).library().name();
-    FoundFlow flow = flow(alike.get(0).type(), alike.get(0).in().name());
+    CodeFlowMatch flow = flow(alike.get(0).type(), alike.get(0).in().name());
     alike.forEach(one -> flow.step(one.in().name() + " calls with " + library, one.code()));
     return facts(flow, library, Timeout.NONE, alike.get(0).code().at());
   }
@@ -126,7 +127,7 @@ public final class RemoteClientDetector extends FlowDetector {
   /**
    * A module's interfaces with the same timeout form one flow, because one setting limits them all.
    */
-  private static Stream<FoundFlow> feign(ParsedRepository units) {
+  private static Stream<CodeFlowMatch> feign(ParsedRepository units) {
     record Alike(String folder, String timeout) {}
     FeignClients feign = FeignClients.of(units);
     Map<Alike, List<JavaType>> alike = new LinkedHashMap<>();
@@ -143,24 +144,25 @@ public final class RemoteClientDetector extends FlowDetector {
     return alike.entrySet().stream().map(one -> feign(one.getValue(), one.getKey().timeout()));
   }
 
-  private static FoundFlow feign(List<JavaType> types, String timeout) {
-    FoundFlow flow = flow(types.get(0), types.get(0).name());
+  private static CodeFlowMatch feign(List<JavaType> types, String timeout) {
+    CodeFlowMatch flow = flow(types.get(0), types.get(0).name());
     types.forEach(type -> flow.step(type.name() + " makes a client with Feign", feignAt(type)));
-    Place at = feignAt(types.get(0));
+    SourceLocation at = feignAt(types.get(0));
     facts(flow, "Feign", Timeout.of(timeout), at);
-    return types.size() > 1 ? flow.fact(Attributes.MADE_ALIKE, types.size(), at) : flow;
+    return types.size() > 1 ? flow.fact(Attributes.SIMILAR_CLIENTS, types.size(), at) : flow;
   }
 
-  static Place feignAt(JavaType client) {
+  static SourceLocation feignAt(JavaType client) {
     return client.annotation("FeignClient").orElseThrow().at();
   }
 
-  private static FoundFlow flow(JavaType type, String name) {
-    return new FoundFlow(type, name, FlowKind.REMOTE_CLIENT);
+  private static CodeFlowMatch flow(JavaType type, String name) {
+    return new CodeFlowMatch(type, name, CodeFlowKind.REMOTE_CLIENT);
   }
 
-  static FoundFlow facts(FoundFlow flow, String client, Timeout timeout, Place at) {
+  static CodeFlowMatch facts(
+      CodeFlowMatch flow, String client, Timeout timeout, SourceLocation at) {
     return flow.fact(Attributes.CLIENT, client, at)
-        .fact(Attributes.ANSWER_TIMEOUT, timeout.words(), at);
+        .fact(Attributes.RESPONSE_TIMEOUT, timeout.words(), at);
   }
 }

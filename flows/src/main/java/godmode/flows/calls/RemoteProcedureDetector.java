@@ -2,18 +2,18 @@ package godmode.flows.calls;
 
 import com.google.auto.service.AutoService;
 import godmode.code.program.JavaType;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.EvidenceSink;
-import godmode.core.evidence.Platform;
-import godmode.core.fact.Place;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.app.modules.Modules;
 import godmode.flows.trace.Program;
-import godmode.flows.trace.RemoteProcedures;
+import godmode.flows.trace.RpcCallRecognizer;
 import godmode.flows.trace.TypeReference;
 import godmode.formats.ParsedRepository;
 import java.util.HashSet;
@@ -33,14 +33,14 @@ public final class RemoteProcedureDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     Program program = Program.of(units);
     RpcServers served = RpcServers.of(units);
     Modules modules = Modules.of(units);
     Set<String> told = new HashSet<>();
     for (JavaType type : program.types()) {
       for (JavaType.Variable field : type.fields()) {
-        boolean dubbo = RemoteProcedures.isReference(type, field);
+        boolean dubbo = RpcCallRecognizer.isReference(type, field);
         Optional<String> server =
             modules.isStartable(type.folder()) && (dubbo || field.type().endsWith("Stub"))
                 ? served.server(new TypeReference(field.type(), type), type.folder())
@@ -48,8 +48,8 @@ public final class RemoteProcedureDetector implements Detector {
         if (server.isPresent() && told.add(type.folder() + " " + server.get())) {
           String owner = Module.id(type.folder());
           String protocol = dubbo ? "dubbo" : "grpc";
-          Place at = field.at();
-          sink.of(id(), new Evidence.Source(owner, Platform.APPLICATION, Environment.DEFAULT))
+          SourceLocation at = field.at();
+          sink.of(id(), new Evidence.Source(owner, SourceFileKind.APPLICATION, Environment.DEFAULT))
               .stated(ConnectionSeen.call(owner, Module.id(server.get()), protocol, at), at);
         }
       }

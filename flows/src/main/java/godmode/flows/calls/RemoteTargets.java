@@ -5,7 +5,7 @@ import godmode.code.program.Invocation;
 import godmode.code.program.JavaSource;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.flows.ConfiguredValues;
 import godmode.flows.trace.CallSite;
 import godmode.formats.ParsedRepository;
@@ -27,7 +27,7 @@ final class RemoteTargets {
   private static final Set<String> DECLARED = LibraryNames.of("clients.yaml").all("requesting");
 
   private final ParsedRepository units;
-  private final Map<Place, String> firstArguments = new HashMap<>();
+  private final Map<SourceLocation, String> firstArguments = new HashMap<>();
 
   /** The base addresses of clients, by file and by folder. */
   private final Map<String, Set<String>> bases = new HashMap<>();

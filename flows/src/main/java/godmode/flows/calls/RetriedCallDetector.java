@@ -6,21 +6,21 @@ import godmode.code.program.JavaType;
 import godmode.code.program.JavaType.Method;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
 import godmode.flows.CallBranches;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.EntityTracker;
+import godmode.flows.IdempotentWriteBackCheck;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.OptimisticLocking;
-import godmode.flows.StoredRows;
 import godmode.flows.SwallowedExceptions;
 import godmode.flows.TracedMethod;
-import godmode.flows.WriteBack;
 import godmode.flows.trace.CallSite;
 import godmode.flows.trace.Program.Declared;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.TracedSideEffect;
 import godmode.formats.ParsedRepository;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /** Finds retried calls and what they modify. */
 @AutoService(Detector.class)
-public final class RetriedCallDetector extends FlowDetector {
+public final class RetriedCallDetector extends JavaCodeDetector {
   private static final LibraryNames WORDS = Retry.WORDS;
   private static final int CALLS_MAX = 8;
 
@@ -40,7 +40,7 @@ public final class RetriedCallDetector extends FlowDetector {
     super("java-retries");
   }
 
-  private record Retried(TracedMethod in, Retry retry, TracedEffect event) {
+  private record Retried(TracedMethod in, Retry retry, TracedSideEffect event) {
     boolean hasKey() {
       return event.path().stream().map(Declared::member).anyMatch(RetriedCallDetector::hasKey)
           || OptimisticLocking.isVersioned(in.program(), event.callSite());
@@ -49,8 +49,8 @@ public final class RetriedCallDetector extends FlowDetector {
 
   /** Reports each retry template once. */
   @Override
-  protected Stream<FoundFlow> find(ParsedRepository units, JavaType type) {
-    Map<FlowStep, List<Retried>> found = new LinkedHashMap<>();
+  protected Stream<CodeFlowMatch> find(ParsedRepository units, JavaType type) {
+    Map<CodeFlowStep, List<Retried>> found = new LinkedHashMap<>();
     TracedMethod.in(units, type)
         .filter(method -> !method.tracedEffects().isEmpty())
         .flatMap(RetriedCallDetector::retried)
@@ -61,13 +61,13 @@ public final class RetriedCallDetector extends FlowDetector {
 
   private static Stream<Retried> retried(TracedMethod method) {
     // A failed transaction is rolled back before the next attempt.
-    Predicate<TracedEffect> harmlessInMethod =
+    Predicate<TracedSideEffect> harmlessInMethod =
         event ->
             event.effect().changesDatabase()
                 ? method.inTransaction()
                 : event.effect().changesRemote() && ReadOnlyRequests.asks(event.last().member());
 
-    Predicate<TracedEffect> harmlessInTemplate =
+    Predicate<TracedSideEffect> harmlessInTemplate =
         event ->
             event.effect().changesDatabase()
                 || event.path().stream().anyMatch(on -> isHarmless(on.member()));
@@ -77,12 +77,12 @@ public final class RetriedCallDetector extends FlowDetector {
   }
 
   private static Stream<Retried> first(
-      TracedMethod method, Retry retry, Predicate<TracedEffect> left) {
+      TracedMethod method, Retry retry, Predicate<TracedSideEffect> left) {
     return method
         .tracedEffects(event -> retry.repeats(event.first()) && adds(event) && !left.test(event))
         .filter(
             event ->
-                !WriteBack.isWriteBack(method, event)
+                !IdempotentWriteBackCheck.isWriteBack(method, event)
                     && !ReadOnlyRequests.isReadOnly(method, event))
         .filter(event -> !isSentLast(method, retry, event))
         .limit(1)
@@ -90,7 +90,7 @@ public final class RetriedCallDetector extends FlowDetector {
   }
 
   /** Whether an effect accumulates with each repetition. */
-  private static boolean adds(TracedEffect event) {
+  private static boolean adds(TracedSideEffect event) {
     AstNode call = event.callSite().call();
     return switch (event.effect().kind()) {
       case REMOTE_CALL ->
@@ -104,7 +104,7 @@ public final class RetriedCallDetector extends FlowDetector {
   }
 
   /** Whether it is a fire-and-forget message after which nothing can fail and trigger a retry. */
-  private static boolean isSentLast(TracedMethod from, Retry retry, TracedEffect event) {
+  private static boolean isSentLast(TracedMethod from, Retry retry, TracedSideEffect event) {
     boolean last =
         WORDS.has("unawaited", event.effect().technology())
             && !event.anyCallSite(act -> act.is(CallSite.Context.LOOP));
@@ -133,21 +133,21 @@ public final class RetriedCallDetector extends FlowDetector {
   static boolean hasKey(Method method) {
     return method.parameters().stream().anyMatch(given -> WORDS.matches("keys", given.name()))
         || method.body().all(code -> WORDS.matches("keys", code.text())).stream()
-            .anyMatch(key -> !(key.is(Kind.CALL) && StoredRows.isFreshId(key)));
+            .anyMatch(key -> !(key.is(Kind.CALL) && EntityTracker.isFreshId(key)));
   }
 
-  private static FoundFlow flow(List<Retried> alike) {
+  private static CodeFlowMatch flow(List<Retried> alike) {
     List<Retried> open = alike.stream().filter(one -> !one.hasKey()).toList();
     List<Retried> told = open.isEmpty() ? alike : open;
     Retried first = told.get(0);
-    FoundFlow flow = first.in().flow(FlowKind.RETRIED_CALL).step(first.retry().start());
+    CodeFlowMatch flow = first.in().flow(CodeFlowKind.RETRIED_CALL).step(first.retry().start());
     facts(flow, first.retry().by(), first.event().effect().description(), open.isEmpty());
     told.stream().limit(CALLS_MAX).forEach(one -> flow.steps(one.event().steps()));
     return flow;
   }
 
-  static FoundFlow facts(FoundFlow flow, String by, String effect, boolean keyed) {
-    return flow.fact(Attributes.REPEATED_BY, by)
+  static CodeFlowMatch facts(CodeFlowMatch flow, String by, String effect, boolean keyed) {
+    return flow.fact(Attributes.RETRIED_BY, by)
         .fact(Attributes.EFFECT, effect)
         .fact(Attributes.IDEMPOTENT_BY, keyed ? "a key" : "nothing");
   }

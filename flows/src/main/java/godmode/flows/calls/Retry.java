@@ -5,7 +5,7 @@ import godmode.code.program.AnnotationUse;
 import godmode.code.program.JavaType.Variable;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param start where it is invoked; one template may serve many methods
  * @param work the retried code
  */
-record Retry(String by, FlowStep start, AstNode work) {
+record Retry(String by, CodeFlowStep start, AstNode work) {
   static final Set<String> ANNOTATIONS = Set.of("Retry", "Retryable");
   static final LibraryNames WORDS = LibraryNames.of("idempotence.yaml");
 
@@ -38,8 +38,8 @@ record Retry(String by, FlowStep start, AstNode work) {
         .map(use -> new Retry("@" + use.name(), step(use, method), method.body()));
   }
 
-  static FlowStep step(AnnotationUse use, TracedMethod method) {
-    return new FlowStep("@" + use.name() + " repeats " + method.name(), use.at());
+  static CodeFlowStep step(AnnotationUse use, TracedMethod method) {
+    return new CodeFlowStep("@" + use.name() + " repeats " + method.name(), use.at());
   }
 
   /** Spring retries through a proxy, which self-invocations bypass. */
@@ -84,7 +84,7 @@ record Retry(String by, FlowStep start, AstNode work) {
   }
 
   private static Stream<Retry> template(TracedMethod method, CallSite act) {
-    FlowStep start = new FlowStep(method.name() + " retries failed calls", act.call().at());
+    CodeFlowStep start = new CodeFlowStep(method.name() + " retries failed calls", act.call().at());
     return act.receiver().orElseThrow().fullNames().stream()
         .flatMap(name -> Stream.ofNullable(WORDS.table("templates").get(name)))
         .map(by -> new Retry(by, start, method.values().resolved(act.call().part(1))));

@@ -3,19 +3,19 @@ package godmode.flows.calls;
 import com.google.auto.service.AutoService;
 import godmode.code.hazards.RetryLoops;
 import godmode.code.program.HttpMappings;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.MessageListeners;
 import godmode.flows.TracedMethod;
-import godmode.flows.trace.Effect;
+import godmode.flows.trace.SideEffect;
 import java.util.stream.Stream;
 
 /** Finds retry loops, with their limits and backoff. */
 @AutoService(Detector.class)
-public final class RetryLoopDetector extends FlowDetector {
+public final class RetryLoopDetector extends JavaCodeDetector {
   /** The maximum number of callers to follow from a loop to the code that waits for it. */
   private static final int CALLS_MAX = 6;
 
@@ -24,26 +24,26 @@ public final class RetryLoopDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return RetryLoops.in(method.type(), method.method()).stream()
         .min(RetryLoops.RetryLoop.WORST_FIRST)
         .map(found -> flow(method, found))
         .stream();
   }
 
-  private static FoundFlow flow(TracedMethod method, RetryLoops.RetryLoop found) {
+  private static CodeFlowMatch flow(TracedMethod method, RetryLoops.RetryLoop found) {
     boolean awaited =
         method.withCallers(CALLS_MAX).stream()
             .flatMap(caller -> caller.method().annotations().stream())
             .anyMatch(use -> HttpMappings.isAwaited(use) || MessageListeners.isListener(use));
-    FoundFlow flow =
+    CodeFlowMatch flow =
         method
-            .flow(FlowKind.RETRY_LOOP, "{} repeats what fails", found.loop())
-            .fact(Attributes.LIMITED, found.isLimited())
-            .fact(Attributes.PAUSING, found.isPausing())
+            .flow(CodeFlowKind.RETRY_LOOP, "{} repeats what fails", found.loop())
+            .fact(Attributes.ATTEMPTS_LIMITED, found.isLimited())
+            .fact(Attributes.HAS_BACKOFF, found.isPausing())
             .fact(Attributes.SYNCHRONOUS, awaited);
     method
-        .tracedEffects(event -> !event.effect().is(Effect.Kind.DATABASE))
+        .tracedEffects(event -> !event.effect().is(SideEffect.Kind.DATABASE))
         .filter(event -> found.loop().has(event.first().call()))
         .findFirst()
         .ifPresent(event -> flow.fact(Attributes.EFFECT, event.effect().description()));

@@ -5,14 +5,14 @@ import godmode.code.program.HttpMappings;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.TracedMethod;
+import godmode.flows.trace.AstNodeContext;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.CodeSite;
 import godmode.flows.trace.ModuleTypes;
 import godmode.flows.trace.Program;
 import godmode.formats.ParsedRepository;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Finds clients that retry every request after a timeout, including POST. */
 @AutoService(Detector.class)
-public final class RetryingClientDetector extends FlowDetector {
+public final class RetryingClientDetector extends JavaCodeDetector {
   private static final String POST = "sends a POST";
   private static final Pattern HANDLER = Pattern.compile("(Default|RequestSpecific).*RetryHandler");
   private static final Pattern RETRYER =
@@ -38,14 +38,14 @@ public final class RetryingClientDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(ParsedRepository units, JavaType type) {
+  protected Stream<CodeFlowMatch> find(ParsedRepository units, JavaType type) {
     return Stream.of(handlers(type), retryer(units, type), oldFeign(units, type))
         .flatMap(all -> all);
   }
 
   /** Finds {@code client.post()….retryWhen(…)}, unless only unsent requests are retried. */
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return method
         .callSites(act -> act.call().calls(REACTIVE) && act.on().equals("WebClient"))
         .map(CallSite::call)
@@ -55,8 +55,9 @@ public final class RetryingClientDetector extends FlowDetector {
         .flatMap(retry -> reactive(method, retry));
   }
 
-  private static Stream<FoundFlow> reactive(TracedMethod method, AstNode retry) {
-    FoundFlow flow = method.flow(FlowKind.RETRIED_CALL, "{} retries failed requests", retry);
+  private static Stream<CodeFlowMatch> reactive(TracedMethod method, AstNode retry) {
+    CodeFlowMatch flow =
+        method.flow(CodeFlowKind.RETRIED_CALL, "{} retries failed requests", retry);
     RetriedCallDetector.facts(
         flow, retry.text(), POST, RetriedCallDetector.hasKey(method.method()));
     return retry.chainedCalls().stream()
@@ -70,14 +71,16 @@ public final class RetryingClientDetector extends FlowDetector {
   }
 
   /** Ribbon and Apache HttpClient handlers that are configured to retry non-idempotent requests. */
-  private static Stream<FoundFlow> handlers(JavaType type) {
-    List<FoundFlow> found = new ArrayList<>();
-    for (CodeSite site :
-        CodeSite.in(type, code -> code.is(Kind.NEW) && HANDLER.matcher(code.type()).matches())) {
+  private static Stream<CodeFlowMatch> handlers(JavaType type) {
+    List<CodeFlowMatch> found = new ArrayList<>();
+    for (AstNodeContext site :
+        AstNodeContext.in(
+            type, code -> code.is(Kind.NEW) && HANDLER.matcher(code.type()).matches())) {
       boolean apache = site.code().type().equals("DefaultHttpRequestRetryHandler");
       String all = site.code().argument(apache ? 1 : 2).map(AstNode::text).orElse("");
       if (all.equals("true")) {
-        FoundFlow flow = FoundFlow.at(site, FlowKind.RETRIED_CALL, "{} retries every request");
+        CodeFlowMatch flow =
+            CodeFlowMatch.at(site, CodeFlowKind.RETRIED_CALL, "{} retries every request");
         String by = apache ? "a handler for all requests" : "Ribbon, all operations";
         found.add(
             RetriedCallDetector.facts(flow, by, "sends POST, PUT and DELETE requests", false));
@@ -87,26 +90,30 @@ public final class RetryingClientDetector extends FlowDetector {
   }
 
   /** A {@code Retryer} that Feign gets as a bean, or from a builder. */
-  private static Stream<FoundFlow> retryer(ParsedRepository units, JavaType type) {
+  private static Stream<CodeFlowMatch> retryer(ParsedRepository units, JavaType type) {
     if (!type.imports().containsKey("Retryer")) {
       return Stream.empty();
     }
 
-    List<FlowStep> posts =
+    List<CodeFlowStep> posts =
         ModuleTypes.of(units).seenBy(type.folder()).stream()
             .filter(client -> isOf(type.folder(), client, FeignClients.of(units).calls(client)))
             .flatMap(client -> posts(units, client))
             .limit(CALLS_MAX)
-            .map(post -> new FlowStep(post.name() + " " + POST, post.method().at()))
+            .map(post -> new CodeFlowStep(post.name() + " " + POST, post.method().at()))
             .toList();
-    return CodeSite.in(type, code -> code.is(Kind.NEW) && RETRYER.matcher(code.type()).matches())
+    return AstNodeContext.in(
+            type, code -> code.is(Kind.NEW) && RETRYER.matcher(code.type()).matches())
         .stream()
         .filter(
             site ->
                 site.method().has("Bean")
                     || site.method().body().any(code -> code.calls("retryer")))
         .limit(posts.isEmpty() ? 0 : 1)
-        .map(site -> FoundFlow.at(site, FlowKind.RETRIED_CALL, "{} lets Feign retry failed calls"))
+        .map(
+            site ->
+                CodeFlowMatch.at(
+                    site, CodeFlowKind.RETRIED_CALL, "{} lets Feign retry failed calls"))
         .map(flow -> RetriedCallDetector.facts(flow, "a Retryer", POST, false).steps(posts));
   }
 
@@ -123,7 +130,7 @@ public final class RetryingClientDetector extends FlowDetector {
    * @see <a href="https://github.com/spring-cloud/spring-cloud-netflix/issues/467">Feign Retryer is
    *     not configurable and overlaps with the ribbon retry</a>
    */
-  private static Stream<FoundFlow> oldFeign(ParsedRepository units, JavaType type) {
+  private static Stream<CodeFlowMatch> oldFeign(ParsedRepository units, JavaType type) {
     TracedMethod post =
         type.has("FeignClient") ? posts(units, type).findFirst().orElse(null) : null;
     if (post == null
@@ -135,7 +142,7 @@ public final class RetryingClientDetector extends FlowDetector {
         || post.visibleTypes().stream().anyMatch(other -> other.imports("feign.Retryer"))) {
       return Stream.empty();
     }
-    FoundFlow flow = post.flow(FlowKind.RETRIED_CALL);
+    CodeFlowMatch flow = post.flow(CodeFlowKind.RETRIED_CALL);
     flow.step("Feign repeats every request of this client", RemoteClientDetector.feignAt(type));
     flow.step("{} " + POST, post.method().at());
     return Stream.of(RetriedCallDetector.facts(flow, "Feign's default Retryer", POST, false));

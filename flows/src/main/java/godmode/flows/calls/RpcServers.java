@@ -3,7 +3,7 @@ package godmode.flows.calls;
 import godmode.code.program.AnnotationUse;
 import godmode.code.program.JavaType;
 import godmode.flows.trace.Program;
-import godmode.flows.trace.RemoteProcedures;
+import godmode.flows.trace.RpcCallRecognizer;
 import godmode.flows.trace.TypeReference;
 import godmode.formats.ParsedRepository;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ final class RpcServers {
   static Optional<AnnotationUse> dubbo(JavaType type) {
     return type.annotations().stream()
         .filter(use -> DUBBO.contains(use.name()))
-        .filter(use -> RemoteProcedures.isDubbo(type, use.name()))
+        .filter(use -> RpcCallRecognizer.isDubbo(type, use.name()))
         .findFirst();
   }
 

@@ -7,19 +7,19 @@ import godmode.code.program.JavaType;
 import godmode.code.program.JavaType.Method;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.flows.CallBranches;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.FrameworkAnnotations;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.SwallowedExceptions;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Finds related changes across several services, and the compensation for the first of them. */
 @AutoService(Detector.class)
-public final class SagaDetector extends FlowDetector {
+public final class SagaDetector extends JavaCodeDetector {
   private static final LibraryNames WORDS = LibraryNames.of("sagas.yaml");
   private static final Pattern SEATA = Pattern.compile(".*seata.*");
   private static final Set<String> WAITING = Set.of("get", "join", "block");
@@ -39,7 +39,7 @@ public final class SagaDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
     Method own = method.method();
     if (method.tracedEffects().size() < 2
         || own.isStatic()
@@ -48,8 +48,8 @@ public final class SagaDetector extends FlowDetector {
         || WORDS.matches("undoing", own.name())) {
       return Stream.empty();
     }
-    List<TracedEffect> steps = method.tracedEffects(event -> isStep(method, event)).toList();
-    Optional<TracedEffect> first =
+    List<TracedSideEffect> steps = method.tracedEffects(event -> isStep(method, event)).toList();
+    Optional<TracedSideEffect> first =
         steps.stream()
             .filter(
                 event ->
@@ -64,7 +64,7 @@ public final class SagaDetector extends FlowDetector {
   }
 
   /** Whether an effect makes a lasting change on the success path. */
-  private static boolean isStep(TracedMethod method, TracedEffect event) {
+  private static boolean isStep(TracedMethod method, TracedSideEffect event) {
     JavaType sender = event.last().type();
     return (event.effect().changesRemote() || event.effect().changesDatabase())
         && !event.anyCallSite(SagaDetector::isAfterFailure)
@@ -90,7 +90,8 @@ public final class SagaDetector extends FlowDetector {
   }
 
   /** Whether a step runs after the first, and its failure leaves something to undo. */
-  private static boolean follows(TracedMethod method, TracedEffect first, TracedEffect later) {
+  private static boolean follows(
+      TracedMethod method, TracedSideEffect first, TracedSideEffect later) {
     // A final cleanup or log entry can be repeated, and so can replacing an object.
     boolean repeatable =
         later.effect().changesDatabase()
@@ -106,13 +107,13 @@ public final class SagaDetector extends FlowDetector {
         && !isOptional(method.other(later.last()), later);
   }
 
-  private static boolean isDeleting(TracedEffect event) {
+  private static boolean isDeleting(TracedSideEffect event) {
     AstNode call = event.callSite().call();
     return call.calls(WORDS.pattern("clearing")) || call.mentions("DELETE");
   }
 
   /** A request is optional if its sender, or a helper that runs it, only logs its failure. */
-  private static boolean isOptional(TracedMethod sender, TracedEffect event) {
+  private static boolean isOptional(TracedMethod sender, TracedSideEffect event) {
     AstNode call = event.callSite().call();
     Stream<AstNode> own =
         sender.body().enclosingTryBlocks(call).stream().filter(any -> event.path().size() > 1);
@@ -131,14 +132,14 @@ public final class SagaDetector extends FlowDetector {
    * Whether a method on the path to the first step makes another step, and so is reported
    * separately.
    */
-  private static boolean isToldDeeper(List<TracedEffect> steps, TracedEffect first) {
+  private static boolean isToldDeeper(List<TracedSideEffect> steps, TracedSideEffect first) {
     return steps.stream()
         .filter(other -> other.first().equals(first.first()) && !other.equals(first))
         .anyMatch(other -> !first.callSite().equals(first.first()) && !areApart(first, other));
   }
 
   /** Whether the paths to two effects diverge at a conditional, so that only one occurs. */
-  private static boolean areApart(TracedEffect one, TracedEffect other) {
+  private static boolean areApart(TracedSideEffect one, TracedSideEffect other) {
     return IntStream.range(0, Math.min(one.acts().size(), other.acts().size()))
         .filter(i -> !one.acts().get(i).equals(other.acts().get(i)))
         .limit(1)
@@ -148,21 +149,23 @@ public final class SagaDetector extends FlowDetector {
                     one.path().get(i).member(), one.acts().get(i), other.acts().get(i)));
   }
 
-  private static FoundFlow flow(TracedMethod method, TracedEffect first, TracedEffect later) {
+  private static CodeFlowMatch flow(
+      TracedMethod method, TracedSideEffect first, TracedSideEffect later) {
     Stream<String> undoing =
         method
             .tracedEffects(event -> event.anyCallSite(SagaDetector::isAfterFailure))
             .filter(
-                event -> event.effect().changesRemote() || event.effect().is(Effect.Kind.PUBLISH))
+                event ->
+                    event.effect().changesRemote() || event.effect().is(SideEffect.Kind.PUBLISH))
             .map(SagaDetector::words);
     String undone =
         coordinator(method)
             .map(AnnotationUse::name)
             .or(undoing::findFirst)
             .orElseGet(() -> isOfSeata(method) ? "a Seata global transaction" : "nothing");
-    Place at = first.callSite().call().at();
+    SourceLocation at = first.callSite().call().at();
     return method
-        .flow(FlowKind.SAGA)
+        .flow(CodeFlowKind.SAGA)
         .step("{} begins", method.method().at())
         .steps(first.steps())
         .steps(later.steps())
@@ -186,7 +189,7 @@ public final class SagaDetector extends FlowDetector {
   }
 
   /** {@code Bank.charge}. */
-  static String words(TracedEffect event) {
+  static String words(TracedSideEffect event) {
     return event.effect().target() + "." + event.callSite().call().text();
   }
 }

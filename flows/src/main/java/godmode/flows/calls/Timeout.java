@@ -2,10 +2,10 @@ package godmode.flows.calls;
 
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.flows.ConfiguredValues;
 import godmode.flows.TracedMethod;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.TracedSideEffect;
 import godmode.flows.trace.TypeReference;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public record Timeout(String words, Optional<ConfiguredValues.Time> time) {
         time.map(
             known -> {
               String lets = " lets it wait " + known.duration().toMillis() + " ms";
-              FlowStep made = new FlowStep(client.in().name() + lets, client.code().at());
+              CodeFlowStep made = new CodeFlowStep(client.in().name() + lets, client.code().at());
               return new ConfiguredValues.Time(
                   known.duration(), Stream.concat(Stream.of(made), known.from().stream()).toList());
             }));
@@ -57,7 +57,7 @@ public record Timeout(String words, Optional<ConfiguredValues.Time> time) {
    * The timeout of the call with an effect; unknown if its possible clients have different
    * timeouts.
    */
-  public static Optional<Timeout> of(TracedMethod from, TracedEffect event) {
+  public static Optional<Timeout> of(TracedMethod from, TracedSideEffect event) {
     RemoteCall call = RemoteCall.of(from, event);
     JavaType caller = call.in().type();
     Optional<AstNode> ending = call.act().statement().first(RemoteCall::isEnding);
@@ -80,7 +80,7 @@ public record Timeout(String words, Optional<ConfiguredValues.Time> time) {
     return makers.stream()
         .flatMap(type -> ConstructedClient.in(call.in().repository(), type).stream())
         .filter(client -> client.fits(on))
-        .map(ClientTimeout::of)
+        .map(ClientTimeoutResolver::of)
         .distinct()
         .toList();
   }

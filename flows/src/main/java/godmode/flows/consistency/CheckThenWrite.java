@@ -3,13 +3,13 @@ package godmode.flows.consistency;
 import godmode.code.libraries.LibraryNames;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.EntityTracker;
 import godmode.flows.OptimisticLocking;
 import godmode.flows.PropertyAccess;
-import godmode.flows.StoredRows;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
+import godmode.flows.trace.SideEffect;
 import godmode.flows.trace.TypeReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,11 +33,11 @@ record CheckThenWrite(TracedMethod method) {
       AstNode row, String property, AstNode at, AstNode condition, Optional<AstNode> to) {}
 
   /** The first such write of a method. */
-  Optional<FoundFlow> first() {
+  Optional<CodeFlowMatch> first() {
     List<StateCheck> questions = new ArrayList<>(asked(method));
     method.callSites().forEach(act -> questions.addAll(refused(act)));
     return questions.stream()
-        .filter(question -> StoredRows.isFound(method, question.row().text()))
+        .filter(question -> EntityTracker.isFound(method, question.row().text()))
         .flatMap(
             question -> method.typeOf(question.row()).flatMap(row -> after(question, row)).stream())
         .findFirst()
@@ -112,7 +112,7 @@ record CheckThenWrite(TracedMethod method) {
   }
 
   /** The write that depends on a check, if other code can change the state in between. */
-  private Optional<ValueRewrite> after(StateCheck question, TypeReference entity) {
+  private Optional<ReadModifyWriteSite> after(StateCheck question, TypeReference entity) {
     Optional<PropertyAccess> set = change(method, question.row().text(), question.property());
     Optional<AstNode> to = question.to().or(() -> set.map(PropertyAccess::value));
     if (to.filter(state -> question.condition().any(state::isEquivalent)).isPresent()) {
@@ -134,8 +134,10 @@ record CheckThenWrite(TracedMethod method) {
         .or(
             () ->
                 changed.filter(
-                    unused -> StoredRows.isManaged(method, entity) && contested.test(to)))
-        .map(write -> ValueRewrite.of(method, entity, question.property(), question.at(), write));
+                    unused -> EntityTracker.isManaged(method, entity) && contested.test(to)))
+        .map(
+            write ->
+                ReadModifyWriteSite.of(method, entity, question.property(), question.at(), write));
   }
 
   /** Whether a node is in a branch of a conditional, or after a check that can end the method. */
@@ -149,7 +151,7 @@ record CheckThenWrite(TracedMethod method) {
   /** Whether a call writes without a statement or version that detects a concurrent write. */
   private boolean isUnconditional(CallSite act) {
     List<CallSite> writes =
-        method.effects(act).filter(one -> one.has(Effect::changesDatabase)).toList();
+        method.effects(act).filter(one -> one.has(SideEffect::changesDatabase)).toList();
     return !writes.isEmpty()
         && writes.stream()
             .noneMatch(
@@ -174,11 +176,11 @@ record CheckThenWrite(TracedMethod method) {
           && method.update(act).filter(update -> update.sets(question.property())).isPresent()
           && contested.test(Optional.empty());
     }
-    if (StoredRows.holders(method, row).contains(call.last().name())) {
+    if (EntityTracker.holders(method, row).contains(call.last().name())) {
       return contested.test(to);
     }
     AstNode object = call.last().root(Kind.CALL);
-    return StoredRows.isConstructed(StoredRows.value(method, call.last()))
+    return EntityTracker.isConstructed(EntityTracker.value(method, call.last()))
         && method.typeOf(object).equals(method.typeOf(question.row()))
         && method.propertyWrites().stream()
             .filter(

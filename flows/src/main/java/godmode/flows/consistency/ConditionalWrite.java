@@ -2,13 +2,13 @@ package godmode.flows.consistency;
 
 import godmode.code.libraries.LibraryNames;
 import godmode.code.syntax.AstNode;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.SqlUpdate;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
+import godmode.flows.trace.SideEffect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,16 +31,19 @@ final class ConditionalWrite {
   private record Found(AstNode call, String checkedBy) {}
 
   /** The method's conditional write whose result is ignored, or else its first. */
-  static Optional<FoundFlow> in(TracedMethod method) {
+  static Optional<CodeFlowMatch> in(TracedMethod method) {
     return method.callSites().stream()
         .flatMap(act -> of(method, act).stream())
         .min(Comparator.comparing(found -> found.checkedBy().equals("its result")))
         .map(
             found ->
                 method
-                    .flow(FlowKind.CONDITIONAL_UPDATE, "{} runs a conditional update", found.call())
+                    .flow(
+                        CodeFlowKind.CONDITIONAL_UPDATE,
+                        "{} runs a conditional update",
+                        found.call())
                     .fact(Attributes.CALLED, found.call().text())
-                    .fact(Attributes.CHECKED_BY, found.checkedBy()));
+                    .fact(Attributes.CONFLICT_CHECK, found.checkedBy()));
   }
 
   /** Whether a call's statement checks the old value of what it sets. */
@@ -84,7 +87,7 @@ final class ConditionalWrite {
 
   /** The statement behind a call, also through methods that return its result. */
   private static Optional<SqlUpdate> update(TracedMethod method, CallSite act, int calls) {
-    if (act.has(Effect::changesDatabase)) {
+    if (act.has(SideEffect::changesDatabase)) {
       return method.update(act);
     }
     List<SqlUpdate> found = new ArrayList<>();

@@ -3,16 +3,16 @@ package godmode.flows.consistency;
 import com.google.auto.service.AutoService;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.ConfiguredValues;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
-import godmode.flows.consistency.CassandraCode.Statement;
-import godmode.flows.trace.CodeSite;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.consistency.CassandraOperations.Statement;
+import godmode.flows.trace.AstNodeContext;
 import godmode.flows.trace.Program;
 import godmode.formats.ParsedRepository;
 import godmode.formats.RepositoryPath;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /** Pairs the weakest read and the weakest write that a module makes of each table of Cassandra. */
 @AutoService(Detector.class)
-public final class ConsistencyLevelDetector extends FlowDetector {
+public final class ConsistencyLevelDetector extends JavaCodeDetector {
   /** The default of the drivers since 2.1.10, 3.0 and 4.0. */
   private static final String DEFAULT = "LOCAL_ONE";
 
@@ -42,18 +42,23 @@ public final class ConsistencyLevelDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(ParsedRepository units) {
-    List<FoundFlow> found = new ArrayList<>();
+  protected Stream<CodeFlowMatch> find(ParsedRepository units) {
+    List<CodeFlowMatch> found = new ArrayList<>();
     Program program = Program.of(units);
-    Map<String, List<CassandraCode>> modules = new TreeMap<>();
-    for (JavaType type : program.types().stream().filter(CassandraCode::isOf).toList()) {
+    Map<String, List<CassandraOperations>> modules = new TreeMap<>();
+    for (JavaType type : program.types().stream().filter(CassandraOperations::isOf).toList()) {
       modules.computeIfAbsent(
           type.folder(),
-          in -> program.inModule(in).stream().map(one -> new CassandraCode(units, one)).toList());
+          in ->
+              program.inModule(in).stream()
+                  .map(one -> new CassandraOperations(units, one))
+                  .toList());
     }
     boolean elsewhere =
-        modules.values().stream().flatMap(List::stream).anyMatch(CassandraCode::decidesForOthers);
-    for (Map.Entry<String, List<CassandraCode>> module : modules.entrySet()) {
+        modules.values().stream()
+            .flatMap(List::stream)
+            .anyMatch(CassandraOperations::decidesForOthers);
+    for (Map.Entry<String, List<CassandraOperations>> module : modules.entrySet()) {
       JavaType type = program.inModule(module.getKey()).get(0);
       String usual = elsewhere ? "" : usual(units, type);
       module.getValue().stream()
@@ -74,7 +79,7 @@ public final class ConsistencyLevelDetector extends FlowDetector {
             .map(found -> found.group(1))
             .toList();
     return Program.of(units).inModule(type.folder()).stream()
-        .flatMap(other -> CodeSite.in(other, CassandraCode::isForAll).stream())
+        .flatMap(other -> AstNodeContext.in(other, CassandraOperations::isForAll).stream())
         .map(site -> site.code().last().root(Kind.CALL).text())
         .findFirst()
         .or(() -> setting(units, type, "request.consistency"))
@@ -93,24 +98,24 @@ public final class ConsistencyLevelDetector extends FlowDetector {
         .findFirst();
   }
 
-  private static Optional<FoundFlow> pair(
+  private static Optional<CodeFlowMatch> pair(
       ParsedRepository units, JavaType type, List<Statement> table, String usual) {
     Function<Statement, String> level =
         one -> one.level().orElse(usual).toUpperCase(Locale.ROOT).replace('-', '_');
     // An unknown level comes first: it may be weaker than all others.
     Comparator<Statement> weakest =
-        Comparator.comparing(level.andThen(CassandraCode.LEVELS::indexOf));
+        Comparator.comparing(level.andThen(CassandraOperations.LEVELS::indexOf));
     Statement read = table.stream().filter(one -> !one.writes()).min(weakest).orElse(null);
     Statement write = table.stream().filter(one -> one.writes()).min(weakest).orElse(null);
     if (read == null || write == null) {
       return Optional.empty();
     }
     String row = "a row of " + read.shown();
-    FoundFlow flow = new FoundFlow(type.folder(), read.shown(), FlowKind.LEVELLED_READ);
+    CodeFlowMatch flow = new CodeFlowMatch(type.folder(), read.shown(), CodeFlowKind.LEVELLED_READ);
     flow.step(row + " is written", write.at()).step(row + " is read", read.at());
     for (Statement one : List.of(read, write)) {
       Attribute<String> of = one.writes() ? Attributes.WRITE_LEVEL : Attributes.READ_LEVEL;
-      if (CassandraCode.LEVELS.contains(level.apply(one))) {
+      if (CassandraOperations.LEVELS.contains(level.apply(one))) {
         flow.fact(of, level.apply(one), one.at());
       }
     }

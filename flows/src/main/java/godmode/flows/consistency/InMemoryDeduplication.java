@@ -6,13 +6,13 @@ import godmode.code.program.JavaType.Variable;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.code.values.BranchCondition;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.FrameworkAnnotations;
 import godmode.flows.TracedMethod;
-import godmode.flows.trace.Effect;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,15 +23,15 @@ import java.util.stream.Stream;
  * process the duplicate.
  */
 final class InMemoryDeduplication {
-  private static final LibraryNames NAMES = MemoryState.NAMES;
+  private static final LibraryNames NAMES = InMemoryUserState.NAMES;
   private static final Set<String> ASKING =
       Set.of("contains", "containsKey", "getIfPresent", "get", "add", "putIfAbsent");
 
   private InMemoryDeduplication() {}
 
-  static Optional<FoundFlow> in(TracedMethod method) {
+  static Optional<CodeFlowMatch> in(TracedMethod method) {
     JavaType type = method.type();
-    for (TracedEffect work : method.normalEffects(Effect::writes)) {
+    for (TracedSideEffect work : method.normalEffects(SideEffect::writes)) {
       for (BranchCondition choice : BranchCondition.before(method.body(), work.first().call())) {
         for (AstNode asked :
             choice.condition().all(code -> code.calls(ASKING) && !code.arguments().isEmpty())) {
@@ -40,10 +40,11 @@ final class InMemoryDeduplication {
                   .filter(field -> remembers(method, field, asked.part(1)));
           if (memory.isPresent()) {
             return Optional.of(
-                new FoundFlow(type, type.name() + "." + memory.get().name(), FlowKind.PROCESS_STATE)
+                new CodeFlowMatch(
+                        type, type.name() + "." + memory.get().name(), CodeFlowKind.PROCESS_STATE)
                     .step(method.name() + " skips what it has already seen", asked)
                     .step(type.name() + " remembers that in memory", memory.get().at())
-                    .fact(Attributes.HELD_IN, memory.get().type()));
+                    .fact(Attributes.LOCAL_STATE_HOLDER, memory.get().type()));
           }
         }
       }

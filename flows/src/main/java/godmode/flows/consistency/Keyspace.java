@@ -4,8 +4,8 @@ import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
-import godmode.flows.trace.CodeSite;
+import godmode.core.fact.SourceLocation;
+import godmode.flows.trace.AstNodeContext;
 import godmode.flows.trace.Program;
 import godmode.formats.ParsedRepository;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  *
  * @param copies the replication factor in each data center
  */
-record Keyspace(String name, List<Integer> copies, Place at) {
+record Keyspace(String name, List<Integer> copies, SourceLocation at) {
   private static final Pattern CREATED =
       Pattern.compile(
           "(?is)create\\s+keyspace\\s+(?:if\\s+not\\s+exists\\s+)?(\\S+)\\s+with\\s[^;{]*\\{([^}]*)}");
@@ -54,11 +54,12 @@ record Keyspace(String name, List<Integer> copies, Place at) {
               : file.text().orElse("");
       for (MatchResult created : CREATED.matcher(text).results().toList()) {
         int line = text.substring(0, created.start()).split("\n", -1).length;
-        found.add(of(created, new Place(file.path(), line, 1)));
+        found.add(of(created, new SourceLocation(file.path(), line, 1)));
       }
     }
     for (JavaType type : Program.of(units).types()) {
-      for (CodeSite site : CodeSite.in(type, code -> code.is(Kind.TEXT) || code.calls(SIMPLE))) {
+      for (AstNodeContext site :
+          AstNodeContext.in(type, code -> code.is(Kind.TEXT) || code.calls(SIMPLE))) {
         AstNode code = site.code();
         CREATED.matcher(code.text()).results().forEach(one -> found.add(of(one, code.at())));
         if (code.is(Kind.CALL)) {
@@ -70,7 +71,7 @@ record Keyspace(String name, List<Integer> copies, Place at) {
     return found;
   }
 
-  private static Keyspace of(MatchResult created, Place at) {
+  private static Keyspace of(MatchResult created, SourceLocation at) {
     return new Keyspace(
         created.group(1).replaceAll("[{}$\"\\\\]", ""), copies(created.group(2)), at);
   }

@@ -3,22 +3,22 @@ package godmode.flows.consistency;
 import com.google.auto.service.AutoService;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.OptimisticLocking;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
+import godmode.flows.trace.SideEffect;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds writes that depend on a value read from a replica. */
 @AutoService(Detector.class)
-public final class ReplicaReadDetector extends FlowDetector {
+public final class ReplicaReadDetector extends JavaCodeDetector {
   private static final Set<String> SECONDARY = Set.of("secondary", "secondaryPreferred", "nearest");
 
   public ReplicaReadDetector() {
@@ -27,7 +27,7 @@ public final class ReplicaReadDetector extends FlowDetector {
 
   /** Finds a write that takes such a value or is guarded by it. */
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return method
         .all(code -> code.is(Kind.LOCAL) && code.any(ReplicaReadDetector::asksReplica))
         .stream()
@@ -38,7 +38,7 @@ public final class ReplicaReadDetector extends FlowDetector {
   private static Stream<CallSite> basedOn(TracedMethod method, AstNode read) {
     Predicate<AstNode> value = code -> code.is(Kind.NAME, read.text());
     return method
-        .callSites(act -> act.has(Effect::changesDatabase))
+        .callSites(act -> act.has(SideEffect::changesDatabase))
         .filter(act -> act.call().any(value) || method.isDecidedBy(act.call(), value));
   }
 
@@ -51,15 +51,15 @@ public final class ReplicaReadDetector extends FlowDetector {
             && code.text().matches(".*(REPLICA|SLAVE).*"));
   }
 
-  private static FoundFlow flow(TracedMethod method, AstNode read, CallSite write) {
+  private static CodeFlowMatch flow(TracedMethod method, AstNode read, CallSite write) {
     boolean compared =
         OptimisticLocking.isVersioned(method.program(), write)
             || write.call().any(ReplicaReadDetector::compares);
     return method
-        .flow(FlowKind.REPLICA_READ, "{} reads " + read.text() + " from a replica", read)
+        .flow(CodeFlowKind.REPLICA_READ, "{} reads " + read.text() + " from a replica", read)
         .fact(Attributes.VALUE, read.text())
         .step("{} writes based on it", write.call())
-        .fact(Attributes.CHECKED_BY, compared ? "a version" : "nothing");
+        .fact(Attributes.CONFLICT_CHECK, compared ? "a version" : "nothing");
   }
 
   private static boolean compares(AstNode code) {

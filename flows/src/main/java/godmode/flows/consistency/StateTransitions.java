@@ -3,8 +3,8 @@ package godmode.flows.consistency;
 import godmode.code.libraries.LibraryNames;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
+import godmode.flows.EntityTracker;
 import godmode.flows.PropertyAccess;
-import godmode.flows.StoredRows;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.TypeReference;
 import godmode.formats.ParsedRepository;
@@ -52,7 +52,7 @@ final class StateTransitions {
 
   /** Whether it sets the initial state of a new row. */
   private static boolean isCreated(TracedMethod method, PropertyAccess set) {
-    return StoredRows.isConstructed(method.values().resolved(set.object()))
+    return EntityTracker.isConstructed(method.values().resolved(set.object()))
         && method.all(code -> code.is(Kind.CALL) && code.text().startsWith("update")).stream()
             .noneMatch(call -> call.mentions(set.variable()));
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Finds IDs made of a timestamp and a few random digits, which eventually collide across instances.
  */
 final class TimestampId {
-  private static final LibraryNames NAMES = ClockDetector.NAMES;
+  private static final LibraryNames NAMES = WallClockDetector.NAMES;
 
   /** This many distinct IDs per second are enough. */
   private static final double PER_SECOND_MAX = 1e7;
@@ -22,7 +22,7 @@ final class TimestampId {
 
   /** The clock reading in a method that generates IDs for others. */
   static Optional<AstNode> in(TracedMethod method) {
-    List<AstNode> clocks = method.all(ClockDetector::isClock);
+    List<AstNode> clocks = method.all(WallClockDetector::isClock);
     boolean makes =
         NAMES.matches("making", method.method().name())
             && method.method().result().matches("String|[lL]ong");
@@ -35,7 +35,7 @@ final class TimestampId {
    * another shop.
    */
   static boolean is(AstNode value) {
-    return value.any(ClockDetector::isClock)
+    return value.any(WallClockDetector::isClock)
         && isScarce(value)
         && value.all(code -> code.is(Kind.BINARY, Kind.TEXT)).stream()
             .flatMap(joined -> joined.parts().stream())

@@ -4,16 +4,16 @@ import com.google.auto.service.AutoService;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
-import godmode.core.evidence.Platform;
+import godmode.core.evidence.SourceFileKind;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.app.modules.Modules;
@@ -37,15 +37,17 @@ public final class WriteConcernDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (Module module : Modules.of(units).startable()) {
       Optional<AstNode> set = setForAll(Program.of(units).inModule(module.folder()));
       String copies = COPIES.get(set.map(call -> call.last().text()).orElse(""));
       if (copies != null) {
-        Place at = set.orElseThrow().at();
+        SourceLocation at = set.orElseThrow().at();
         List<ObservedValue<?>> facts =
             List.of(ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, copies, at));
-        sink.of(id(), new Evidence.Source(module.id(), Platform.APPLICATION, Environment.DEFAULT))
+        sink.of(
+                id(),
+                new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT))
             .inferred(
                 new Claim.ConnectionSeen(
                     module.id(), "tech:mongodb", ConnectionKind.DATA, "mongodb", facts),

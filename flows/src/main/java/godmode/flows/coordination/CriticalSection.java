@@ -1,11 +1,11 @@
 package godmode.flows.coordination;
 
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.fact.Attributes;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param words as a verb and its object
  * @param event empty if unknown
  */
-record CriticalSection(String words, List<FlowStep> steps, Optional<TracedEffect> event) {
+record CriticalSection(String words, List<CodeFlowStep> steps, Optional<TracedSideEffect> event) {
   private static final Set<String> RUNNING =
       Set.of("proceed", "call", "apply", "execute", "supply", "accept", "run");
   private static final Pattern GIVEN =
@@ -44,10 +44,12 @@ record CriticalSection(String words, List<FlowStep> steps, Optional<TracedEffect
 
   static CriticalSection of(TracedMethod in, String words, CallSite act) {
     return new CriticalSection(
-        words, List.of(new FlowStep(in.name() + " " + words, act.call().at())), Optional.empty());
+        words,
+        List.of(new CodeFlowStep(in.name() + " " + words, act.call().at())),
+        Optional.empty());
   }
 
-  FoundFlow addTo(FoundFlow flow) {
+  CodeFlowMatch addTo(CodeFlowMatch flow) {
     return flow.steps(steps).fact(Attributes.EFFECT, words);
   }
 }

@@ -3,13 +3,13 @@ package godmode.flows.coordination;
 import godmode.code.libraries.LibraryNames;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
+import godmode.flows.EntityTracker;
 import godmode.flows.OptimisticLocking;
-import godmode.flows.StoredRows;
 import godmode.flows.TracedMethod;
 import godmode.flows.calls.ReadOnlyRequests;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -21,7 +21,7 @@ final class IdempotentTasks {
   private IdempotentTasks() {}
 
   /** Whether it is harmless for every instance to have an effect of a job. */
-  static boolean areHarmless(TracedMethod job, TracedEffect event) {
+  static boolean areHarmless(TracedMethod job, TracedSideEffect event) {
     return isRepeatable(job, event)
         || isOwn(job, event)
         || isMadeUp(job)
@@ -29,10 +29,10 @@ final class IdempotentTasks {
   }
 
   /** Whether a second run changes nothing more, or detects the first. */
-  private static boolean isRepeatable(TracedMethod job, TracedEffect event) {
+  private static boolean isRepeatable(TracedMethod job, TracedSideEffect event) {
     Pattern deleting = WORDS.pattern("deleting");
     AstNode call = event.callSite().call();
-    if (!event.effect().is(Effect.Kind.DATABASE)) {
+    if (!event.effect().is(SideEffect.Kind.DATABASE)) {
       return (event.effect().changesRemote() && call.calls(deleting))
           || event.callSite().statement().any(code -> code.calls("messageId"));
     }
@@ -52,8 +52,8 @@ final class IdempotentTasks {
   }
 
   /** {@code if (!orders.existsById(id)) orders.save(order)}: a key may refuse the second row. */
-  private static boolean isLookedFor(TracedMethod in, TracedEffect write) {
-    Predicate<Effect> asks =
+  private static boolean isLookedFor(TracedMethod in, TracedSideEffect write) {
+    Predicate<SideEffect> asks =
         effect -> !effect.writes() && effect.target().equals(write.effect().target());
     return in.isDecidedBy(
         write.callSite().call(),
@@ -64,8 +64,8 @@ final class IdempotentTasks {
    * Whether the effect is per instance: a heartbeat, a login, a subscription, or work on a local
    * source.
    */
-  private static boolean isOwn(TracedMethod job, TracedEffect event) {
-    Effect effect = event.effect();
+  private static boolean isOwn(TracedMethod job, TracedSideEffect event) {
+    SideEffect effect = event.effect();
     List<TracedMethod> path = job.path(event);
     List<String> names = path.stream().map(on -> on.method().name()).toList();
     // A scheduled method polls once per tick, even if it is named watch.
@@ -85,6 +85,8 @@ final class IdempotentTasks {
   /** Whether a job generates the data that it writes, for a demo or load test. */
   private static boolean isMadeUp(TracedMethod job) {
     return job.any(code -> code.is(Kind.CALL) && WORDS.matches("chance", code.receiver().name()))
-        && job.tracedEffects().stream().map(TracedEffect::effect).noneMatch(StoredRows::reads);
+        && job.tracedEffects().stream()
+            .map(TracedSideEffect::effect)
+            .noneMatch(EntityTracker::reads);
   }
 }

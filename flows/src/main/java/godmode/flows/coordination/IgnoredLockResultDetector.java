@@ -3,11 +3,11 @@ package godmode.flows.coordination;
 import com.google.auto.service.AutoService;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.SwallowedExceptions;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Finds lock attempts after which the method continues even if the lock was not acquired. */
 @AutoService(Detector.class)
-public final class IgnoredLockResultDetector extends FlowDetector {
+public final class IgnoredLockResultDetector extends JavaCodeDetector {
   /** Calls that do not count as work: a short wait, or releasing the lock. */
   private static final Set<String> IDLE =
       Set.of("sleep", "interrupt", "unlock", "forceUnlock", "release");
@@ -34,7 +34,7 @@ public final class IgnoredLockResultDetector extends FlowDetector {
   private record LockAttempt(DistributedLock lock, Optional<CallSite> released) {}
 
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return method.callSites().stream()
         .flatMap(act -> tried(method, act).stream())
         .filter(IgnoredLockResultDetector::isIgnored)
@@ -116,14 +116,14 @@ public final class IgnoredLockResultDetector extends FlowDetector {
     };
   }
 
-  private static Optional<FoundFlow> flow(LockAttempt tried) {
+  private static Optional<CodeFlowMatch> flow(LockAttempt tried) {
     DistributedLock lock = tried.lock();
     AstNode call = lock.taken().call();
-    FoundFlow flow =
-        lock.in().flow(FlowKind.REFUSED_LOCK, "{} tries to acquire " + lock.name(), call);
+    CodeFlowMatch flow =
+        lock.in().flow(CodeFlowKind.REFUSED_LOCK, "{} tries to acquire " + lock.name(), call);
     flow.fact(Attributes.LOCK, lock.name());
     return CriticalSection.behind(lock.in(), lock.taken(), tried.released())
         .or(() -> tried.released().map(act -> CriticalSection.of(lock.in(), "releases it", act)))
-        .map(work -> work.addTo(flow).fact(Attributes.CHECKED_BY, "nothing", call.at()));
+        .map(work -> work.addTo(flow).fact(Attributes.CONFLICT_CHECK, "nothing", call.at()));
   }
 }

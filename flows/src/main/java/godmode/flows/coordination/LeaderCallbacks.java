@@ -4,11 +4,11 @@ import godmode.code.program.JavaType;
 import godmode.code.program.JavaType.Method;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.SwallowedExceptions;
-import godmode.flows.trace.CodeSite;
+import godmode.flows.trace.AstNodeContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,12 +38,12 @@ record LeaderCallbacks(JavaType type, String name) {
           "(?i).*(interrupt|cancel|stop|shutdown|close|relinquish|release|exit|abdicate).*");
 
   /** What a type, or a listener that it makes, does when leadership is lost. */
-  static Stream<FoundFlow> in(JavaType type) {
+  static Stream<CodeFlowMatch> in(JavaType type) {
     if (Stream.concat(type.imports().values().stream(), type.wildcards().stream())
         .noneMatch(imported -> imported.contains("leader") || imported.contains("Leader"))) {
       return Stream.empty();
     }
-    List<FoundFlow> found = new ArrayList<>();
+    List<CodeFlowMatch> found = new ArrayList<>();
     LeaderCallbacks own = new LeaderCallbacks(type, type.name());
     if (type.supertypes().contains("LeaderSelectorListener")) {
       type.methods("stateChanged").stream()
@@ -54,22 +54,23 @@ record LeaderCallbacks(JavaType type, String name) {
     if (!type.any(code -> code.calls("hasLeadership"))) {
       own.listener(callback -> type.methods(callback).stream().map(Method::body))
           .forEach(found::add);
-      for (CodeSite site : CodeSite.in(type, code -> code.is(Kind.NEW) || code.calls("run"))) {
+      for (AstNodeContext site :
+          AstNodeContext.in(type, code -> code.is(Kind.NEW) || code.calls("run"))) {
         new LeaderCallbacks(type, site.name()).given(site.code()).forEach(found::add);
       }
     }
     return found.stream();
   }
 
-  private FoundFlow suspension(Method changed) {
+  private CodeFlowMatch suspension(Method changed) {
     boolean resigns = changed.body().any(code -> code.is(Kind.THROW) || code.calls(RESIGNING));
-    return new FoundFlow(type, name, FlowKind.LEADERSHIP_LOSS)
+    return new CodeFlowMatch(type, name, CodeFlowKind.LEADERSHIP_LOSS)
         .step("{} is notified of a connection change", changed.at())
-        .fact(Attributes.ON_LOSS, resigns ? "it releases leadership" : "nothing");
+        .fact(Attributes.ON_LEADERSHIP_LOSS, resigns ? "it releases leadership" : "nothing");
   }
 
   /** An anonymous listener, or the two functions that the elector of Kubernetes is given. */
-  private Stream<FoundFlow> given(AstNode code) {
+  private Stream<CodeFlowMatch> given(AstNode code) {
     List<AstNode> functions = code.parts(Kind.LAMBDA);
     return functions.size() > 1 && (code.is(Kind.CALL) || code.type().startsWith("Leader"))
         ? pair(functions.get(0).last(), functions.get(1).last())
@@ -80,8 +81,8 @@ record LeaderCallbacks(JavaType type, String name) {
                     .map(AstNode::last));
   }
 
-  private Stream<FoundFlow> listener(Function<String, Stream<AstNode>> bodies) {
-    List<FoundFlow> found = new ArrayList<>();
+  private Stream<CodeFlowMatch> listener(Function<String, Stream<AstNode>> bodies) {
+    List<CodeFlowMatch> found = new ArrayList<>();
     bodies.apply("takeLeadership").flatMap(this::interrupted).forEach(found::add);
     for (List<String> names : PAIRS) {
       bodies
@@ -93,7 +94,7 @@ record LeaderCallbacks(JavaType type, String name) {
   }
 
   /** Work that one function begins, while the other one only logs. */
-  private Stream<FoundFlow> pair(AstNode gained, AstNode lost) {
+  private Stream<CodeFlowMatch> pair(AstNode gained, AstNode lost) {
     boolean idle =
         lost.is(Kind.BLOCK)
             ? lost.parts().stream().allMatch(SwallowedExceptions::logs)
@@ -108,7 +109,7 @@ record LeaderCallbacks(JavaType type, String name) {
    * Work that is stopped after a wait, but not if the wait is interrupted, which is how leadership
    * is lost.
    */
-  private Stream<FoundFlow> interrupted(AstNode body) {
+  private Stream<CodeFlowMatch> interrupted(AstNode body) {
     Predicate<AstNode> ends = code -> code.calls(ENDING);
     Optional<AstNode> begun = body.first(code -> code.calls(BEGINNING));
     return begun
@@ -124,10 +125,10 @@ record LeaderCallbacks(JavaType type, String name) {
         || (code.is(Kind.CATCH) && code.type().matches(".*(Interrupted|\\bException|Throwable).*"));
   }
 
-  private FoundFlow continued(AstNode begun, AstNode passed) {
-    return new FoundFlow(type, name, FlowKind.LEADERSHIP_LOSS)
+  private CodeFlowMatch continued(AstNode begun, AstNode passed) {
+    return new CodeFlowMatch(type, name, CodeFlowKind.LEADERSHIP_LOSS)
         .step("{} starts leader tasks", begun)
         .step("{} does not stop them when leadership is lost", passed)
-        .fact(Attributes.ON_LOSS, "its work continues");
+        .fact(Attributes.ON_LEADERSHIP_LOSS, "its work continues");
   }
 }

@@ -4,11 +4,11 @@ import com.google.auto.service.AutoService;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Finds distributed locks, their expiry, and whether only the holder can release them. */
 @AutoService(Detector.class)
-public final class LockDetector extends FlowDetector {
+public final class LockDetector extends JavaCodeDetector {
   private static final Pattern FENCING = Pattern.compile("(?i).*(fenc|andGetToken).*");
 
   public LockDetector() {
@@ -27,8 +27,8 @@ public final class LockDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
-    Stream<FoundFlow> taken =
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    Stream<CodeFlowMatch> taken =
         DistributedLock.in(method)
             .filter(lock -> !lock.lease().isEmpty() && protects(lock) && !lock.isMarker())
             .limit(1)
@@ -62,7 +62,7 @@ public final class LockDetector extends FlowDetector {
         || CriticalSection.behind(in, lock.taken(), Optional.empty()).isPresent();
   }
 
-  private static FoundFlow section(DistributedLock lock) {
+  private static CodeFlowMatch section(DistributedLock lock) {
     JavaType type = lock.in().type();
     boolean fenced =
         type.any(code -> code.calls(FENCING))
@@ -73,19 +73,19 @@ public final class LockDetector extends FlowDetector {
             && type.imports("org.apache.curator.framework.state.");
     String token = fenced ? "a fencing token" : watched ? "its connection state" : "none";
     return lock.in()
-        .flow(FlowKind.LOCKED_SECTION, "{} takes " + lock.name(), lock.taken().call())
+        .flow(CodeFlowKind.LOCKED_SECTION, "{} takes " + lock.name(), lock.taken().call())
         .fact(Attributes.LOCK, lock.name())
         .fact(Attributes.LEASE, lock.lease())
         .fact(Attributes.TOKEN, token);
   }
 
   /** Finds a key that is deleted without checking its owner. */
-  private static Stream<FoundFlow> release(TracedMethod method, CallSite delete) {
+  private static Stream<CodeFlowMatch> release(TracedMethod method, CallSite delete) {
     Predicate<CallSite> looks =
         act -> act.call().text().startsWith("get") && RedisLockKeys.sharesKey(act, delete);
     return RedisLockKeys.taking(method, delete).filter(set -> !method.anyCallSite(looks)).stream()
-        .map(set -> method.flow(FlowKind.LOCK_RELEASE, "{} acquires the lock", set))
+        .map(set -> method.flow(CodeFlowKind.LOCK_RELEASE, "{} acquires the lock", set))
         .map(flow -> flow.step("{} deletes the lock", delete.call()))
-        .map(flow -> flow.fact(Attributes.RELEASED, "by anybody"));
+        .map(flow -> flow.fact(Attributes.LOCK_RELEASE, "by anybody"));
   }
 }

@@ -6,7 +6,7 @@ import godmode.code.program.JavaType.Method;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.flows.FrameworkAnnotations;
 import godmode.flows.MutualExclusion.Guard;
 import godmode.flows.TracedMethod;
@@ -83,7 +83,7 @@ final class QuartzJobs {
   }
 
   /** The location of the setting or code that enables clustering. */
-  private static Optional<Place> clustered(ParsedRepository units, List<JavaType> users) {
+  private static Optional<SourceLocation> clustered(ParsedRepository units, List<JavaType> users) {
     Set<String> code = users.stream().map(type -> type.at().file()).collect(Collectors.toSet());
     for (SourceFile file : units.files().ending("java", "properties", "yaml", "yml")) {
       boolean tells = code.contains(file.path()) || SETTINGS.matcher(file.name()).matches();
@@ -91,7 +91,8 @@ final class QuartzJobs {
       Matcher says = CLUSTERED.matcher(text);
       if (says.find()) {
         return Optional.of(
-            new Place(file.path(), (int) text.substring(0, says.end()).lines().count(), 1));
+            new SourceLocation(
+                file.path(), (int) text.substring(0, says.end()).lines().count(), 1));
       }
     }
     return Optional.empty();

@@ -3,23 +3,23 @@ package godmode.flows.coordination;
 import com.google.auto.service.AutoService;
 import godmode.code.program.AnnotationUse;
 import godmode.code.program.JavaType;
-import godmode.core.evidence.FlowKind;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.ConfiguredValues;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
 import godmode.flows.FrameworkAnnotations;
+import godmode.flows.IdempotentWriteBackCheck;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.MutualExclusion;
 import godmode.flows.MutualExclusion.Guard;
 import godmode.flows.ScheduledTasks;
 import godmode.flows.TracedMethod;
-import godmode.flows.WriteBack;
 import godmode.flows.trace.CallSite;
 import godmode.flows.trace.Program;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.TracedSideEffect;
 import godmode.formats.ParsedRepository;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * them.
  */
 @AutoService(Detector.class)
-public final class ScheduledWorkDetector extends FlowDetector {
+public final class ScheduledWorkDetector extends JavaCodeDetector {
   private static final Set<String> OFF = Set.of("-", "off", "disabled");
   private static final int CALLS_MAX = 4;
 
@@ -40,9 +40,9 @@ public final class ScheduledWorkDetector extends FlowDetector {
   }
 
   @Override
-  protected Stream<FoundFlow> find(ParsedRepository units) {
+  protected Stream<CodeFlowMatch> find(ParsedRepository units) {
     QuartzJobs quartz = new QuartzJobs(units);
-    Stream<FoundFlow> pooled =
+    Stream<CodeFlowMatch> pooled =
         ScheduledTasks.of(units).starts().stream()
             .filter(
                 start ->
@@ -52,16 +52,17 @@ public final class ScheduledWorkDetector extends FlowDetector {
   }
 
   /** The tasks that an executor repeats: the methods passed to it, and inline code. */
-  private static Stream<FoundFlow> pooled(TracedMethod method, ScheduledTasks.Registration start) {
-    Place at = start.call().at();
-    Stream<TracedEffect> inline =
+  private static Stream<CodeFlowMatch> pooled(
+      TracedMethod method, ScheduledTasks.Registration start) {
+    SourceLocation at = start.call().at();
+    Stream<TracedSideEffect> inline =
         method.tracedEffects(one -> one.path().size() == 1 && start.repeats(one.first()));
     return Stream.concat(
         work(method, inline, at, Optional.empty()),
         start.tasks().stream().flatMap(task -> work(method.other(task), at, Optional.empty())));
   }
 
-  private static Stream<FoundFlow> find(TracedMethod method, QuartzJobs quartz) {
+  private static Stream<CodeFlowMatch> find(TracedMethod method, QuartzJobs quartz) {
     Optional<AnnotationUse> clock = clock(method);
     if (clock.isPresent()) {
       // Quarkus runs its own schedules by Quartz, where that is there.
@@ -72,14 +73,14 @@ public final class ScheduledWorkDetector extends FlowDetector {
     if (start.isEmpty()) {
       return Stream.empty();
     }
-    Place at = method.method().at();
-    Optional<FlowStep> named = reflection(method, CALLS_MAX).findFirst();
+    SourceLocation at = method.method().at();
+    Optional<CodeFlowStep> named = reflection(method, CALLS_MAX).findFirst();
     if (named.isEmpty()) {
       return work(method, at, quartz.store());
     }
-    FoundFlow flow =
+    CodeFlowMatch flow =
         method
-            .flow(FlowKind.SCHEDULED_WORK)
+            .flow(CodeFlowKind.SCHEDULED_WORK)
             .step(start.get().name() + " schedules it on every instance", start.get().method().at())
             .step("a schedule starts {}", at)
             .step(named.get())
@@ -118,30 +119,36 @@ public final class ScheduledWorkDetector extends FlowDetector {
   }
 
   /** Where a job runs whatever method a row of a table names. */
-  private static Stream<FlowStep> reflection(TracedMethod method, int calls) {
+  private static Stream<CodeFlowStep> reflection(TracedMethod method, int calls) {
     return method.callSites().stream().flatMap(act -> reflection(method, act, calls));
   }
 
-  private static Stream<FlowStep> reflection(TracedMethod in, CallSite act, int calls) {
+  private static Stream<CodeFlowStep> reflection(TracedMethod in, CallSite act, int calls) {
     return act.call().calls("invoke") && act.on().equals("Method")
-        ? Stream.of(new FlowStep(in.name() + " runs the method that a row names", act.call().at()))
+        ? Stream.of(
+            new CodeFlowStep(in.name() + " runs the method that a row names", act.call().at()))
         : in.targets(act).filter(any -> calls > 0).flatMap(next -> reflection(next, calls - 1));
   }
 
-  private static Stream<FoundFlow> work(TracedMethod job, Place clock, Optional<Guard> store) {
+  private static Stream<CodeFlowMatch> work(
+      TracedMethod job, SourceLocation clock, Optional<Guard> store) {
     // A scheduled method often only delegates to the method that does the work.
-    List<TracedEffect> distant = job.distantEffects();
+    List<TracedSideEffect> distant = job.distantEffects();
     return work(job, Stream.concat(job.tracedEffects().stream(), distant.stream()), clock, store);
   }
 
   /** The first effect of a job that a second run repeats. */
-  private static Stream<FoundFlow> work(
-      TracedMethod job, Stream<TracedEffect> events, Place clock, Optional<Guard> store) {
-    for (TracedEffect event : events.toList()) {
+  private static Stream<CodeFlowMatch> work(
+      TracedMethod job,
+      Stream<TracedSideEffect> events,
+      SourceLocation clock,
+      Optional<Guard> store) {
+    for (TracedSideEffect event : events.toList()) {
       if (event.effect().writes() && !IdempotentTasks.areHarmless(job, event)) {
         Optional<Guard> guard = store.or(() -> MutualExclusion.of(job, event));
-        if (guard.isPresent() || !WriteBack.isWriteBack(job, event)) {
-          FoundFlow flow = job.flow(FlowKind.SCHEDULED_WORK).step("a schedule starts {}", clock);
+        if (guard.isPresent() || !IdempotentWriteBackCheck.isWriteBack(job, event)) {
+          CodeFlowMatch flow =
+              job.flow(CodeFlowKind.SCHEDULED_WORK).step("a schedule starts {}", clock);
           flow.steps(event.steps()).fact(Attributes.EFFECT, event.effect().description());
           return Stream.of(guarded(flow, job, guard));
         }
@@ -150,7 +157,8 @@ public final class ScheduledWorkDetector extends FlowDetector {
     return Stream.empty();
   }
 
-  private static FoundFlow guarded(FoundFlow flow, TracedMethod job, Optional<Guard> found) {
+  private static CodeFlowMatch guarded(
+      CodeFlowMatch flow, TracedMethod job, Optional<Guard> found) {
     Guard lacking =
         job.method()
             .annotation("SchedulerLock")

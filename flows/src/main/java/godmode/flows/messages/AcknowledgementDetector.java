@@ -5,15 +5,15 @@ import godmode.code.libraries.LibraryNames;
 import godmode.code.program.AnnotationUse;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.MessageListeners;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,20 +23,20 @@ import java.util.stream.Stream;
 
 /** Detects when code acknowledges a message: before processing, after it, or unconditionally. */
 @AutoService(Detector.class)
-public final class AcknowledgementDetector extends FlowDetector {
-  private static final LibraryNames NAMES = MessageQueries.NAMES;
+public final class AcknowledgementDetector extends JavaCodeDetector {
+  private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
 
   public AcknowledgementDetector() {
     super("java-acknowledgements");
   }
 
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
     List<CallSite> acks = method.callSites(AcknowledgementDetector::acknowledges).toList();
     if (acks.isEmpty()) {
       return Stream.empty();
     }
-    FoundFlow flow = method.flow(FlowKind.ACKNOWLEDGEMENT);
+    CodeFlowMatch flow = method.flow(CodeFlowKind.ACKNOWLEDGEMENT);
     Optional<AnnotationUse> listener = MessageListeners.of(method.type(), method.method());
     if (listener.isPresent()) {
       flow.steps(MessageListeners.arrival(method, listener.get()));
@@ -63,16 +63,18 @@ public final class AcknowledgementDetector extends FlowDetector {
         .or(() -> Optional.of(method.body()).filter(unused -> given));
   }
 
-  private static FoundFlow when(
-      TracedMethod method, AstNode handling, List<CallSite> acks, FoundFlow flow) {
+  private static CodeFlowMatch when(
+      TracedMethod method, AstNode handling, List<CallSite> acks, CodeFlowMatch flow) {
     CallSite ack = acks.get(0);
-    List<TracedEffect> work =
-        MessageQueries.work(method).stream()
+    List<TracedSideEffect> work =
+        MessagingAnalysisHelpers.work(method).stream()
             .filter(event -> handling.has(event.first().call()))
             .toList();
     Set<AstNode> answers = acks.stream().map(CallSite::call).collect(Collectors.toSet());
     Optional<AstNode> anyway =
-        work.stream().findFirst().flatMap(first -> CaughtFailure.answer(first, answers::contains));
+        work.stream()
+            .findFirst()
+            .flatMap(first -> CatchingTryBlock.answer(first, answers::contains));
     if (anyway.isPresent()) {
       return flow.step("{} acknowledges it after a failure as well", anyway.get())
           .fact(Attributes.ACKNOWLEDGED, "always");
@@ -81,8 +83,10 @@ public final class AcknowledgementDetector extends FlowDetector {
     List<Optional<AstNode>> unheard =
         work.stream()
             .filter(event -> method.isBefore(event.first(), ack))
-            .map(event -> CaughtFailure.of(event).filter(kept -> kept.depth() > 0 && kept.quiet()))
-            .map(kept -> kept.flatMap(CaughtFailure::onlyLogged))
+            .map(
+                event ->
+                    CatchingTryBlock.of(event).filter(kept -> kept.depth() > 0 && kept.quiet()))
+            .map(kept -> kept.flatMap(CatchingTryBlock::onlyLogged))
             .toList();
     if (!unheard.isEmpty() && !unheard.contains(Optional.empty())) {
       return flow.step("failures are only logged", unheard.get(0).orElseThrow())
@@ -98,9 +102,9 @@ public final class AcknowledgementDetector extends FlowDetector {
     boolean certain =
         !ack.is(CallSite.Context.HANDLER)
             && handling.ancestors(ack.call()).stream().noneMatch(outer -> outer.is(Kind.IF));
-    Optional<TracedEffect> late =
+    Optional<TracedSideEffect> late =
         work.stream().filter(event -> certain && method.isBefore(ack, event.first())).findFirst();
     return flow.fact(Attributes.ACKNOWLEDGED, late.isPresent() ? "before" : "after")
-        .steps(late.map(TracedEffect::steps).orElse(List.of()));
+        .steps(late.map(TracedSideEffect::steps).orElse(List.of()));
   }
 }

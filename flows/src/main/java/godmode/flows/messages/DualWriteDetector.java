@@ -5,40 +5,41 @@ import godmode.code.libraries.LibraryNames;
 import godmode.code.program.JavaType.Method;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.evidence.FlowKind;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
 import godmode.flows.CallBranches;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
 import godmode.flows.FrameworkAnnotations;
-import godmode.flows.SharedValues;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.SharedValueAnalysis;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds units of work that change a database and send a message. */
 @AutoService(Detector.class)
-public final class DualWriteDetector extends FlowDetector {
-  private static final LibraryNames NAMES = MessageQueries.NAMES;
+public final class DualWriteDetector extends JavaCodeDetector {
+  private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
 
   public DualWriteDetector() {
     super("java-dual-writes");
   }
 
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
-    List<TracedEffect> sends = method.normalEffects(effect -> effect.is(Effect.Kind.PUBLISH));
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    List<TracedSideEffect> sends =
+        method.normalEffects(effect -> effect.is(SideEffect.Kind.PUBLISH));
     if (sends.isEmpty() || FrameworkAnnotations.isStartup(method.type(), method.method())) {
       return Stream.empty();
     }
-    List<TracedEffect> writes =
-        method.normalEffects(Effect::changesDatabase).stream()
+    List<TracedSideEffect> writes =
+        method.normalEffects(SideEffect::changesDatabase).stream()
             .filter(write -> isHalf(method, write))
             .toList();
     return sends.stream()
@@ -50,16 +51,16 @@ public final class DualWriteDetector extends FlowDetector {
   }
 
   /** Excludes audit logs and writes that the next lookup repeats: {@code getOrCreate(key)}. */
-  private static boolean isHalf(TracedMethod method, TracedEffect write) {
+  private static boolean isHalf(TracedMethod method, TracedSideEffect write) {
     return !NAMES.matches("audits", write.effect().target())
         && method.path(write).stream()
             .skip(1)
             .filter(on -> on.method().name().matches("(get|find|fetch|load)([A-Z].*)?"))
-            .allMatch(on -> on.has(Effect.Kind.PUBLISH));
+            .allMatch(on -> on.has(SideEffect.Kind.PUBLISH));
   }
 
   /** A caller that waits for a reply notices its absence and retries. */
-  private static boolean isReply(TracedMethod method, TracedEffect send) {
+  private static boolean isReply(TracedMethod method, TracedSideEffect send) {
     return method.callChain(send).stream()
         .anyMatch(call -> call.in().dependsOnValue(call.code(), code -> code.calls("getReplyTo")));
   }
@@ -69,15 +70,16 @@ public final class DualWriteDetector extends FlowDetector {
    * reported itself.
    */
   private static Optional<OutboxRelays> nearest(
-      TracedMethod method, List<TracedEffect> writes, TracedEffect send) {
+      TracedMethod method, List<TracedSideEffect> writes, TracedSideEffect send) {
     if (writes.stream().anyMatch(write -> write.first().equals(send.first()))) {
       return Optional.empty();
     }
-    List<TracedEffect> together =
+    List<TracedSideEffect> together =
         writes.stream()
             .filter(write -> !areApart(method.method(), write.first(), send.first()))
             .filter(
-                write -> new SharedValues(method).link(write.first().call(), send.first().call()))
+                write ->
+                    new SharedValueAnalysis(method).link(write.first().call(), send.first().call()))
             .toList();
     return together.stream()
         .filter(write -> method.isBefore(write.first(), send.first()))
@@ -101,23 +103,23 @@ public final class DualWriteDetector extends FlowDetector {
   }
 
   /** An outbox at one send call fixes all methods that send through it. */
-  private static FoundFlow flow(OutboxRelays pair) {
+  private static CodeFlowMatch flow(OutboxRelays pair) {
     TracedMethod method = pair.method();
     String written = pair.write().effect().target();
-    TracedEffect send = pair.send();
+    TracedSideEffect send = pair.send();
     boolean outbox = pair.isOutbox();
     String begins = method.inTransaction() ? "{} begins a transaction" : "{} begins";
-    FoundFlow flow =
+    CodeFlowMatch flow =
         method
-            .flow(FlowKind.DUAL_WRITE)
+            .flow(CodeFlowKind.DUAL_WRITE)
             .step(begins, method.method().at())
             .steps(pair.write().steps())
-            .fact(Attributes.WRITTEN, written)
+            .fact(Attributes.WRITTEN_TYPE, written)
             .steps(send.steps())
-            .fact(Attributes.SENT_WITH, send.effect().target())
+            .fact(Attributes.MESSAGE_CLIENT, send.effect().target())
             .fact(Attributes.OUTBOX, outbox, method.method().at());
     String same = method.name() + " writes " + written + " and sends the same way";
-    FlowStep inShort = new FlowStep(same, send.first().call().at());
+    CodeFlowStep inShort = new CodeFlowStep(same, send.first().call().at());
     return outbox
         ? flow
         : flow.groupedBy(List.of(method.type().folder(), send.callSite().call()), inShort);

@@ -115,7 +115,7 @@ record ListenerErrorPolicies(TracedMethod method, AnnotationUse listener) {
   }
 
   private boolean says(String meaning) {
-    return names().stream().anyMatch(name -> MessageQueries.NAMES.matches(meaning, name));
+    return names().stream().anyMatch(name -> MessagingAnalysisHelpers.NAMES.matches(meaning, name));
   }
 
   /** The names and texts in each module that has listeners, read once. */

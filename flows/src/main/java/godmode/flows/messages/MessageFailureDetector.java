@@ -2,16 +2,16 @@ package godmode.flows.messages;
 
 import com.google.auto.service.AutoService;
 import godmode.code.program.AnnotationUse;
-import godmode.core.evidence.FlowKind;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
-import godmode.flows.FlowDetector;
-import godmode.flows.FoundFlow;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
 import godmode.flows.MessageListeners;
 import godmode.flows.TracedMethod;
-import godmode.flows.trace.Effect;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,47 +19,47 @@ import java.util.stream.Stream;
 
 /** Follows the messages that a listener cannot handle. */
 @AutoService(Detector.class)
-public final class MessageFailureDetector extends FlowDetector {
+public final class MessageFailureDetector extends JavaCodeDetector {
   public MessageFailureDetector() {
     super("java-message-failures");
   }
 
   @Override
-  protected Stream<FoundFlow> find(TracedMethod method) {
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return MessageListeners.of(method).flatMap(listener -> follow(method, listener)).stream();
   }
 
   /** A failure in a future or stream surfaces where it is subscribed to. */
-  private static boolean failsElsewhere(TracedMethod method, TracedEffect work) {
+  private static boolean failsElsewhere(TracedMethod method, TracedSideEffect work) {
     return work.path().stream()
-            .anyMatch(on -> MessageQueries.NAMES.matches("later", on.member().result()))
+            .anyMatch(on -> MessagingAnalysisHelpers.NAMES.matches("later", on.member().result()))
         || method.any(code -> code.calls("subscribe"));
   }
 
-  private static Optional<FoundFlow> follow(TracedMethod method, AnnotationUse listener) {
-    TracedEffect work =
-        MessageQueries.work(method).stream()
-            .filter(event -> !event.effect().is(Effect.Kind.PUBLISH))
+  private static Optional<CodeFlowMatch> follow(TracedMethod method, AnnotationUse listener) {
+    TracedSideEffect work =
+        MessagingAnalysisHelpers.work(method).stream()
+            .filter(event -> !event.effect().is(SideEffect.Kind.PUBLISH))
             .findFirst()
             .orElse(null);
     if (work == null || failsElsewhere(method, work)) {
       return Optional.empty();
     }
-    boolean own = MessageQueries.decidesItself(method);
-    Optional<CaughtFailure> kept = CaughtFailure.of(work);
+    boolean own = MessagingAnalysisHelpers.decidesItself(method);
+    Optional<CatchingTryBlock> kept = CatchingTryBlock.of(work);
     if (kept.isPresent()) {
       return own || kept.get().onlyLogged().isEmpty()
           ? Optional.empty()
           : swallowed(method, listener);
     }
-    String from = MessageQueries.NAMES.table("containers").get(listener.name());
+    String from = MessagingAnalysisHelpers.NAMES.table("containers").get(listener.name());
     if (from == null
         || !(from.isEmpty() || method.type().imports(from))
         || (own && !listener.name().equals("KafkaListener"))) {
       return Optional.empty();
     }
-    FlowStep start = new FlowStep("a message starts " + method.name(), listener.at());
-    FoundFlow flow = method.flow(FlowKind.MESSAGE_FAILURE).step(start).steps(work.steps());
+    CodeFlowStep start = new CodeFlowStep("a message starts " + method.name(), listener.at());
+    CodeFlowMatch flow = method.flow(CodeFlowKind.MESSAGE_FAILURE).step(start).steps(work.steps());
     flow.fact(Attributes.EFFECT, work.effect().description());
     new ListenerErrorPolicies(method, listener)
         .fate()
@@ -71,15 +71,16 @@ public final class MessageFailureDetector extends FlowDetector {
   }
 
   /** The container acknowledges. The outermost handler is cited: an inner one may be a fallback. */
-  private static Optional<FoundFlow> swallowed(TracedMethod method, AnnotationUse listener) {
-    return MessageQueries.work(method).stream()
+  private static Optional<CodeFlowMatch> swallowed(TracedMethod method, AnnotationUse listener) {
+    return MessagingAnalysisHelpers.work(method).stream()
         .flatMap(
-            work -> CaughtFailure.of(work).filter(kept -> kept.onlyLogged().isPresent()).stream())
-        .min(Comparator.comparing(CaughtFailure::depth))
+            work ->
+                CatchingTryBlock.of(work).filter(kept -> kept.onlyLogged().isPresent()).stream())
+        .min(Comparator.comparing(CatchingTryBlock::depth))
         .map(
             kept ->
                 method
-                    .flow(FlowKind.ACKNOWLEDGEMENT)
+                    .flow(CodeFlowKind.ACKNOWLEDGEMENT)
                     .step("a message starts {}", listener.at())
                     .steps(kept.effect().steps())
                     .step("failures are only logged", kept.onlyLogged().orElseThrow())

@@ -2,22 +2,22 @@ package godmode.flows.messages;
 
 import godmode.code.libraries.LibraryNames;
 import godmode.code.program.JavaType.Method;
+import godmode.flows.EntityTracker;
 import godmode.flows.MessageListeners;
 import godmode.flows.ScheduledTasks;
-import godmode.flows.StoredRows;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
 import godmode.flows.trace.Program;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Recognizes mechanisms that recover from a crash between a write and its message. */
-record OutboxRelays(TracedMethod method, TracedEffect write, TracedEffect send) {
-  private static final LibraryNames NAMES = MessageQueries.NAMES;
+record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffect send) {
+  private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
   private static final int CALLERS_MAX = 3;
 
   /**
@@ -33,9 +33,10 @@ record OutboxRelays(TracedMethod method, TracedEffect write, TracedEffect send) 
             .anyMatch(job -> (above.contains(job.method()) && findsUnsent(job)) || sendsAgain(job));
   }
 
-  private static boolean namesOutbox(TracedEffect event) {
+  private static boolean namesOutbox(TracedSideEffect event) {
     Stream<String> types = event.path().stream().map(on -> on.type().name());
-    return (event.effect().is(Effect.Kind.DATABASE) || event.effect().is(Effect.Kind.PUBLISH))
+    return (event.effect().is(SideEffect.Kind.DATABASE)
+            || event.effect().is(SideEffect.Kind.PUBLISH))
         && Stream.concat(types, Stream.of(event.effect().target(), event.callSite().on()))
             .anyMatch(name -> NAMES.matches("outboxes", name));
   }
@@ -47,7 +48,7 @@ record OutboxRelays(TracedMethod method, TracedEffect write, TracedEffect send) 
   private boolean findsUnsent(TracedMethod job) {
     String rows = write.effect().target();
     boolean together = method.inTransaction();
-    for (TracedEffect mark : method.normalEffects(Effect::changesDatabase)) {
+    for (TracedSideEffect mark : method.normalEffects(SideEffect::changesDatabase)) {
       boolean late =
           method.isBefore(send.first(), mark.first())
               || mark.callSite().call().text().matches("(?i).*(try|tries|attempt|times).*");
@@ -73,7 +74,7 @@ record OutboxRelays(TracedMethod method, TracedEffect write, TracedEffect send) 
         act -> act.call().any(one -> one.calls(NAMES.pattern("addresses")));
     return method.isBefore(write.first(), send.first())
         && readsFirst(job, rows)
-        && job.normalEffects(effect -> effect.is(Effect.Kind.PUBLISH)).stream()
+        && job.normalEffects(effect -> effect.is(SideEffect.Kind.PUBLISH)).stream()
             .anyMatch(
                 again ->
                     again.anyCallSite(addressed)
@@ -82,9 +83,9 @@ record OutboxRelays(TracedMethod method, TracedEffect write, TracedEffect send) 
 
   private static boolean readsFirst(TracedMethod job, String rows) {
     return job.tracedEffects().stream()
-        .map(TracedEffect::effect)
-        .takeWhile(effect -> !effect.is(Effect.Kind.PUBLISH))
-        .anyMatch(effect -> StoredRows.reads(effect) && effect.target().equals(rows));
+        .map(TracedSideEffect::effect)
+        .takeWhile(effect -> !effect.is(SideEffect.Kind.PUBLISH))
+        .anyMatch(effect -> EntityTracker.reads(effect) && effect.target().equals(rows));
   }
 
   /** Whether only messages start the method, and a second delivery does the work once and whole. */
@@ -115,10 +116,10 @@ record OutboxRelays(TracedMethod method, TracedEffect write, TracedEffect send) 
    */
   private static boolean stopsAtOwnWrite(TracedMethod on) {
     List<String> written =
-        on.normalEffects(Effect::changesDatabase).stream()
+        on.normalEffects(SideEffect::changesDatabase).stream()
             .map(event -> event.effect().target())
             .toList();
-    return on.normalEffects(StoredRows::reads).stream()
+    return on.normalEffects(EntityTracker::reads).stream()
         .anyMatch(
             read ->
                 written.contains(read.effect().target())

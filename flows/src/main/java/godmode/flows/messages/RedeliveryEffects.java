@@ -3,16 +3,16 @@ package godmode.flows.messages;
 import godmode.code.libraries.LibraryNames;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.flows.Call;
 import godmode.flows.CallBranches;
+import godmode.flows.CallChainStep;
+import godmode.flows.EntityTracker;
 import godmode.flows.ReadModifyWrite;
 import godmode.flows.SqlUpdate;
-import godmode.flows.StoredRows;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
-import godmode.flows.trace.Effect;
 import godmode.flows.trace.RepositoryInterfaces;
-import godmode.flows.trace.TracedEffect;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Decides whether a redelivery repeats an effect, and finds any deduplication. */
-public record RedeliveryEffects(TracedMethod from, TracedEffect event) {
-  private static final LibraryNames NAMES = MessageQueries.NAMES;
+public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
+  private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
 
   /** Matches a filter on a row's state: {@code where order_id = ? and status = 0}. */
   private static final Pattern SELECTED =
@@ -40,9 +40,9 @@ public record RedeliveryEffects(TracedMethod from, TracedEffect event) {
   }
 
   boolean repeats() {
-    return event.effect().is(Effect.Kind.MAIL)
+    return event.effect().is(SideEffect.Kind.MAIL)
         || event.callSite().call().calls(NAMES.pattern("repeating"))
-        || NewRows.areMadeBy(from, event)
+        || NonIdempotentInserts.areMadeBy(from, event)
         || adds();
   }
 
@@ -75,11 +75,11 @@ public record RedeliveryEffects(TracedMethod from, TracedEffect event) {
   /** Whether a method on the path to an effect can detect a redelivery. */
   public boolean isDeduplicated() {
     // Updating a row or contacting a user needs a lookup anyway, which detects no duplicate.
-    boolean changes = adds() || event.effect().is(Effect.Kind.MAIL);
-    boolean anyLookup = !changes && !NewRows.haveFreshIds(from, event);
+    boolean changes = adds() || event.effect().is(SideEffect.Kind.MAIL);
+    boolean anyLookup = !changes && !NonIdempotentInserts.haveFreshIds(from, event);
     Predicate<AstNode> keyed =
         code -> code.calls(NAMES.pattern("lookups")) && !code.arguments().isEmpty();
-    for (Call call : from.callChain(event)) {
+    for (CallChainStep call : from.callChain(event)) {
       TracedMethod on = call.in();
       if (on.anyCallSite(act -> marks(act) || (anyLookup && isLookup(on, act)))
           || CallBranches.runsOnlyIfAbsent(on, call.code(), keyed)
@@ -109,7 +109,7 @@ public record RedeliveryEffects(TracedMethod from, TracedEffect event) {
             .filter(on -> RepositoryInterfaces.isStore(method.program(), on))
             .isPresent();
     return act.call().calls(NAMES.pattern("lookups"))
-        && (store || method.leadsTo(act, StoredRows::reads))
+        && (store || method.leadsTo(act, EntityTracker::reads))
         && method.body().chainFrom(act.call()).chainedCalls().stream()
             .noneMatch(link -> link.calls("orElseThrow"));
   }
@@ -124,7 +124,7 @@ public record RedeliveryEffects(TracedMethod from, TracedEffect event) {
                   || (call.text().matches("eq|in|where")
                       && NAMES.matches("progress", call.part(1).text())));
       if (filters
-          || (act.has(StoredRows::reads)
+          || (act.has(EntityTracker::reads)
               && SELECTED.matcher(method.statement(act).orElse("")).find())) {
         return true;
       }

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  */
 public record CallSite(
     AstNode call,
-    Optional<Effect> effect,
+    Optional<SideEffect> effect,
     List<Program.Declared<JavaType.Method>> targets,
     Optional<TypeReference> receiver,
     AstNode statement,
@@ -62,7 +62,7 @@ public record CallSite(
   }
 
   /** Whether it has an effect of its own that matches a predicate. */
-  public boolean has(Predicate<Effect> test) {
+  public boolean has(Predicate<SideEffect> test) {
     return effect.filter(test).isPresent();
   }
 }

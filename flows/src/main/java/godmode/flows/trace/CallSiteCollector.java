@@ -1,6 +1,6 @@
 package godmode.flows.trace;
 
-import static godmode.flows.trace.LibraryEffects.WORDS;
+import static godmode.flows.trace.LibrarySideEffects.WORDS;
 
 import godmode.code.libraries.LibraryNames;
 import godmode.code.program.JavaType;
@@ -21,15 +21,15 @@ public final class CallSiteCollector {
 
   private final ExpressionTypes scope;
   private final CallTargets targets;
-  private final EffectResolver effects;
-  private final FunctionArguments functions;
+  private final SideEffectResolver effects;
+  private final LambdaThreadResolver functions;
   private final List<CallSite> acts = new ArrayList<>();
 
   private CallSiteCollector(ExpressionTypes scope, AstNode body) {
     this.scope = scope;
     this.targets = new CallTargets(scope, body);
-    this.functions = new FunctionArguments(scope, body);
-    this.effects = new EffectResolver(scope, body);
+    this.functions = new LambdaThreadResolver(scope, body);
+    this.effects = new SideEffectResolver(scope, body);
   }
 
   static List<CallSite> of(ExpressionTypes scope, AstNode body) {
@@ -104,13 +104,14 @@ public final class CallSiteCollector {
     List<AstNode> arguments = call.arguments();
     for (int i = 0; i < arguments.size(); i++) {
       AstNode argument = arguments.get(i);
-      boolean function = FunctionArguments.isFunction(argument);
+      boolean function = LambdaThreadResolver.isFunction(argument);
       visit(argument, statement, function ? inThread(inner, functions.of(call, i)) : inner);
     }
     add(call, receiver, statement, context);
   }
 
-  private static Set<Context> inThread(Set<Context> context, FunctionArguments.ExecutionMode runs) {
+  private static Set<Context> inThread(
+      Set<Context> context, LambdaThreadResolver.ExecutionMode runs) {
     return switch (runs) {
       case IN_CALLER -> context;
       case IN_OTHER_THREAD -> with(context, Context.ASYNC);
@@ -121,7 +122,7 @@ public final class CallSiteCollector {
   private void add(
       AstNode call, Optional<TypeReference> on, AstNode statement, Set<Context> context) {
     Optional<JavaType> own = on.flatMap(scope.program()::resolve);
-    Optional<Effect> effect = effects.of(call, on, statement, context.contains(Context.USED));
+    Optional<SideEffect> effect = effects.of(call, on, statement, context.contains(Context.USED));
     List<Declared<JavaType.Method>> run =
         effect.isPresent() || on.isEmpty() ? List.of() : targets.of(call, on.get());
     if (effect.isEmpty() && own.isPresent() && run.isEmpty()) {

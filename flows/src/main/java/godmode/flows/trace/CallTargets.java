@@ -1,6 +1,6 @@
 package godmode.flows.trace;
 
-import static godmode.flows.trace.LibraryEffects.WORDS;
+import static godmode.flows.trace.LibrarySideEffects.WORDS;
 
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
@@ -151,7 +151,7 @@ record CallTargets(ExpressionTypes scope, AstNode body) {
 
   private int commonFolders(JavaType other) {
     String path = other.at().file();
-    return path.lastIndexOf('/', TypeNames.common(path, scope.type().at().file()) - 1);
+    return path.lastIndexOf('/', TypeNameResolver.common(path, scope.type().at().file()) - 1);
   }
 
   private Optional<JavaType.Variable> field(AstNode variable) {

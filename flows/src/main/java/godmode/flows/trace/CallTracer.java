@@ -26,7 +26,7 @@ public final class CallTracer {
   private final Program program;
   private final Map<Method, ExpressionTypes> scopes = new ConcurrentHashMap<>();
   private final Map<Method, List<CallSite>> acts = new ConcurrentHashMap<>();
-  private final Map<Method, List<TracedEffect>> events = new ConcurrentHashMap<>();
+  private final Map<Method, List<TracedSideEffect>> events = new ConcurrentHashMap<>();
 
   /**
    * How many calls away from an effect a method is, private methods not counted; those too far away
@@ -103,12 +103,12 @@ public final class CallTracer {
   }
 
   /** The effects of a method, in execution order. */
-  public List<TracedEffect> effects(Declared<Method> method) {
+  public List<TracedSideEffect> effects(Declared<Method> method) {
     return events.computeIfAbsent(method.member(), unused -> new Trace(DEPTH_MAX, 1).from(method));
   }
 
   /** The same, plus those one call further away. Calls within a class add no distance. */
-  public List<TracedEffect> distantEffects(Declared<Method> method) {
+  public List<TracedSideEffect> distantEffects(Declared<Method> method) {
     return new Trace(DISTANT_MAX, 0).from(method);
   }
 
@@ -116,7 +116,7 @@ public final class CallTracer {
   private final class Trace {
     private final List<Declared<Method>> methods = new ArrayList<>();
     private final List<CallSite> calls = new ArrayList<>();
-    private final List<TracedEffect> found = new ArrayList<>();
+    private final List<TracedSideEffect> found = new ArrayList<>();
     private final int depth;
 
     /** How much further away the effects of a private method are than those of its caller. */
@@ -127,7 +127,7 @@ public final class CallTracer {
       this.inside = inside;
     }
 
-    List<TracedEffect> from(Declared<Method> method) {
+    List<TracedSideEffect> from(Declared<Method> method) {
       follow(method, InfeasibleBranches.NOTHING, depth, false);
       return List.copyOf(found);
     }
@@ -144,7 +144,7 @@ public final class CallTracer {
         calls.add(act);
         boolean aside = async || act.is(CallSite.Context.ASYNC);
         if (act.effect().isPresent()) {
-          found.add(new TracedEffect(List.copyOf(methods), List.copyOf(calls), aside));
+          found.add(new TracedSideEffect(List.copyOf(methods), List.copyOf(calls), aside));
         }
         for (Declared<Method> target : act.targets()) {
           Method called = target.member();

@@ -1,6 +1,6 @@
 package godmode.flows.trace;
 
-import static godmode.flows.trace.LibraryEffects.WORDS;
+import static godmode.flows.trace.LibrarySideEffects.WORDS;
 
 import godmode.code.program.JavaNames;
 import godmode.code.program.JavaType;
@@ -164,7 +164,7 @@ public final class ExpressionTypes {
     }
     // A stub's return type is a generated message class.
     return receiver(call)
-        .filter(on -> !RemoteProcedures.isStub(on, call))
+        .filter(on -> !RpcCallRecognizer.isStub(on, call))
         .flatMap(on -> result(on, call));
   }
 
@@ -173,7 +173,7 @@ public final class ExpressionTypes {
     if (own.isPresent()) {
       return ownResult(on, own.get(), call);
     } else if (!isHolder(on)) {
-      return Optional.of(LibraryEffects.result(on, call.text()));
+      return Optional.of(LibrarySideEffects.result(on, call.text()));
     }
     return call.calls(WORDS.all("taking")) ? on.element() : Optional.of(made(on, call).orElse(on));
   }

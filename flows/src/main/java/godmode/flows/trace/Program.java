@@ -25,7 +25,7 @@ public final class Program {
   private static final int OUTERS_MAX = 5;
 
   private final List<JavaType> types;
-  private final TypeNames names;
+  private final TypeNameResolver names;
   private final Map<String, List<JavaType>> byFolder;
   private final Map<String, List<JavaType>> byFile;
   private final Map<String, List<JavaType>> implementing = new HashMap<>();
@@ -46,7 +46,7 @@ public final class Program {
 
   private Program(ParsedRepository units) {
     types = units.of(JavaSource.class).stream().flatMap(one -> one.declared().stream()).toList();
-    names = new TypeNames(units.files(), types);
+    names = new TypeNameResolver(units.files(), types);
     byFolder = types.stream().collect(Collectors.groupingBy(JavaType::folder));
     byFile = types.stream().collect(Collectors.groupingBy(type -> type.at().file()));
     types.forEach(this::index);

@@ -122,7 +122,7 @@ public final class RepositoryInterfaces {
   }
 
   /** What a call does on a type that a library declares, or on one that inherits from it. */
-  static Optional<Effect> effect(Program program, TypeReference on, String method) {
+  static Optional<SideEffect> effect(Program program, TypeReference on, String method) {
     boolean store =
         isService(program, on)
             || (isOfLibrary(program, on)
@@ -135,7 +135,7 @@ public final class RepositoryInterfaces {
   }
 
   /** What calling a method of a store does. */
-  static Effect effect(Program program, JavaType type, String method, int arguments) {
+  static SideEffect effect(Program program, JavaType type, String method, int arguments) {
     List<JavaType.Method> declared = type.methods(method, arguments);
     boolean isMapper =
         isMyBatis(program, type)
@@ -151,9 +151,10 @@ public final class RepositoryInterfaces {
   }
 
   /** A type parameter does not identify the entity. */
-  private static Effect effect(boolean writes, Optional<TypeReference> entity, String otherwise) {
+  private static SideEffect effect(
+      boolean writes, Optional<TypeReference> entity, String otherwise) {
     String target =
         entity.map(TypeReference::simple).filter(name -> name.length() > 1).orElse(otherwise);
-    return new Effect(Effect.Kind.DATABASE, "database", writes, target);
+    return new SideEffect(SideEffect.Kind.DATABASE, "database", writes, target);
   }
 }

@@ -1,7 +1,7 @@
 package godmode.flows.trace;
 
-import static godmode.flows.trace.ModuleFiles.isTest;
-import static godmode.flows.trace.ModuleFiles.text;
+import static godmode.flows.trace.ReferringFileFinder.isTest;
+import static godmode.flows.trace.ReferringFileFinder.text;
 
 import godmode.code.program.JavaType;
 import godmode.core.evidence.SourceFile;
@@ -25,7 +25,7 @@ public final class UncalledMethods {
   private final ParsedRepository units;
   private final CallTracer tracer;
   private final Program program;
-  private final ModuleFiles files;
+  private final ReferringFileFinder files;
   private final Map<JavaType.Method, Boolean> known = new ConcurrentHashMap<>();
 
   private UncalledMethods(ParsedRepository units) {
@@ -33,7 +33,7 @@ public final class UncalledMethods {
     this.tracer = CallTracer.of(units);
 
     this.program = tracer.program();
-    this.files = ModuleFiles.of(units);
+    this.files = ReferringFileFinder.of(units);
   }
 
   /** The instance that all detectors of a run share. */

@@ -1,7 +1,7 @@
 package godmode.flows.trace;
 
-import static godmode.flows.trace.ModuleFiles.isTest;
-import static godmode.flows.trace.ModuleFiles.text;
+import static godmode.flows.trace.ReferringFileFinder.isTest;
+import static godmode.flows.trace.ReferringFileFinder.text;
 
 import godmode.code.libraries.LibraryNames;
 import godmode.code.program.AnnotationUse;
@@ -29,13 +29,13 @@ public final class UnusedClasses {
 
   private final Program program;
   private final Modules modules;
-  private final ModuleFiles files;
+  private final ReferringFileFinder files;
   private final Map<String, Optional<String>> byFile = new ConcurrentHashMap<>();
 
   private UnusedClasses(ParsedRepository units) {
     this.program = Program.of(units);
     this.modules = Modules.of(units);
-    this.files = ModuleFiles.of(units);
+    this.files = ReferringFileFinder.of(units);
   }
 
   public static UnusedClasses of(ParsedRepository units) {

@@ -69,7 +69,7 @@ class CheckThenWriteTest {
         .with(
             "Bills",
             "@Service class Bills {\n  BillMapper bills;\n" + String.join("", methods) + "}\n")
-        .by(new UpdateDetector());
+        .by(new LostUpdateDetector());
   }
 
   @Test
@@ -164,7 +164,7 @@ class CheckThenWriteTest {
               }
             }
             """)
-        .by(new UpdateDetector());
+        .by(new LostUpdateDetector());
   }
 
   @Test
@@ -210,7 +210,7 @@ class CheckThenWriteTest {
                       }
                     }
                     """)
-                .by(new UpdateDetector()))
+                .by(new LostUpdateDetector()))
         .containsExactly("Bills.pay: value=Bill.status, checked-by=nothing | Bills:6, Bills:7");
   }
 
@@ -252,7 +252,7 @@ class CheckThenWriteTest {
                       }
                     }
                     """)
-                .by(new UpdateDetector()))
+                .by(new LostUpdateDetector()))
         .containsExactly("Bills.pay: value=Bill.status, checked-by=nothing | Bills:6, Bills:7");
   }
 
@@ -319,7 +319,7 @@ class CheckThenWriteTest {
               void cancel(Bill bill) { bill.setStatus(Status.CANCELLED); }
             }
             """)
-        .by(new UpdateDetector());
+        .by(new LostUpdateDetector());
   }
 
   @Test

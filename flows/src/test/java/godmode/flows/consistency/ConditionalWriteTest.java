@@ -15,7 +15,7 @@ class ConditionalWriteTest {
                 + statement
                 + "\")\n  int change(long id, int n);\n  @Update(\"update log set n = 1\") int log();\n}\n")
         .with("Stock", "@Service class Stock {\n  StockMapper stocks;\n" + body + "}\n")
-        .by(new UpdateDetector());
+        .by(new LostUpdateDetector());
   }
 
   private static final String TAKE =
@@ -71,7 +71,7 @@ class ConditionalWriteTest {
                       void sell(List<Take> takes) { if (!take(takes)) throw new SoldOut(); }
                     }
                     """)
-                .by(new UpdateDetector()))
+                .by(new LostUpdateDetector()))
         .containsExactly(
             "Stock.take: called=updateAll, checked-by=the first result | Stock:4",
             "Stock.sell: called=take, checked-by=its result | Stock:5");

@@ -3,7 +3,7 @@ package godmode.flows.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.flows.Traced;
-import godmode.flows.consistency.ProcessStateDetector;
+import godmode.flows.consistency.ProcessLocalStateDetector;
 import org.junit.jupiter.api.Test;
 
 /** What is followed of methods that have one name and as many parameters. */
@@ -32,7 +32,7 @@ class OverloadResolverTest {
             "@RestController class Page { Store store;\n@PostMapping(\"/a\") void add("
                 + parameter
                 + " one) { store.save(one); }\n}\n")
-        .by(new ProcessStateDetector())
+        .by(new ProcessLocalStateDetector())
         .get(0)
         .replaceAll(":.*", "");
   }

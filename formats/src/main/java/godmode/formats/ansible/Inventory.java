@@ -1,7 +1,7 @@
 package godmode.formats.ansible;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayDeque;
@@ -28,9 +28,9 @@ public final class Inventory {
    *
    * @param at where the group begins
    */
-  public record Hosts(int count, Place at) {}
+  public record Hosts(int count, SourceLocation at) {}
 
-  private record Group(Place at, Set<String> hosts, Set<String> children) {}
+  private record Group(SourceLocation at, Set<String> hosts, Set<String> children) {}
 
   private final Map<String, Group> groups = new HashMap<>();
 
@@ -72,7 +72,7 @@ public final class Inventory {
       if (section.matches() && ":vars".equals(section.group(2))) {
         names = new HashSet<>();
       } else if (section.matches()) {
-        Group group = group(section.group(1), new Place(file.path(), number, 1));
+        Group group = group(section.group(1), new SourceLocation(file.path(), number, 1));
         names = section.group(2) == null ? group.hosts() : group.children();
       } else if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith(";")) {
         names.add(line.split("\\s", 2)[0]);
@@ -80,7 +80,7 @@ public final class Inventory {
     }
   }
 
-  private Group group(String name, Place at) {
+  private Group group(String name, SourceLocation at) {
     return groups.computeIfAbsent(name, unused -> new Group(at, new HashSet<>(), new HashSet<>()));
   }
 

@@ -1,6 +1,6 @@
 package godmode.formats.build;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /**
  * An annotation that starts an application or turns it into a server, on a type of a module's main
@@ -9,4 +9,4 @@ import godmode.core.fact.Place;
  * @param folder of the module, empty at the root
  * @param name without {@code @} and package: {@code EnableEurekaServer}
  */
-public record ApplicationAnnotation(String folder, String name, Place at) {}
+public record ApplicationAnnotation(String folder, String name, SourceLocation at) {}

@@ -3,7 +3,7 @@ package godmode.formats.build;
 import com.google.auto.service.AutoService;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.FormatReader;
 import godmode.formats.ProblemSink;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public final class ApplicationAnnotationReader implements FormatReader<Applicati
       int line = 1 + (int) code.substring(0, at).chars().filter(c -> c == '\n').count();
       found.add(
           new ApplicationAnnotation(
-              folder, matcher.group(1), new Place(path, line, at - lineStart + 1)));
+              folder, matcher.group(1), new SourceLocation(path, line, at - lineStart + 1)));
     }
   }
 

@@ -1,6 +1,6 @@
 package godmode.formats.build;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,12 +28,12 @@ public record BuildModule(
     String folder,
     String group,
     String name,
-    Place nameAt,
+    SourceLocation nameAt,
     String packaging,
     List<String> modules,
     List<Dependency> dependencies,
     List<Dependency> plugins,
-    Optional<Place> start,
+    Optional<SourceLocation> start,
     List<String> images,
     List<String> libraries) {
   public BuildModule {
@@ -49,12 +49,12 @@ public record BuildModule(
       BuildTool tool,
       String folder,
       String name,
-      Place nameAt,
+      SourceLocation nameAt,
       String packaging,
       List<String> modules,
       List<Dependency> dependencies,
       List<Dependency> plugins,
-      Optional<Place> start) {
+      Optional<SourceLocation> start) {
     this(
         tool,
         folder,

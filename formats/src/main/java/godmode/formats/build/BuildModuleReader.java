@@ -35,16 +35,16 @@ public final class BuildModuleReader implements FormatReader<BuildModule> {
 
   private static Optional<BuildModule> small(SourceFile file, ProblemSink problems) {
     return switch (file.name()) {
-      case "package.json" -> JsonModules.npm(file, problems);
-      case "composer.json" -> JsonModules.composer(file, problems);
-      case "go.mod" -> Optional.of(OtherBuildFiles.go(file));
-      case "requirements.txt" -> Optional.of(OtherBuildFiles.requirements(file));
-      case "pyproject.toml" -> Optional.of(OtherBuildFiles.pyproject(file));
-      case "Cargo.toml" -> Optional.of(OtherBuildFiles.cargo(file));
-      case "Gemfile" -> Optional.of(OtherBuildFiles.gemfile(file));
+      case "package.json" -> NpmAndComposerReader.npm(file, problems);
+      case "composer.json" -> NpmAndComposerReader.composer(file, problems);
+      case "go.mod" -> Optional.of(NonJvmBuildFileReader.go(file));
+      case "requirements.txt" -> Optional.of(NonJvmBuildFileReader.requirements(file));
+      case "pyproject.toml" -> Optional.of(NonJvmBuildFileReader.pyproject(file));
+      case "Cargo.toml" -> Optional.of(NonJvmBuildFileReader.cargo(file));
+      case "Gemfile" -> Optional.of(NonJvmBuildFileReader.gemfile(file));
       default ->
           file.name().endsWith(".csproj")
-              ? OtherBuildFiles.dotnet(file, problems)
+              ? NonJvmBuildFileReader.dotnet(file, problems)
               : Optional.empty();
     };
   }

@@ -1,6 +1,6 @@
 package godmode.formats.build;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,11 @@ import java.util.Optional;
  * @param at where it is written
  */
 public record Dependency(
-    String coordinate, Optional<String> version, Scope scope, boolean inherited, Place at) {
+    String coordinate,
+    Optional<String> version,
+    Scope scope,
+    boolean inherited,
+    SourceLocation at) {
   /** When it is needed. */
   public enum Scope {
     /** Needed at run time. */

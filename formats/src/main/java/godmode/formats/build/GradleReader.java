@@ -2,7 +2,7 @@ package godmode.formats.build;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.properties.PropertiesFile;
 import java.util.ArrayList;
@@ -167,9 +167,9 @@ final class GradleReader {
           .ifPresent(script -> inherit(script, folder, build, said));
     }
     said.libraries.remove(folder);
-    Place at =
+    SourceLocation at =
         own.map(script -> script.place(0))
-            .orElse(Place.startOf(BuildPaths.join(rootFolder, "settings.gradle")));
+            .orElse(SourceLocation.startOf(BuildPaths.join(rootFolder, "settings.gradle")));
     String name =
         build.settings().flatMap(found -> found.name(folder)).orElse(BuildPaths.last(folder));
     return new BuildModule(

@@ -1,6 +1,6 @@
 package godmode.formats.build;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,7 +47,7 @@ final class GradleScript {
     return text;
   }
 
-  Place place(int offset) {
+  SourceLocation place(int offset) {
     int line = 1;
     int start = 0;
     for (int i = 0; i < offset && i < text.length(); i++) {
@@ -56,7 +56,7 @@ final class GradleScript {
         start = i + 1;
       }
     }
-    return new Place(path, line, offset - start + 1);
+    return new SourceLocation(path, line, offset - start + 1);
   }
 
   private Block block(String header, int start, int depth) {

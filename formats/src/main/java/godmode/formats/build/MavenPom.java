@@ -1,6 +1,6 @@
 package godmode.formats.build;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.xml.XmlElement;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
     return resolved(project.textAt("artifactId"));
   }
 
-  Place artifactIdAt() {
+  SourceLocation artifactIdAt() {
     return project.child("artifactId").orElse(project).place();
   }
 

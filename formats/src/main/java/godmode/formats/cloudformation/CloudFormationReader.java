@@ -3,13 +3,13 @@ package godmode.formats.cloudformation;
 import com.google.auto.service.AutoService;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.FormatReader;
 import godmode.formats.ProblemSink;
+import godmode.formats.terraform.EnvironmentFromStackPath;
 import godmode.formats.terraform.Resource;
 import godmode.formats.terraform.Stack;
-import godmode.formats.terraform.StackBudgets;
-import godmode.formats.terraform.StackPaths;
+import godmode.formats.terraform.StackEvaluationBudgets;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -34,27 +34,27 @@ public final class CloudFormationReader implements FormatReader<TemplateStack> {
 
   @Override
   public List<TemplateStack> read(RepositorySnapshot snapshot, ProblemSink problems) {
-    Templates templates = new Templates();
+    TemplateIndex templates = new TemplateIndex();
     for (SourceFile file : snapshot.files()) {
       template(file).ifPresent(root -> templates.add(file.path(), root));
     }
     Set<String> nested = new HashSet<>();
     templates.all().forEach((path, root) -> nested.addAll(templates.nestedIn(path, root)));
-    StackBudgets budgets = new StackBudgets(problems);
+    StackEvaluationBudgets budgets = new StackEvaluationBudgets(problems);
     List<TemplateStack> stacks = new ArrayList<>();
     for (Map.Entry<String, ConfigNode> template : templates.all().entrySet()) {
       String path = template.getKey();
       if (!nested.contains(path)) {
         budgets
             .evaluate(
-                Place.startOf(path),
+                SourceLocation.startOf(path),
                 budget -> {
                   List<Resource> resources = new ArrayList<>();
                   new TemplateInstance(
                           new TemplateInstance.Run(templates, budget, resources),
                           template.getValue())
                       .evaluateAll();
-                  return new Stack(path, StackPaths.environment(path), resources);
+                  return new Stack(path, EnvironmentFromStackPath.environment(path), resources);
                 })
             .ifPresent(stack -> stacks.add(new TemplateStack(stack)));
       }
@@ -65,7 +65,8 @@ public final class CloudFormationReader implements FormatReader<TemplateStack> {
   private static Optional<ConfigNode> template(SourceFile file) {
     boolean isCandidate =
         file.isExplicit()
-            || (NAME.matcher(file.name()).find() && StackPaths.isDeployed(file.folder()));
+            || (NAME.matcher(file.name()).find()
+                && EnvironmentFromStackPath.isDeployed(file.folder()));
     String text = isCandidate ? file.text().orElse("") : "";
     if (!text.contains("AWS::") || !RESOURCES.matcher(text).find()) {
       return Optional.empty();

@@ -1,9 +1,9 @@
 package godmode.formats.cloudformation;
 
-import godmode.formats.hcl.Budget;
-import godmode.formats.hcl.Documents;
+import godmode.formats.hcl.EvaluationBudget;
 import godmode.formats.hcl.Span;
 import godmode.formats.hcl.Value;
+import godmode.formats.hcl.YamlValueConverter;
 import godmode.formats.terraform.Resource;
 import godmode.formats.terraform.Stack;
 import godmode.formats.yaml.ConfigNode;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** One use of a template: its parameters, conditions, resources and outputs. */
 final class TemplateInstance {
   /** What a template shares with its nested stacks. */
-  record Run(Templates templates, Budget budget, List<Resource> resources) {}
+  record Run(TemplateIndex templates, EvaluationBudget budget, List<Resource> resources) {}
 
   private static final Pattern WORD_BREAK =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
@@ -32,7 +32,7 @@ final class TemplateInstance {
   private final String prefix;
   private final int depth;
   private final Set<String> conditions;
-  private final Intrinsics intrinsics;
+  private final IntrinsicFunctions intrinsics;
   private final Map<String, Value> values = new HashMap<>();
 
   TemplateInstance(Run run, ConfigNode template) {
@@ -52,7 +52,7 @@ final class TemplateInstance {
     this.prefix = prefix;
     this.depth = depth;
     this.conditions = conditions;
-    this.intrinsics = new Intrinsics(this, run.budget());
+    this.intrinsics = new IntrinsicFunctions(this, run.budget());
   }
 
   void evaluateAll() {
@@ -95,7 +95,7 @@ final class TemplateInstance {
     Optional<Value> value =
         Optional.ofNullable(given.get(entry.key()))
             .filter(one -> !one.isNull())
-            .or(() -> entry.value().at("Default").map(Documents::value));
+            .or(() -> entry.value().at("Default").map(YamlValueConverter::value));
     boolean isSecret = entry.value().text("NoEcho").filter("true"::equalsIgnoreCase).isPresent();
     if (value.isEmpty() || isSecret || type.startsWith("AWS::SSM::Parameter::Value")) {
       String why = isSecret ? " is sensitive" : " has no value";
@@ -129,7 +129,7 @@ final class TemplateInstance {
     return once(
         "mappings",
         at,
-        () -> template.at("Mappings").map(Documents::value).orElse(Value.nothing(at)));
+        () -> template.at("Mappings").map(YamlValueConverter::value).orElse(Value.nothing(at)));
   }
 
   /** Adds a resource to the run, once. Its value is the outputs, if it is a nested stack. */

@@ -1,6 +1,6 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.yaml.ConfigNode;
 import java.util.Collections;
@@ -22,7 +22,7 @@ public record ComposeBuild(
     Optional<String> dockerfile,
     Optional<String> target,
     Map<String, ConfigNode> arguments,
-    Place place) {
+    SourceLocation place) {
 
   static ComposeBuild of(ConfigNode build, String folder) {
     ConfigNode context = build.at("context").orElse(ConfigNode.scalar(build.place(), folder, true));

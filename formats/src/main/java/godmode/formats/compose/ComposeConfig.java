@@ -1,6 +1,6 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param source its key in the project
  * @param target the path inside the container
  */
-public record ComposeConfig(String source, String target, Place place) {
+public record ComposeConfig(String source, String target, SourceLocation place) {
   /** Reads one item of {@code configs}; empty where it names none. */
   static Optional<ComposeConfig> of(ConfigNode item) {
     Optional<String> source = item.isMapping() ? item.text("source") : item.text();

@@ -1,6 +1,6 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 
 /**
@@ -9,7 +9,8 @@ import godmode.formats.yaml.ConfigNode;
  * @param condition {@code service_started} unless written otherwise
  * @param required false where this service also starts without the other one
  */
-public record ComposeDependency(String service, String condition, boolean required, Place place) {
+public record ComposeDependency(
+    String service, String condition, boolean required, SourceLocation place) {
   static ComposeDependency of(ConfigNode.Entry entry) {
     return new ComposeDependency(
         entry.key(),

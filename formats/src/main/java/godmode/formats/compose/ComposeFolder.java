@@ -2,14 +2,14 @@ package godmode.formats.compose;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.variables.ShellWords;
 import godmode.formats.variables.Variables;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -25,14 +25,17 @@ import java.util.stream.Stream;
 /** The Compose files of one folder, sorted into projects. */
 final class ComposeFolder {
   private final RepositorySnapshot snapshot;
-  private final ComposeCommands commands;
+  private final ComposeInvocationFinder commands;
   private final String folder;
   private final List<String> names;
   private final Map<String, YamlFile> yaml = new HashMap<>();
 
   /** Takes the sorted names of the folder's candidate Compose files. */
   ComposeFolder(
-      RepositorySnapshot snapshot, ComposeCommands commands, String folder, List<String> names) {
+      RepositorySnapshot snapshot,
+      ComposeInvocationFinder commands,
+      String folder,
+      List<String> names) {
     this.commands = commands;
     this.snapshot = snapshot;
     this.folder = folder;
@@ -59,18 +62,20 @@ final class ComposeFolder {
       String path = RepositoryPath.join(folder, name);
       if (main.contains(path)
           || parts.contains(path)
-          || FileNames.MAIN.contains(name)
-          || FileNames.OVERRIDE.contains(name)) {
+          || ComposeFileNames.MAIN.contains(name)
+          || ComposeFileNames.OVERRIDE.contains(name)) {
         continue;
       }
       List<String> paths = new ArrayList<>(bases(path, main));
       paths.add(path);
-      if (paths.size() > 1 || FileNames.environment(name).isPresent() || runsSomething(path)) {
-        add(projects, FileNames.environmentOfAny(name), paths);
+      if (paths.size() > 1
+          || ComposeFileNames.environment(name).isPresent()
+          || runsSomething(path)) {
+        add(projects, ComposeFileNames.environmentOfAny(name), paths);
       } else {
         problems.accept(
             new ReadProblem(
-                Place.startOf(path),
+                SourceLocation.startOf(path),
                 "changes Compose services that no other file defines; review it together with its base file"));
       }
     }
@@ -89,7 +94,7 @@ final class ComposeFolder {
       Optional<ConfigNode> services = services(path);
       if (services.isEmpty()
           || !runsSomething(path)
-          || FileNames.isStage(FileNames.environmentOfAny(name))) {
+          || ComposeFileNames.isStage(ComposeFileNames.environmentOfAny(name))) {
         continue;
       }
       for (ConfigNode.Entry service : services.get().entries()) {
@@ -103,7 +108,7 @@ final class ComposeFolder {
   }
 
   private void add(List<ComposeProject> projects, String environment, List<String> paths) {
-    String where = FileNames.isTestFolder(folder) ? "test" : environment;
+    String where = ComposeFileNames.isTestFolder(folder) ? "test" : environment;
     ComposeProject project = ProjectReader.read(snapshot, projectFolder(paths), where, paths);
     boolean compose = paths.stream().anyMatch(path -> services(path).isPresent());
     boolean broken =
@@ -131,10 +136,10 @@ final class ComposeFolder {
     if (!chosen.isEmpty()) {
       return chosen;
     }
-    Optional<String> main = first(FileNames.MAIN);
+    Optional<String> main = first(ComposeFileNames.MAIN);
     return main.isEmpty()
         ? List.of()
-        : Stream.concat(main.stream(), first(FileNames.OVERRIDE).stream()).toList();
+        : Stream.concat(main.stream(), first(ComposeFileNames.OVERRIDE).stream()).toList();
   }
 
   private Optional<String> first(List<String> candidates) {
@@ -149,7 +154,7 @@ final class ComposeFolder {
     if (!chosenFiles().isEmpty()) {
       return;
     }
-    for (List<String> candidates : List.of(FileNames.MAIN, FileNames.OVERRIDE)) {
+    for (List<String> candidates : List.of(ComposeFileNames.MAIN, ComposeFileNames.OVERRIDE)) {
       Optional<String> taken = first(candidates).filter(main::contains);
       for (String name : candidates) {
         String path = RepositoryPath.join(folder, name);
@@ -159,7 +164,7 @@ final class ComposeFolder {
             && !realPath(path).equals(realPath(taken.get()))) {
           problems.accept(
               new ReadProblem(
-                  Place.startOf(path),
+                  SourceLocation.startOf(path),
                   "was skipped, because Compose uses "
                       + RepositoryPath.name(taken.get())
                       + " next to it; remove one of the two"));
@@ -219,7 +224,7 @@ final class ComposeFolder {
         .forEach(candidates::add);
     for (String above = folder; !above.isEmpty(); ) {
       above = RepositoryPath.folder(above);
-      for (String name : FileNames.MAIN) {
+      for (String name : ComposeFileNames.MAIN) {
         candidates.add(RepositoryPath.join(above, name));
       }
     }
@@ -253,7 +258,7 @@ final class ComposeFolder {
             root ->
                 root.at("services")
                     .filter(ConfigNode::isMapping)
-                    .orElse(TreeEdits.empty(root.place())))
+                    .orElse(ConfigTreeCopier.empty(root.place())))
         .findFirst();
   }
 
@@ -264,6 +269,6 @@ final class ComposeFolder {
             snapshot
                 .file(wanted)
                 .map(YamlReader::probe)
-                .orElseGet(() -> YamlReader.read(Place.startOf(wanted), "")));
+                .orElseGet(() -> YamlReader.read(SourceLocation.startOf(wanted), "")));
   }
 }

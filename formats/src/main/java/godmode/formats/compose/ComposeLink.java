@@ -1,6 +1,6 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 
 /**
@@ -8,7 +8,7 @@ import godmode.formats.yaml.ConfigNode;
  *
  * @param alias the name under which this service knows the other one
  */
-public record ComposeLink(String service, String alias, Place place) {
+public record ComposeLink(String service, String alias, SourceLocation place) {
   static ComposeLink of(ConfigNode item) {
     String written = item.written();
     int colon = written.indexOf(':');

@@ -1,6 +1,6 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.variables.ShellWords;
 import godmode.formats.yaml.ConfigNode;
 import java.util.List;
@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param target the path inside the container
  * @param folder where a relative source starts
  */
-public record ComposeMount(String type, String source, String target, String folder, Place place) {
+public record ComposeMount(
+    String type, String source, String target, String folder, SourceLocation place) {
   /** Reads one item of {@code volumes}; empty where it has no target. */
   static Optional<ComposeMount> of(ConfigNode item, String folder) {
     if (item.isMapping()) {

@@ -1,9 +1,9 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.variables.GoNumbers;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -100,30 +100,38 @@ final class ComposeNormalizer {
             ? ConfigNode.mapping(
                 root.place(), List.of(new ConfigNode.Entry("services", root.place(), plain)))
             : plain;
-    return TreeEdits.change(
-        current, "services", services -> TreeEdits.map(services, ComposeNormalizer::service));
+    return ConfigTreeCopier.change(
+        current,
+        "services",
+        services -> ConfigTreeCopier.map(services, ComposeNormalizer::service));
   }
 
   private static ConfigNode service(ConfigNode written) {
     ConfigNode service =
-        written.isMapping() ? written : TreeEdits.empty(written.place()).withTag(written.tag());
+        written.isMapping()
+            ? written
+            : ConfigTreeCopier.empty(written.place()).withTag(written.tag());
     for (String key : PAIRS) {
-      service = TreeEdits.change(service, key, ComposeNormalizer::pairs);
+      service = ConfigTreeCopier.change(service, key, ComposeNormalizer::pairs);
     }
     service =
-        TreeEdits.change(
-            service, "environment", values -> TreeEdits.map(values, ComposeNormalizer::printed));
+        ConfigTreeCopier.change(
+            service,
+            "environment",
+            values -> ConfigTreeCopier.map(values, ComposeNormalizer::printed));
     for (String key : NAMES) {
-      service = TreeEdits.change(service, key, ComposeNormalizer::names);
+      service = ConfigTreeCopier.change(service, key, ComposeNormalizer::names);
     }
     for (String key : LISTS) {
-      service = TreeEdits.change(service, key, ComposeNormalizer::list);
+      service = ConfigTreeCopier.change(service, key, ComposeNormalizer::list);
     }
-    service = TreeEdits.change(service, "build", build -> wrapped(build, "context"));
+    service = ConfigTreeCopier.change(service, "build", build -> wrapped(build, "context"));
     service =
-        TreeEdits.change(
-            service, "build", build -> TreeEdits.change(build, "args", ComposeNormalizer::pairs));
-    return TreeEdits.change(service, "extends", base -> wrapped(base, "service"));
+        ConfigTreeCopier.change(
+            service,
+            "build",
+            build -> ConfigTreeCopier.change(build, "args", ComposeNormalizer::pairs));
+    return ConfigTreeCopier.change(service, "extends", base -> wrapped(base, "service"));
   }
 
   /** An unquoted number is reformatted: {@code 1.10} reaches the container as {@code 1.1}. */
@@ -147,9 +155,10 @@ final class ComposeNormalizer {
     for (ConfigNode item : value.items()) {
       String written = item.written();
       int split = written.indexOf('=');
-      Place start = item.textPlace();
+      SourceLocation start = item.textPlace();
       if (item.isScalar() && split >= 0) {
-        Place at = new Place(start.file(), start.line(), start.column() + split + 1);
+        SourceLocation at =
+            new SourceLocation(start.file(), start.line(), start.column() + split + 1);
         ConfigNode part = ConfigNode.scalar(at, written.substring(split + 1), true);
         entries.add(new ConfigNode.Entry(written.substring(0, split).strip(), start, part));
       } else if (item.isScalar()) {

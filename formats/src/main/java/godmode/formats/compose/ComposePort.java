@@ -1,6 +1,6 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * @param published the port on the host; empty where Docker or an unknown variable chooses it
  * @param protocol {@code tcp} unless written otherwise
  */
-public record ComposePort(int target, Optional<Integer> published, String protocol, Place place) {
+public record ComposePort(
+    int target, Optional<Integer> published, String protocol, SourceLocation place) {
   /** A range of more ports than this is left out, as a mistake. */
   static final int RANGE_MAX = 1_000;
 

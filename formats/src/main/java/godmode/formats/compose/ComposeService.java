@@ -1,6 +1,6 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.variables.ShellWords;
 import godmode.formats.yaml.ConfigNode;
@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 public record ComposeService(
     String name,
-    Place place,
+    SourceLocation place,
     ConfigNode tree,
     List<String> activeProfiles,
     Map<String, String> folders) {
@@ -36,7 +36,7 @@ public record ComposeService(
   }
 
   /** The folder that a path at this place is relative to. */
-  public String folderOf(Place path) {
+  public String folderOf(SourceLocation path) {
     return folders.getOrDefault(path.file(), RepositoryPath.folder(path.file()));
   }
 
@@ -114,11 +114,11 @@ public record ComposeService(
   }
 
   /** The networks it is attached to; none written means {@code default}. */
-  public List<ComposeAttachment> networks() {
-    List<ComposeAttachment> written =
-        entries("networks").stream().map(ComposeAttachment::of).toList();
+  public List<ComposeNetworkAttachment> networks() {
+    List<ComposeNetworkAttachment> written =
+        entries("networks").stream().map(ComposeNetworkAttachment::of).toList();
     return written.isEmpty() && networkMode().isEmpty()
-        ? List.of(new ComposeAttachment("default", List.of(), place))
+        ? List.of(new ComposeNetworkAttachment("default", List.of(), place))
         : written;
   }
 

@@ -1,9 +1,9 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,14 +23,14 @@ final class ExtendsResolver {
 
   /** All services of a loaded file, extended. */
   ConfigNode file(ConfigNode root, String path) {
-    return TreeEdits.change(
+    return ConfigTreeCopier.change(
         root,
         "services",
         services -> {
           List<ConfigNode.Entry> all = new ArrayList<>();
           for (ConfigNode.Entry entry : services.entries()) {
             List<String> chain = List.of(step(path, entry.key()));
-            all.add(TreeEdits.entry(entry, service(entry.value(), root, path, chain)));
+            all.add(ConfigTreeCopier.entry(entry, service(entry.value(), root, path, chain)));
           }
           return ConfigNode.mapping(services.place(), all);
         });
@@ -41,7 +41,7 @@ final class ExtendsResolver {
     if (base.isEmpty()) {
       return service;
     }
-    ConfigNode own = TreeEdits.without(service, "extends");
+    ConfigNode own = ConfigTreeCopier.without(service, "extends");
     return base(base.get(), root, path, chain)
         .map(extended -> MergeRules.service(extended, own))
         .orElse(own);
@@ -49,7 +49,7 @@ final class ExtendsResolver {
 
   private Optional<ConfigNode> base(
       ConfigNode reference, ConfigNode root, String path, List<String> chain) {
-    Place at = reference.place();
+    SourceLocation at = reference.place();
     Optional<String> name = reference.text("service").map(String::strip);
     if (name.isEmpty()) {
       return refuse(at, "the service in 'extends' is unknown; use its name");
@@ -94,7 +94,7 @@ final class ExtendsResolver {
     return Optional.of(service(base.get(), baseRoot, basePath, longer));
   }
 
-  private Optional<ConfigNode> refuse(Place at, String what) {
+  private Optional<ConfigNode> refuse(SourceLocation at, String what) {
     reading.problem(at, what);
     return Optional.empty();
   }

@@ -1,10 +1,10 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.variables.Interpolation;
 import godmode.formats.variables.Variables;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import godmode.formats.yaml.YamlFile;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class FileLoader {
   }
 
   private ConfigNode read(YamlFile file, String folder) {
-    ServicePaths paths = new ServicePaths(folder);
+    ServicePathResolver paths = new ServicePathResolver(folder);
     Optional<ConfigNode> all = Optional.empty();
     for (ConfigNode root : file.roots()) {
       if (!root.isMapping()) {
@@ -51,9 +51,10 @@ final class FileLoader {
       }
       ConfigNode shaped = interpolation.tree(ComposeNormalizer.normal(root));
       ConfigNode document =
-          TreeEdits.change(shaped, "services", services -> TreeEdits.map(services, paths::service));
+          ConfigTreeCopier.change(
+              shaped, "services", services -> ConfigTreeCopier.map(services, paths::service));
       all = Optional.of(all.map(below -> MergeRules.files(below, document)).orElse(document));
     }
-    return all.orElseGet(() -> TreeEdits.empty(Place.startOf(file.file())));
+    return all.orElseGet(() -> ConfigTreeCopier.empty(SourceLocation.startOf(file.file())));
   }
 }

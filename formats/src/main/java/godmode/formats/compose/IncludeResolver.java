@@ -3,7 +3,7 @@ package godmode.formats.compose;
 import godmode.formats.RepositoryPath;
 import godmode.formats.variables.Variables;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -108,8 +108,8 @@ final class IncludeResolver {
             result
                 .at(key)
                 .filter(ConfigNode::isMapping)
-                .orElse(TreeEdits.empty(more.get().place()));
-        result = TreeEdits.with(result, key, united(key, old, more.get(), item));
+                .orElse(ConfigTreeCopier.empty(more.get().place()));
+        result = ConfigTreeCopier.with(result, key, united(key, old, more.get(), item));
       }
     }
     return result;

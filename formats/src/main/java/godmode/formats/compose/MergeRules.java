@@ -1,7 +1,7 @@
 package godmode.formats.compose;
 
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ final class MergeRules {
           old.isPresent() && entry.key().equals("services")
               ? services(old.get(), entry.value())
               : merge("/" + entry.key(), old, entry.value())
-                  .orElse(TreeEdits.empty(entry.keyPlace()));
+                  .orElse(ConfigTreeCopier.empty(entry.keyPlace()));
       merged.add(new ConfigNode.Entry(entry.key(), entry.keyPlace(), value));
     }
     return ConfigNode.mapping(base.place(), merged);
@@ -87,7 +87,7 @@ final class MergeRules {
     }
     ConfigNode.Entry old = merged.getOrDefault(over.key(), over);
     ConfigNode.Entry named = value.get().isMapping() ? old : over;
-    merged.put(over.key(), TreeEdits.entry(named, value.get()));
+    merged.put(over.key(), ConfigTreeCopier.entry(named, value.get()));
   }
 
   private static ConfigNode appended(String path, ConfigNode base, ConfigNode over) {

@@ -1,6 +1,6 @@
 package godmode.formats.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.variables.Interpolation;
 import godmode.formats.variables.Variables;
@@ -42,11 +42,12 @@ final class ProjectName {
             () ->
                 ofFolder.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(ConfigNode.scalar(Place.startOf(paths.get(0)), ofFolder, true)));
+                    : Optional.of(
+                        ConfigNode.scalar(SourceLocation.startOf(paths.get(0)), ofFolder, true)));
     Map<String, ConfigNode> known = new HashMap<>();
     name.ifPresent(value -> known.put(VARIABLE, value));
     // Compose is usually started in the project's folder.
-    known.put("PWD", ConfigNode.scalar(Place.startOf(paths.get(0)), ".", true));
+    known.put("PWD", ConfigNode.scalar(SourceLocation.startOf(paths.get(0)), ".", true));
     return variables.over(new Variables(known));
   }
 

@@ -1,7 +1,7 @@
 package godmode.formats.compose;
 
 import godmode.core.evidence.RepositorySnapshot;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
@@ -56,7 +56,7 @@ final class ProjectReadState {
     return read;
   }
 
-  void problem(Place at, String what) {
+  void problem(SourceLocation at, String what) {
     problems.add(new ReadProblem(at, what));
   }
 

@@ -1,12 +1,12 @@
 package godmode.formats.compose;
 
 import godmode.core.evidence.RepositorySnapshot;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.variables.ShellWords;
 import godmode.formats.variables.Variables;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class ProjectReader {
 
   /** The variables of a {@code .env} file, or of its example; none if neither exists. */
   static Variables variables(RepositorySnapshot snapshot, String path) {
-    return new Variables(ExampleFile.read(snapshot, path, Variables.NONE));
+    return new Variables(EnvExampleFile.read(snapshot, path, Variables.NONE));
   }
 
   /** Reads a project of a folder. */
@@ -75,7 +75,7 @@ final class ProjectReader {
   ConfigNode merged(List<String> paths) {
     FileLoader loader = new FileLoader(reading, variables);
     ExtendsResolver extension = new ExtendsResolver(reading, loader);
-    ConfigNode all = TreeEdits.empty(Place.startOf(paths.get(0)));
+    ConfigNode all = ConfigTreeCopier.empty(SourceLocation.startOf(paths.get(0)));
     for (String path : paths) {
       Optional<ConfigNode> loaded = loader.load(path, folder);
       if (loaded.isPresent()) {
@@ -84,8 +84,8 @@ final class ProjectReader {
     }
     ServiceEnvironment environment = new ServiceEnvironment(reading, variables);
     ConfigNode completed =
-        TreeEdits.change(
-            all, "services", services -> TreeEdits.map(services, environment::complete));
+        ConfigTreeCopier.change(
+            all, "services", services -> ConfigTreeCopier.map(services, environment::complete));
     return includes.into(completed, folder, variables);
   }
 }

@@ -4,7 +4,7 @@ import godmode.core.evidence.SourceFile;
 import godmode.formats.variables.EnvFile;
 import godmode.formats.variables.Variables;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class ServiceEnvironment {
       return service;
     }
     List<ConfigNode.Entry> entries = all.values().stream().map(this::passedOn).toList();
-    return TreeEdits.with(
+    return ConfigTreeCopier.with(
         service,
         "environment",
         ConfigNode.mapping(own.map(ConfigNode::place).orElse(service.place()), entries));
@@ -50,7 +50,7 @@ final class ServiceEnvironment {
     if (found.isEmpty()) {
       Map<String, ConfigNode> example =
           path.text()
-              .map(name -> ExampleFile.read(reading.snapshot(), name, variables))
+              .map(name -> EnvExampleFile.read(reading.snapshot(), name, variables))
               .orElse(Map.of());
       add(example, all);
       if (!optional && example.isEmpty()) {
@@ -75,7 +75,7 @@ final class ServiceEnvironment {
     if (!entry.value().isNull()) {
       return entry;
     }
-    return TreeEdits.entry(
+    return ConfigTreeCopier.entry(
         entry,
         variables
             .get(entry.key())

@@ -1,6 +1,6 @@
 package godmode.formats.docker;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import godmode.formats.yaml.ConfigNode;
 import java.util.Collections;
@@ -30,7 +30,7 @@ public record Dockerfile(
     Optional<ConfigNode> base,
     List<ConfigNode> exposed,
     Map<String, ConfigNode> environment,
-    Optional<Place> healthcheck,
+    Optional<SourceLocation> healthcheck,
     List<ConfigNode> archives,
     Optional<ConfigNode> entrypoint,
     Optional<ConfigNode> command,

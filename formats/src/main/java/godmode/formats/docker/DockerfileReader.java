@@ -1,7 +1,7 @@
 package godmode.formats.docker;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import godmode.formats.variables.Interpolation;
 import godmode.formats.variables.ShellWords;
@@ -99,7 +99,7 @@ public final class DockerfileReader {
         parent.isPresent() ? new Stage(name, parent.get()) : new Stage(name, image, given, global));
   }
 
-  private ConfigNode resolved(Place place, String written) {
+  private ConfigNode resolved(SourceLocation place, String written) {
     return new Interpolation(new Variables(global)).scalar(ConfigNode.scalar(place, written, true));
   }
 
@@ -117,7 +117,7 @@ public final class DockerfileReader {
           stages.isEmpty()
               ? "no FROM in the Dockerfile; start with FROM"
               : "unknown stage " + target.orElse("") + "; use a stage of this file";
-      problems.add(new ReadProblem(Place.startOf(path), what));
+      problems.add(new ReadProblem(SourceLocation.startOf(path), what));
     }
     return new Dockerfile(
         path,

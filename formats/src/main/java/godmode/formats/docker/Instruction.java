@@ -1,6 +1,6 @@
 package godmode.formats.docker;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /**
  * One instruction, with continuation lines joined.
@@ -9,4 +9,4 @@ import godmode.core.fact.Place;
  * @param arguments the text after the name
  * @param place where the instruction begins
  */
-record Instruction(String name, String arguments, Place place) {}
+record Instruction(String name, String arguments, SourceLocation place) {}

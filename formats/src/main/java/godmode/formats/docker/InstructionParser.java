@@ -1,6 +1,6 @@
 package godmode.formats.docker;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -61,7 +61,7 @@ final class InstructionParser {
     String name = parts[0].toUpperCase(Locale.ROOT);
     int column = whole.length() - whole.stripLeading().length() + 1;
     String arguments = parts.length > 1 ? parts[1] : "";
-    found.add(new Instruction(name, arguments, new Place(path, start + 1, column)));
+    found.add(new Instruction(name, arguments, new SourceLocation(path, start + 1, column)));
     return WITH_HERE.contains(name) ? afterHereDocuments(arguments, line) : line;
   }
 

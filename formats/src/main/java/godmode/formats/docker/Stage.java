@@ -1,6 +1,6 @@
 package godmode.formats.docker;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.variables.Interpolation;
 import godmode.formats.variables.ShellWords;
 import godmode.formats.variables.Variables;
@@ -22,7 +22,7 @@ final class Stage {
   final Map<String, ConfigNode> environment = new LinkedHashMap<>();
   final List<ConfigNode> exposed = new ArrayList<>();
   final List<ConfigNode> archives = new ArrayList<>();
-  Optional<Place> healthcheck = Optional.empty();
+  Optional<SourceLocation> healthcheck = Optional.empty();
   Optional<ConfigNode> entrypoint = Optional.empty();
   Optional<ConfigNode> command = Optional.empty();
 
@@ -136,7 +136,7 @@ final class Stage {
   }
 
   /** Quoted, because a Dockerfile has only strings. */
-  private ConfigNode value(Place place, String written) {
+  private ConfigNode value(SourceLocation place, String written) {
     Variables known = new Variables(environment).over(new Variables(arguments));
     return new Interpolation(known).scalar(ConfigNode.scalar(place, written, true));
   }

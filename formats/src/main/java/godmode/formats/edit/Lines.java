@@ -1,6 +1,6 @@
 package godmode.formats.edit;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /** Converts between lines, columns and offsets of a text. */
 public final class Lines {
@@ -12,7 +12,7 @@ public final class Lines {
   }
 
   /** The offset of a place; a column beyond its line stands for the end of the line. */
-  public static int offset(String text, Place at) {
+  public static int offset(String text, SourceLocation at) {
     int offset = 0;
     for (int line = 1; line < at.line() && offset < text.length(); line++) {
       offset = next(text, offset);
@@ -22,9 +22,9 @@ public final class Lines {
   }
 
   /** The place of an offset. Columns count code points. */
-  public static Place place(String file, String text, int offset) {
+  public static SourceLocation place(String file, String text, int offset) {
     int line = 1 + (int) text.chars().limit(offset).filter(c -> c == '\n').count();
-    return new Place(file, line, 1 + text.codePointCount(start(text, offset), offset));
+    return new SourceLocation(file, line, 1 + text.codePointCount(start(text, offset), offset));
   }
 
   static int start(String text, int offset) {

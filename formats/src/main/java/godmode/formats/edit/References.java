@@ -1,7 +1,7 @@
 package godmode.formats.edit;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +30,7 @@ public final class References {
    *
    * @param uses the references to it; empty if it is written where it is used
    */
-  public record Definition(Span value, List<Place> uses) {}
+  public record Definition(Span value, List<SourceLocation> uses) {}
 
   private final EditedSnapshot files;
 
@@ -52,7 +52,7 @@ public final class References {
   }
 
   /** Some readers report a value at its definition already: in .env, or in a Terraform variable. */
-  private List<Place> usesOf(Span value) {
+  private List<SourceLocation> usesOf(Span value) {
     String text = files.text(value.file());
     Matcher assigned = ASSIGNED.matcher(Lines.at(text, value.start()));
     if (isReference(value.in(text)) || !assigned.lookingAt()) {
@@ -81,13 +81,13 @@ public final class References {
     return path.matches("(.*/)?(\\.env(\\.\\w+)?|[^/]+\\.env)");
   }
 
-  private List<Place> variableUses(Span near, String name) {
+  private List<SourceLocation> variableUses(Span near, String name) {
     return uses(
         in(folder(near.file())).and(YamlSource::isYaml),
         "\\$\\{?" + Pattern.quote(name) + "(?!\\w)");
   }
 
-  private List<Place> terraformUses(Span near, String kind, String name) {
+  private List<SourceLocation> terraformUses(Span near, String kind, String name) {
     return uses(module(near), "\\b" + kind + "\\." + Pattern.quote(name) + "(?![\\w-])");
   }
 
@@ -102,7 +102,7 @@ public final class References {
     }
     List<Definition> found = new ArrayList<>();
     for (Definition next : depth < DEPTH_MAX ? step(from.value(), token) : List.<Definition>of()) {
-      List<Place> uses = new ArrayList<>(next.uses());
+      List<SourceLocation> uses = new ArrayList<>(next.uses());
       if (depth > 0) { // what the previous reference stands for is not another use
         uses.remove(lineOf(from.value()));
         uses.addAll(from.uses());
@@ -195,7 +195,7 @@ public final class References {
   private Optional<Span> valueIn(String path, List<String> names) {
     try {
       String text = files.text(path);
-      YamlSource yaml = YamlSource.at(text, Place.startOf(path));
+      YamlSource yaml = YamlSource.at(text, SourceLocation.startOf(path));
       return yaml.scalar(names)
           .map(unused -> yaml.span(names).start())
           .map(it -> text.startsWith("\"", it) || text.startsWith("'", it) ? it + 1 : it)
@@ -205,7 +205,7 @@ public final class References {
     }
   }
 
-  private static List<Definition> defined(List<Span> values, List<Place> uses) {
+  private static List<Definition> defined(List<Span> values, List<SourceLocation> uses) {
     return values.stream().map(value -> new Definition(value, uses)).toList();
   }
 
@@ -224,9 +224,9 @@ public final class References {
   }
 
   /** The starts of the lines that have a pattern outside a comment. */
-  private List<Place> uses(Predicate<String> where, String reference) {
+  private List<SourceLocation> uses(Predicate<String> where, String reference) {
     Pattern pattern = Pattern.compile(reference);
-    List<Place> found = new ArrayList<>();
+    List<SourceLocation> found = new ArrayList<>();
     for (String path : paths(where)) {
       String text = textOrNothing(path);
       pattern
@@ -239,7 +239,7 @@ public final class References {
   }
 
   /** Whether the line of a use sets this key, in any spelling. */
-  public boolean sets(Place use, String key) {
+  public boolean sets(SourceLocation use, String key) {
     String text = files.text(use.file());
     int offset = Lines.offset(text, use);
     String line = Lines.at(text, offset);
@@ -253,7 +253,7 @@ public final class References {
   }
 
   /** The start of the line of a span. */
-  public Place lineOf(Span span) {
+  public SourceLocation lineOf(Span span) {
     String text = files.text(span.file());
     return Lines.place(span.file(), text, Lines.start(text, span.start()));
   }

@@ -2,7 +2,7 @@ package godmode.formats.edit;
 
 import static godmode.formats.edit.YamlSource.path;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,8 @@ public final class SettingInserter {
    * @param written the key of that setting, with the keys that it is nested in
    * @throws EditRefused if the setting has no spelling for that place
    */
-  public static String beside(String text, Place neighbor, String written, Setting setting) {
+  public static String beside(
+      String text, SourceLocation neighbor, String written, Setting setting) {
     if (!YamlSource.isYaml(neighbor.file())) {
       return line(text, neighbor, written, setting);
     }
@@ -66,7 +67,7 @@ public final class SettingInserter {
   }
 
   /** The key of the setting at a place; empty if the place is a workload or its image. */
-  public static Optional<String> keyAt(String text, Place at) {
+  public static Optional<String> keyAt(String text, SourceLocation at) {
     Matcher word =
         Pattern.compile("[\\w.-]+")
             .matcher(Lines.at(text, Lines.offset(text, at)).replaceFirst("^\\s*(- |export )", ""));
@@ -89,7 +90,7 @@ public final class SettingInserter {
   }
 
   /** Adds a variable to the Compose service or the container around a place. */
-  public static String toContainer(String text, Place image, Setting setting) {
+  public static String toContainer(String text, SourceLocation image, Setting setting) {
     YamlSource yaml = YamlSource.at(text, image);
     List<String> container =
         container(yaml, image)
@@ -103,7 +104,7 @@ public final class SettingInserter {
   }
 
   /** The image of the service or container around a place. */
-  public static Optional<String> imageAt(String text, Place at) {
+  public static Optional<String> imageAt(String text, SourceLocation at) {
     if (!YamlSource.isYaml(at.file())) {
       return Optional.empty();
     }
@@ -111,7 +112,7 @@ public final class SettingInserter {
     return container(yaml, at).flatMap(it -> yaml.scalar(path(it, "image")));
   }
 
-  private static Optional<List<String>> container(YamlSource yaml, Place at) {
+  private static Optional<List<String>> container(YamlSource yaml, SourceLocation at) {
     List<String> path = yaml.pathAt(at);
     for (int length = path.size(); length > 0; length--) {
       if (yaml.scalar(path(path.subList(0, length), "image")).isPresent()) {
@@ -192,7 +193,8 @@ public final class SettingInserter {
   }
 
   /** Adds a line after the run of lines that the neighbor belongs to. */
-  private static String line(String text, Place neighbor, String written, Setting setting) {
+  private static String line(
+      String text, SourceLocation neighbor, String written, Setting setting) {
     int offset = Lines.offset(text, neighbor);
     String model = Lines.at(text, offset);
     Matcher parts = LINE.matcher(model);

@@ -1,6 +1,6 @@
 package godmode.formats.edit;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -39,7 +39,7 @@ public final class ValueFinder {
    * @param exact whether the text must spell that value; otherwise any value of the key will do
    */
   public static Optional<Span> find(
-      String text, Place at, String key, String value, boolean exact) {
+      String text, SourceLocation at, String key, String value, boolean exact) {
     int offset = Lines.offset(text, at);
     int start = Lines.start(text, offset);
     int end = statementEnd(text, offset);

@@ -1,6 +1,6 @@
 package godmode.formats.edit;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,7 +61,7 @@ public final class YamlSource {
    *
    * @throws EditRefused if the text cannot be parsed
    */
-  public static YamlSource at(String text, Place at) {
+  public static YamlSource at(String text, SourceLocation at) {
     int offset = Lines.offset(text, at);
     int start = 0;
     int end = text.length();
@@ -140,7 +140,7 @@ public final class YamlSource {
   }
 
   /** The path of the innermost value that contains a place, or whose key does. */
-  public List<String> pathAt(Place at) {
+  public List<String> pathAt(SourceLocation at) {
     int offset = Lines.offset(text(), at) - above.length();
     int index = text.codePointCount(0, Math.max(0, Math.min(offset, text.length())));
     List<String> path = new ArrayList<>();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The arguments of a function call. A typed accessor ends the call if the type does not fit. */
-record Arguments(List<Value> all, Span at, Budget budget) {
+record Arguments(List<Value> all, Span at, EvaluationBudget budget) {
   /** Ends a call because an argument is unknown, missing or of another type. */
   static final class Unusable extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package godmode.formats.hcl;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,10 +9,10 @@ public record Body(List<Attribute> attributes, List<Block> blocks) {
   public static final Body EMPTY = new Body(List.of(), List.of());
 
   /** {@code name = value}. */
-  public record Attribute(String name, Place at, Expression value) {}
+  public record Attribute(String name, SourceLocation at, Expression value) {}
 
   /** {@code type "label" { body }}. */
-  public record Block(String type, List<String> labels, Place at, Body body) {
+  public record Block(String type, List<String> labels, SourceLocation at, Body body) {
     public Block {
       labels = List.copyOf(labels);
     }

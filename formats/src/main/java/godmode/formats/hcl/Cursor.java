@@ -1,6 +1,6 @@
 package godmode.formats.hcl;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -22,12 +22,12 @@ final class Cursor {
   final String text;
   int offset;
 
-  private final Place start;
+  private final SourceLocation start;
   private final int[] lineStarts;
   private int depth;
 
   /** {@code start} is the place of the first character; all lines begin in its column. */
-  Cursor(Place start, String text) {
+  Cursor(SourceLocation start, String text) {
     this.text = text;
     this.start = start;
     this.lineStarts =
@@ -36,10 +36,11 @@ final class Cursor {
             .toArray();
   }
 
-  Place place(int at) {
+  SourceLocation place(int at) {
     int found = Arrays.binarySearch(lineStarts, at);
     int line = found >= 0 ? found : -found - 2;
-    return new Place(start.file(), start.line() + line, start.column() + at - lineStarts[line]);
+    return new SourceLocation(
+        start.file(), start.line() + line, start.column() + at - lineStarts[line]);
   }
 
   /** The range from an earlier offset to here. */

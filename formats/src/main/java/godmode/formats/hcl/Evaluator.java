@@ -15,14 +15,14 @@ public final class Evaluator {
   public record Element(Value key, Value value) {}
 
   private final Scope scope;
-  private final Budget budget;
+  private final EvaluationBudget budget;
   private final Map<String, Value> bound;
 
-  public Evaluator(Scope scope, Budget budget) {
+  public Evaluator(Scope scope, EvaluationBudget budget) {
     this(scope, budget, Map.of());
   }
 
-  private Evaluator(Scope scope, Budget budget, Map<String, Value> bound) {
+  private Evaluator(Scope scope, EvaluationBudget budget, Map<String, Value> bound) {
     this.scope = scope;
     this.budget = budget;
     this.bound = bound;
@@ -45,7 +45,7 @@ public final class Evaluator {
   }
 
   /** The budget, for callers that do work of their own with values. */
-  public Budget budget() {
+  public EvaluationBudget budget() {
     return budget;
   }
 

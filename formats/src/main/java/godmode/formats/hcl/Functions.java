@@ -20,7 +20,7 @@ public final class Functions {
   private Functions() {}
 
   /** Calls a function or operator; the result is unknown if the function is not supported. */
-  public static Value call(String name, List<Value> arguments, Span at, Budget budget) {
+  public static Value call(String name, List<Value> arguments, Span at, EvaluationBudget budget) {
     Arguments in = new Arguments(arguments, at, budget);
     if (!CONSTANT_TIME.contains(name)) {
       in.all().forEach(argument -> in.budget().spend(argument.weight() / 4));
@@ -92,7 +92,7 @@ public final class Functions {
       case "can" -> can(in);
       case "coalesce" -> coalesce(in);
       case "jsonencode", "yamlencode" -> Value.encoded(in.at(), in.get(0));
-      case "jsondecode", "yamldecode" -> required(Documents.decode(in.get(0)));
+      case "jsondecode", "yamldecode" -> required(YamlValueConverter.decode(in.get(0)));
       default ->
           CollectionFunctions.apply(name, in)
               .or(() -> TextFunctions.apply(name, in))

@@ -1,6 +1,6 @@
 package godmode.formats.hcl;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ public final class HclParser {
   private final Cursor in;
   private final ExpressionParser expressions;
 
-  private HclParser(Place start, String text) {
+  private HclParser(SourceLocation start, String text) {
     this.in = new Cursor(start, text);
     this.expressions = new ExpressionParser(in);
   }
@@ -23,12 +23,12 @@ public final class HclParser {
    * Parses a file. A top-level block with a syntax error is left out, and the first error is
    * reported.
    */
-  public static Body parse(Place start, String text, ProblemSink problems) {
+  public static Body parse(SourceLocation start, String text, ProblemSink problems) {
     return new HclParser(start, text).file(problems);
   }
 
   /** Parses the text of a template file or of a JSON string; unknown if it is malformed. */
-  public static Expression template(Place start, String text) {
+  public static Expression template(SourceLocation start, String text) {
     Cursor in = new Cursor(start, text);
     try {
       return TemplateParser.whole(in, new ExpressionParser(in));
@@ -78,7 +78,7 @@ public final class HclParser {
   }
 
   private void item(List<Body.Attribute> attributes, List<Body.Block> blocks) {
-    Place at = in.place(in.offset);
+    SourceLocation at = in.place(in.offset);
     String name = label();
     in.skip(false);
     if (in.take("=")) {

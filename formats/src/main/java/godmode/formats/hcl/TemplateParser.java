@@ -1,6 +1,6 @@
 package godmode.formats.hcl;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.hcl.Expression.Literal;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -76,8 +76,8 @@ final class TemplateParser {
     in.offset = first;
     try {
       List<Expression> parts = new TemplateParser(in, expressions, false, limit, indent).all();
-      Place start = in.place(first);
-      start = new Place(start.file(), start.line(), start.column() + indent);
+      SourceLocation start = in.place(first);
+      start = new SourceLocation(start.file(), start.line(), start.column() + indent);
       return joined(new Span(start, in.place(limit)), parts, false);
     } finally {
       in.offset = Math.max(in.offset, end);

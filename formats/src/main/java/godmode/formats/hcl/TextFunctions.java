@@ -200,7 +200,7 @@ final class TextFunctions {
   }
 
   /** Charges each read to the budget, which ends catastrophic backtracking. */
-  private record MeteredText(String text, Budget budget) implements CharSequence {
+  private record MeteredText(String text, EvaluationBudget budget) implements CharSequence {
     @Override
     public int length() {
       return text.length();

@@ -43,8 +43,8 @@ final class Capabilities {
     Renderer.Methods interfaces =
         (name, arguments) ->
             name.equals("Has") && !arguments.isEmpty()
-                ? (Object) INTERFACES.contains(TemplateValues.text(arguments.get(0)))
-                : new TemplateValues.Unknown(
+                ? (Object) INTERFACES.contains(TemplateValueOperations.text(arguments.get(0)))
+                : new TemplateValueOperations.Unknown(
                     ".Capabilities.APIVersions." + name + " needs a cluster");
     return CollectionFunctions.dict(
         List.of(

@@ -1,6 +1,6 @@
 package godmode.formats.helm;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.Locale;
@@ -39,8 +39,8 @@ record Chart(
     return root.text("type").filter("library"::equals).isPresent();
   }
 
-  Place at() {
-    return Place.startOf(root.place().file());
+  SourceLocation at() {
+    return SourceLocation.startOf(root.place().file());
   }
 
   /** The value of {@code .Chart} in templates. */
@@ -53,8 +53,8 @@ record Chart(
               String field = key.substring(0, 1).toUpperCase(Locale.ROOT) + key.substring(1);
               // Helm treats versions as strings, but YAML has already turned an unquoted 1.10 into
               // 1.1.
-              Object value = TemplateValues.of(entry.value());
-              value = value instanceof Double number ? TemplateValues.text(number) : value;
+              Object value = TemplateValueOperations.of(entry.value());
+              value = value instanceof Double number ? TemplateValueOperations.text(number) : value;
               described.put(key.equals("apiVersion") ? "APIVersion" : field, value);
             });
     return described;

@@ -44,14 +44,14 @@ final class ChartFiles extends AbstractMap<String, Object> implements Renderer.M
 
   @Override
   public Object call(String name, List<Object> arguments) {
-    String argument = arguments.isEmpty() ? "" : TemplateValues.text(arguments.get(0));
+    String argument = arguments.isEmpty() ? "" : TemplateValueOperations.text(arguments.get(0));
     return switch (name) {
       case "Get", "GetBytes" -> text(argument);
       case "Lines" -> List.<Object>copyOf(text(argument).lines().toList());
       case "Glob" -> matching(pattern(argument));
       case "AsConfig" -> contents(false);
       case "AsSecrets" -> contents(true);
-      default -> new TemplateValues.Unknown(".Files." + name + " is not computed");
+      default -> new TemplateValueOperations.Unknown(".Files." + name + " is not computed");
     };
   }
 
@@ -79,7 +79,7 @@ final class ChartFiles extends AbstractMap<String, Object> implements Renderer.M
                   ? Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))
                   : text);
         });
-    return ValueText.yaml(contents);
+    return YamlAndJsonConversion.yaml(contents);
   }
 
   /** {@code **} crosses folders; {@code {a,b}} and {@code [ab]} are alternatives. */

@@ -2,13 +2,13 @@ package godmode.formats.helm;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.FileIndex;
 import godmode.formats.FileTypes;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ final class ChartFinder {
           .ifPresent(
               file ->
                   file.reportProblem(
-                      Place.startOf(file.path()),
+                      SourceLocation.startOf(file.path()),
                       "was skipped, because Helm looks for values.yaml; rename it, or pass it with --values"));
     }
     List<ConfigNode> dependencies = new ArrayList<>(items(root));
@@ -67,7 +67,7 @@ final class ChartFinder {
     return new Chart(
         folder,
         root,
-        read(values).orElse(TreeEdits.empty(Place.startOf(values))),
+        read(values).orElse(ConfigTreeCopier.empty(SourceLocation.startOf(values))),
         dependencies,
         templates);
   }
@@ -102,7 +102,7 @@ final class ChartFinder {
               : problem.what());
     }
     Optional<ConfigNode> root =
-        yaml.roots().stream().reduce((first, later) -> TreeEdits.over(later, first));
+        yaml.roots().stream().reduce((first, later) -> ConfigTreeCopier.over(later, first));
     if (root.filter(node -> !node.isMapping()).isPresent()) {
       file.reportProblem(
           root.get().place(), "is not a YAML mapping, so Helm rejects it; correct it");
@@ -110,7 +110,7 @@ final class ChartFinder {
       return root;
     }
     return Optional.of(
-        ConfigNode.unresolved(Place.startOf(file.path()), "", file.path() + UNREADABLE));
+        ConfigNode.unresolved(SourceLocation.startOf(file.path()), "", file.path() + UNREADABLE));
   }
 
   Optional<Chart> in(String folder) {

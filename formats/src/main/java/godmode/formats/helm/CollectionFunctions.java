@@ -39,9 +39,10 @@ final class CollectionFunctions {
   private static Optional<Object> maps(String name, List<Object> a, RenderBudget budget) {
     return switch (name) {
       case "get" -> Optional.of(at(a.get(0), text(a, 1), ""));
-      case "hasKey" -> Optional.of(TemplateValues.asMap(a.get(0)).containsKey(text(a, 1)));
+      case "hasKey" -> Optional.of(TemplateValueOperations.asMap(a.get(0)).containsKey(text(a, 1)));
       case "keys" -> Optional.of(new ArrayList<Object>(keys(a)));
-      case "values" -> Optional.of(new ArrayList<>(TemplateValues.asMap(a.get(0)).values()));
+      case "values" ->
+          Optional.of(new ArrayList<>(TemplateValueOperations.asMap(a.get(0)).values()));
       case "pick", "omit" -> Optional.of(some(a, name.equals("pick")));
       case "unset" -> Optional.of(unset(a));
       case "pluck" -> Optional.of(pluck(a));
@@ -56,18 +57,18 @@ final class CollectionFunctions {
   }
 
   private static Object at(Object map, String key, Object missing) {
-    return TemplateValues.asMap(map).getOrDefault(key, missing);
+    return TemplateValueOperations.asMap(map).getOrDefault(key, missing);
   }
 
   private static List<String> keys(List<Object> maps) {
     List<String> keys = new ArrayList<>();
-    maps.forEach(map -> keys.addAll(TemplateValues.asMap(map).keySet()));
+    maps.forEach(map -> keys.addAll(TemplateValueOperations.asMap(map).keySet()));
     return keys;
   }
 
   private static Object some(List<Object> a, boolean named) {
-    List<String> keys = a.subList(1, a.size()).stream().map(TemplateValues::text).toList();
-    Map<String, Object> map = TemplateValues.asMap(a.get(0));
+    List<String> keys = a.subList(1, a.size()).stream().map(TemplateValueOperations::text).toList();
+    Map<String, Object> map = TemplateValueOperations.asMap(a.get(0));
     map.keySet().removeIf(key -> keys.contains(key) != named);
     return map;
   }
@@ -82,8 +83,8 @@ final class CollectionFunctions {
   private static Object pluck(List<Object> a) {
     List<Object> found = new ArrayList<>();
     for (Object map : a.subList(1, a.size())) {
-      Object value = at(map, text(a, 0), TemplateValues.NOTHING);
-      if (!TemplateValues.isNothing(value)) {
+      Object value = at(map, text(a, 0), TemplateValueOperations.NOTHING);
+      if (!TemplateValueOperations.isNothing(value)) {
         found.add(value);
       }
     }
@@ -94,9 +95,9 @@ final class CollectionFunctions {
   private static Object dig(List<Object> a) {
     Object here = a.get(a.size() - 1);
     for (Object key : a.subList(0, a.size() - 2)) {
-      here = at(here, TemplateValues.text(key), TemplateValues.NOTHING);
+      here = at(here, TemplateValueOperations.text(key), TemplateValueOperations.NOTHING);
     }
-    return TemplateValues.isNothing(here) ? a.get(a.size() - 2) : here;
+    return TemplateValueOperations.isNothing(here) ? a.get(a.size() - 2) : here;
   }
 
   /** Merges into the first map in place, which templates rely on. */
@@ -119,14 +120,14 @@ final class CollectionFunctions {
       return;
     }
     Map<String, Object> target = (Map<String, Object>) into;
-    TemplateValues.asMap(from)
+    TemplateValueOperations.asMap(from)
         .forEach(
             (key, value) -> {
-              Object old = target.getOrDefault(key, TemplateValues.NOTHING);
+              Object old = target.getOrDefault(key, TemplateValueOperations.NOTHING);
               if (value instanceof Map<?, ?> && old instanceof Map<?, ?>) {
                 merge(old, value, laterWins, budget);
-              } else if (!TemplateValues.isNothing(value)
-                  && (laterWins || !TemplateValues.isTrue(old))) {
+              } else if (!TemplateValueOperations.isNothing(value)
+                  && (laterWins || !TemplateValueOperations.isTrue(old))) {
                 target.put(key, value);
               }
             });
@@ -134,7 +135,7 @@ final class CollectionFunctions {
 
   private static Object copy(Object value) {
     if (value instanceof Map<?, ?>) {
-      Map<String, Object> copy = TemplateValues.asMap(value);
+      Map<String, Object> copy = TemplateValueOperations.asMap(value);
       copy.replaceAll((key, item) -> copy(item));
       return copy;
     }
@@ -147,7 +148,7 @@ final class CollectionFunctions {
       if (here instanceof List<?> list) {
         here = list.get((int) Math.min(Integer.MAX_VALUE, whole(key)));
       } else {
-        here = at(here, TemplateValues.text(key), TemplateValues.NOTHING);
+        here = at(here, TemplateValueOperations.text(key), TemplateValueOperations.NOTHING);
       }
     }
     return here;
@@ -157,47 +158,52 @@ final class CollectionFunctions {
     if (value instanceof Map<?, ?> map) {
       return map.size();
     }
-    return value instanceof List<?> list ? list.size() : TemplateValues.text(value).length();
+    return value instanceof List<?> list
+        ? list.size()
+        : TemplateValueOperations.text(value).length();
   }
 
   private static Optional<Object> lists(String name, List<Object> a) {
     return switch (name) {
       case "first", "last" -> {
-        List<Object> list = TemplateValues.asList(a.get(0));
+        List<Object> list = TemplateValueOperations.asList(a.get(0));
         yield Optional.of(
             list.isEmpty()
-                ? TemplateValues.NOTHING
+                ? TemplateValueOperations.NOTHING
                 : list.get(name.equals("first") ? 0 : list.size() - 1));
       }
       case "rest", "initial", "reverse", "uniq", "compact", "sortAlpha" ->
-          Optional.of(changed(name, TemplateValues.asList(a.get(0))));
+          Optional.of(changed(name, TemplateValueOperations.asList(a.get(0))));
       case "append", "push" -> Optional.of(with(a, true));
       case "prepend" -> Optional.of(with(a, false));
       case "concat" -> {
         List<Object> all = new ArrayList<>();
-        a.forEach(list -> all.addAll(TemplateValues.asList(list)));
+        a.forEach(list -> all.addAll(TemplateValueOperations.asList(list)));
         yield Optional.of(all);
       }
       case "without" -> {
-        List<Object> list = TemplateValues.asList(a.get(0));
+        List<Object> list = TemplateValueOperations.asList(a.get(0));
         list.removeAll(a.subList(1, a.size()));
         yield Optional.of(list);
       }
-      case "has" -> Optional.of(TemplateValues.asList(a.get(1)).contains(a.get(0)));
+      case "has" -> Optional.of(TemplateValueOperations.asList(a.get(1)).contains(a.get(0)));
       case "join" ->
           Optional.of(
               a.get(1) instanceof List<?> list
-                  ? TemplateValues.join(text(a, 0), list)
+                  ? TemplateValueOperations.join(text(a, 0), list)
                   : text(a, 1));
       case "slice" -> {
-        List<Object> list = TemplateValues.asList(a.get(0));
+        List<Object> list = TemplateValueOperations.asList(a.get(0));
         int to = a.size() > 2 ? (int) whole(a.get(2)) : list.size();
         yield Optional.of(new ArrayList<>(list.subList((int) whole(a.get(1)), to)));
       }
       case "chunk" ->
-          Optional.of(chunks((int) Math.max(1, whole(a.get(0))), TemplateValues.asList(a.get(1))));
+          Optional.of(
+              chunks((int) Math.max(1, whole(a.get(0))), TemplateValueOperations.asList(a.get(1))));
       case "toStrings" ->
-          Optional.of(new ArrayList<Object>(TemplateValues.texts(TemplateValues.asList(a.get(0)))));
+          Optional.of(
+              new ArrayList<Object>(
+                  TemplateValueOperations.texts(TemplateValueOperations.asList(a.get(0)))));
       default -> Optional.empty();
     };
   }
@@ -211,7 +217,7 @@ final class CollectionFunctions {
   }
 
   private static Object with(List<Object> a, boolean behind) {
-    List<Object> list = TemplateValues.asList(a.get(0));
+    List<Object> list = TemplateValueOperations.asList(a.get(0));
     list.add(behind ? list.size() : 0, a.get(1));
     return list;
   }
@@ -225,10 +231,10 @@ final class CollectionFunctions {
         return list.isEmpty() ? list : new ArrayList<>(list.subList(0, list.size() - 1));
       }
       case "reverse" -> Collections.reverse(list);
-      case "compact" -> list.removeIf(item -> !TemplateValues.isTrue(item));
+      case "compact" -> list.removeIf(item -> !TemplateValueOperations.isTrue(item));
       case "sortAlpha" -> {
         List<Object> sorted =
-            new ArrayList<>(TemplateValues.texts(list).stream().sorted().toList());
+            new ArrayList<>(TemplateValueOperations.texts(list).stream().sorted().toList());
         return sorted;
       }
       default -> {

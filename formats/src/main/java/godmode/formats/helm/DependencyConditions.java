@@ -31,7 +31,7 @@ final class DependencyConditions {
   private static Optional<Boolean> flag(Map<String, Object> values, String path) {
     Object here = values;
     for (String key : path.split("\\.", -1)) {
-      here = TemplateValues.asMap(here).getOrDefault(key, TemplateValues.NOTHING);
+      here = TemplateValueOperations.asMap(here).getOrDefault(key, TemplateValueOperations.NOTHING);
     }
     return here instanceof Boolean flag ? Optional.of(flag) : Optional.empty();
   }

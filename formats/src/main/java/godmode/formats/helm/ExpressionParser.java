@@ -102,7 +102,7 @@ final class ExpressionParser {
     Expression base =
         switch (token.kind()) {
           case TEXT -> new Expression.Literal(token.text());
-          case NUMBER -> new Expression.Literal(TemplateValues.number(token.text()));
+          case NUMBER -> new Expression.Literal(TemplateValueOperations.number(token.text()));
           case DOT -> new Expression.Dot();
           case FIELD -> new Expression.Path(new Expression.Dot(), List.of(token.text()));
           case VARIABLE -> new Expression.Variable(token.text());
@@ -128,7 +128,7 @@ final class ExpressionParser {
     return switch (word) {
       case "true" -> new Expression.Literal(true);
       case "false" -> new Expression.Literal(false);
-      case "nil" -> new Expression.Literal(TemplateValues.NOTHING);
+      case "nil" -> new Expression.Literal(TemplateValueOperations.NOTHING);
       default -> new Expression.Call(word, List.of());
     };
   }

@@ -1,7 +1,7 @@
 package godmode.formats.helm;
 
-import godmode.core.fact.Place;
-import godmode.formats.helm.TemplateValues.Unknown;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.helm.TemplateValueOperations.Unknown;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
@@ -101,7 +101,8 @@ final class Functions {
       case "ternary" ->
           Renderer.unknown(arguments.get(2)).isPresent()
               ? Optional.of(arguments.get(2))
-              : Optional.of(arguments.get(TemplateValues.isTrue(arguments.get(2)) ? 0 : 1));
+              : Optional.of(
+                  arguments.get(TemplateValueOperations.isTrue(arguments.get(2)) ? 0 : 1));
       default -> Optional.empty();
     };
   }
@@ -118,14 +119,15 @@ final class Functions {
   /** Text that is not a mapping yields a mapping with the error, which templates check for. */
   private static Object parsed(String name, String text) {
     boolean isJson = text.stripLeading().startsWith("{");
-    YamlFile yaml = YamlReader.read(Place.startOf("values"), text);
+    YamlFile yaml = YamlReader.read(SourceLocation.startOf("values"), text);
     Optional<ConfigNode> root = yaml.roots().stream().findFirst();
     boolean isRead =
         yaml.problems().isEmpty()
             && root.filter(value -> !value.isMapping() && !value.isNull()).isEmpty()
             && (isJson || name.equals("fromYaml"));
     return isRead
-        ? root.map(TemplateValues::map).orElseGet(() -> CollectionFunctions.dict(List.of()))
+        ? root.map(TemplateValueOperations::map)
+            .orElseGet(() -> CollectionFunctions.dict(List.of()))
         : CollectionFunctions.dict(List.of("Error", "the text is not a mapping"));
   }
 
@@ -134,7 +136,7 @@ final class Functions {
       return arguments.get(0);
     }
     Object given = arguments.get(1);
-    return Renderer.unknown(given).isPresent() || TemplateValues.isTrue(given)
+    return Renderer.unknown(given).isPresent() || TemplateValueOperations.isTrue(given)
         ? given
         : arguments.get(0);
   }
@@ -142,15 +144,17 @@ final class Functions {
   private static Object quoted(List<Object> arguments, char quote) {
     StringBuilder out = new StringBuilder();
     for (Object one : arguments) {
-      if (TemplateValues.isNothing(one)) {
+      if (TemplateValueOperations.isNothing(one)) {
         continue;
       }
       RenderBudget.checkSize(out.length());
       out.append(out.isEmpty() ? "" : " ");
       String text =
-          one instanceof Unknown unknown ? UnknownMarkers.of(unknown) : TemplateValues.text(one);
+          one instanceof Unknown unknown
+              ? UnknownValueMarkers.of(unknown)
+              : TemplateValueOperations.text(one);
       if (quote == '"') {
-        ValueText.quoted(text, out);
+        YamlAndJsonConversion.quoted(text, out);
       } else {
         out.append('\'').append(text).append('\'');
       }
@@ -163,10 +167,11 @@ final class Functions {
     String pad = " ".repeat(width);
     Object value = arguments.get(1);
     String text =
-        TemplateValues.text(value instanceof Unknown unknown ? UnknownMarkers.of(unknown) : value);
+        TemplateValueOperations.text(
+            value instanceof Unknown unknown ? UnknownValueMarkers.of(unknown) : value);
     RenderBudget.checkSize(text.length() + width * text.lines().count());
     boolean onlyUnknown =
-        UnknownMarkers.isIn(text) && UnknownMarkers.shown(text).strip().equals("…");
+        UnknownValueMarkers.isIn(text) && UnknownValueMarkers.shown(text).strip().equals("…");
     // Where a block is unknown, a key of that name keeps the rest of the document readable.
     return onlyUnknown
         ? pad + text.strip() + ": " + text.strip()
@@ -174,12 +179,15 @@ final class Functions {
   }
 
   private static Object yaml(Object value) {
-    return value instanceof Unknown ? value : ValueText.yaml(value);
+    return value instanceof Unknown ? value : YamlAndJsonConversion.yaml(value);
   }
 
   /** Go's JSON is HTML-escaped unless it is raw. */
   private static String json(String name, Object value) {
-    String json = name.equals("toPrettyJson") ? ValueText.lines(value) : ValueText.json(value);
+    String json =
+        name.equals("toPrettyJson")
+            ? YamlAndJsonConversion.lines(value)
+            : YamlAndJsonConversion.json(value);
     return name.equals("toRawJson")
         ? json
         : json.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
@@ -187,13 +195,13 @@ final class Functions {
 
   private static Object required(List<Object> arguments) {
     Object value = arguments.get(1);
-    boolean missing = TemplateValues.isNothing(value) || "".equals(value);
+    boolean missing = TemplateValueOperations.isNothing(value) || "".equals(value);
     return missing ? new Unknown("it is required (" + text(arguments, 0) + ")") : value;
   }
 
   private static Optional<Object> logic(String name, List<Object> arguments) {
     return switch (name) {
-      case "not", "empty" -> Optional.of(!TemplateValues.isTrue(arguments.get(0)));
+      case "not", "empty" -> Optional.of(!TemplateValueOperations.isTrue(arguments.get(0)));
       case "eq" ->
           Optional.of(
               arguments.subList(1, arguments.size()).stream()
@@ -206,11 +214,11 @@ final class Functions {
       case "coalesce" ->
           Optional.of(
               arguments.stream()
-                  .filter(TemplateValues::isTrue)
+                  .filter(TemplateValueOperations::isTrue)
                   .findFirst()
-                  .orElse(TemplateValues.NOTHING));
-      case "all" -> Optional.of(arguments.stream().allMatch(TemplateValues::isTrue));
-      case "any" -> Optional.of(arguments.stream().anyMatch(TemplateValues::isTrue));
+                  .orElse(TemplateValueOperations.NOTHING));
+      case "all" -> Optional.of(arguments.stream().allMatch(TemplateValueOperations::isTrue));
+      case "any" -> Optional.of(arguments.stream().anyMatch(TemplateValueOperations::isTrue));
       default -> Optional.empty();
     };
   }
@@ -234,9 +242,9 @@ final class Functions {
       case "fromYaml", "fromJson" -> Optional.of(parsed(name, text(arguments, 0)));
       case "fromYamlArray", "fromJsonArray" ->
           Optional.of(
-              YamlReader.read(Place.startOf("values"), text(arguments, 0)).roots().stream()
+              YamlReader.read(SourceLocation.startOf("values"), text(arguments, 0)).roots().stream()
                   .findFirst()
-                  .map(TemplateValues::of)
+                  .map(TemplateValueOperations::of)
                   .orElseGet(ArrayList::new));
       case "kindOf", "typeOf" -> Optional.of(kind(arguments.get(0)));
       case "kindIs", "typeIs", "typeIsLike" ->
@@ -264,7 +272,7 @@ final class Functions {
     if (value instanceof Long) {
       return "int64";
     }
-    return TemplateValues.isNothing(value) ? "invalid" : "string";
+    return TemplateValueOperations.isNothing(value) ? "invalid" : "string";
   }
 
   /** Numbers of a values file are {@code float64} to Helm, and {@code int64} to Sprig. */
@@ -277,6 +285,6 @@ final class Functions {
   }
 
   static String text(List<Object> arguments, int index) {
-    return TemplateValues.text(arguments.get(index));
+    return TemplateValueOperations.text(arguments.get(index));
   }
 }

@@ -3,7 +3,7 @@ package godmode.formats.helm;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.FileTypes;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
@@ -44,7 +44,7 @@ public final class HelmCharts {
   private final List<RenderedChart> rendered = new ArrayList<>();
 
   private HelmCharts(RepositorySnapshot snapshot, Predicate<String> deployed) {
-    this.snapshot = PackedCharts.unpacked(snapshot);
+    this.snapshot = PackagedSubchartUnpacker.unpacked(snapshot);
     this.charts = new ChartFinder(this.snapshot, deployed);
   }
 
@@ -77,7 +77,7 @@ public final class HelmCharts {
       if (++worlds > WORLDS_MAX) {
         problems.add(
             new ReadProblem(
-                Place.startOf(world.getValue()),
+                SourceLocation.startOf(world.getValue()),
                 "was skipped: its chart has more than "
                     + WORLDS_MAX
                     + " values files; list some under paths.ignore in .godmode/config.yaml"));
@@ -98,7 +98,7 @@ public final class HelmCharts {
     private final List<ConfigNode> files;
     private final String release;
     private final List<ConfigNode> documents = new ArrayList<>();
-    private final List<AbsentChart> absent = new ArrayList<>();
+    private final List<ExternalChart> absent = new ArrayList<>();
     private final Map<String, List<TemplateNode>> named = new TreeMap<>();
 
     /**
@@ -128,7 +128,7 @@ public final class HelmCharts {
     RenderedChart result() {
       Map<String, Object> values = new TreeMap<>();
       for (int i = files.size() - 1; i >= 0; i--) {
-        values = TemplateValues.over(TemplateValues.map(files.get(i)), values);
+        values = TemplateValueOperations.over(TemplateValueOperations.map(files.get(i)), values);
       }
       part(chart, chart.name(), chart.name(), values, 0);
       Renderer renderer = new Renderer(named, steps);
@@ -187,12 +187,13 @@ public final class HelmCharts {
       String key = dependency.text("alias").orElse(name);
       Optional<Chart> found = charts.dependency(part.chart(), dependency);
       Map<String, Object> own =
-          found.map(other -> TemplateValues.map(other.values())).orElseGet(TreeMap::new);
+          found.map(other -> TemplateValueOperations.map(other.values())).orElseGet(TreeMap::new);
       Map<String, Object> all = new TreeMap<>(part.values());
       all.put(
           key,
-          TemplateValues.over(
-              TemplateValues.asMap(all.getOrDefault(key, TemplateValues.NOTHING)), own));
+          TemplateValueOperations.over(
+              TemplateValueOperations.asMap(all.getOrDefault(key, TemplateValueOperations.NOTHING)),
+              own));
       if (name.isEmpty() || !DependencyConditions.enabled(dependency, all)) {
         return;
       }
@@ -204,7 +205,7 @@ public final class HelmCharts {
                 .flatMap(file -> file.isUnresolved() ? Stream.of(file) : file.at(key).stream())
                 .toList();
         absent.add(
-            new AbsentChart(
+            new ExternalChart(
                 chart.folder(),
                 environment,
                 charts.name(chart, dependency),
@@ -219,14 +220,17 @@ public final class HelmCharts {
     private void inner(Part outer, Chart other, String key, int depth) {
       Map<String, Object> values = outer.values();
       Map<String, Object> own =
-          TemplateValues.over(
-              TemplateValues.asMap(values.getOrDefault(key, TemplateValues.NOTHING)),
-              TemplateValues.map(other.values()));
+          TemplateValueOperations.over(
+              TemplateValueOperations.asMap(
+                  values.getOrDefault(key, TemplateValueOperations.NOTHING)),
+              TemplateValueOperations.map(other.values()));
       own.put(
           "global",
-          TemplateValues.over(
-              TemplateValues.asMap(values.getOrDefault("global", TemplateValues.NOTHING)),
-              TemplateValues.asMap(own.getOrDefault("global", TemplateValues.NOTHING))));
+          TemplateValueOperations.over(
+              TemplateValueOperations.asMap(
+                  values.getOrDefault("global", TemplateValueOperations.NOTHING)),
+              TemplateValueOperations.asMap(
+                  own.getOrDefault("global", TemplateValueOperations.NOTHING))));
       Part made = part(other, key, outer.path() + "/charts/" + key, own, depth + 1);
       values.put(key, made.values());
       outer.inner().put(key, made.root());
@@ -239,7 +243,7 @@ public final class HelmCharts {
           "Values",
           Stream.concat(files.stream(), Stream.of(part.values()))
               .filter(ConfigNode::isUnresolved)
-              .<Object>map(file -> new TemplateValues.Unknown(file.reason()))
+              .<Object>map(file -> new TemplateValueOperations.Unknown(file.reason()))
               .findFirst()
               .orElse(values));
       Map<String, Object> described = part.described();
@@ -284,7 +288,8 @@ public final class HelmCharts {
           CollectionFunctions.dict(
               List.of("Name", name(part, path), "BasePath", part.path() + "/templates")));
       try {
-        RenderedText text = new RenderedText(path, renderer.render(found.get().nodes(), root));
+        RenderedYamlParser text =
+            new RenderedYamlParser(path, renderer.render(found.get().nodes(), root));
         documents.addAll(text.documents());
         problems.addAll(text.problems());
       } catch (InvalidTemplateException e) {
@@ -313,7 +318,7 @@ public final class HelmCharts {
   private void problem(String path, InvalidTemplateException e) {
     problems.add(
         new ReadProblem(
-            new Place(path, Math.max(1, e.line()), 1),
+            new SourceLocation(path, Math.max(1, e.line()), 1),
             SKIPPED + e.what() + "; review the output of `helm template` instead"));
   }
 
@@ -351,7 +356,7 @@ public final class HelmCharts {
             .in(folder)
             .flatMap(
                 chart ->
-                    ClusterMode.of(chart, charts, snapshot)
+                    ClusterEnablingValues.of(chart, charts, snapshot)
                         .flatMap(
                             values ->
                                 release(

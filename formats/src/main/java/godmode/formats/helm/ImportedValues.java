@@ -18,25 +18,27 @@ final class ImportedValues {
     }
     String key = dependency.text("alias").or(() -> dependency.text("name")).orElse("");
     Map<String, Object> exported =
-        TemplateValues.over(
-            TemplateValues.asMap(values.getOrDefault(key, TemplateValues.NOTHING)),
-            TemplateValues.map(inner.values()));
+        TemplateValueOperations.over(
+            TemplateValueOperations.asMap(
+                values.getOrDefault(key, TemplateValueOperations.NOTHING)),
+            TemplateValueOperations.map(inner.values()));
     Map<String, Object> imported = new TreeMap<>();
     for (ConfigNode each : imports) {
       String from = each.text("child").orElse("exports." + each.written());
       imported =
-          TemplateValues.over(below(each.text("parent").orElse(""), at(exported, from)), imported);
+          TemplateValueOperations.over(
+              below(each.text("parent").orElse(""), at(exported, from)), imported);
     }
-    Map<String, Object> complete = TemplateValues.over(values, imported);
+    Map<String, Object> complete = TemplateValueOperations.over(values, imported);
     values.putAll(complete);
   }
 
   private static Map<String, Object> at(Map<String, Object> values, String path) {
     Object here = values;
     for (String key : path.split("\\.", -1)) {
-      here = TemplateValues.asMap(here).getOrDefault(key, TemplateValues.NOTHING);
+      here = TemplateValueOperations.asMap(here).getOrDefault(key, TemplateValueOperations.NOTHING);
     }
-    return TemplateValues.asMap(here);
+    return TemplateValueOperations.asMap(here);
   }
 
   private static Map<String, Object> below(String path, Map<String, Object> values) {

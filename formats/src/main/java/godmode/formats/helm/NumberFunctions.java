@@ -19,7 +19,7 @@ final class NumberFunctions {
     if (value instanceof Boolean flag) {
       return flag ? 1 : 0;
     }
-    String text = TemplateValues.text(value).strip();
+    String text = TemplateValueOperations.text(value).strip();
     return text.matches("[-+]?\\d{1,18}") ? Long.parseLong(text) : (long) decimal(value);
   }
 
@@ -27,7 +27,7 @@ final class NumberFunctions {
     if (value instanceof Number number) {
       return number.doubleValue();
     }
-    String text = TemplateValues.text(value).strip();
+    String text = TemplateValueOperations.text(value).strip();
     return text.matches("[-+]?\\d{1,18}(\\.\\d{1,18})?") ? Double.parseDouble(text) : 0;
   }
 
@@ -74,7 +74,7 @@ final class NumberFunctions {
     List<Object> numbers = new ArrayList<>();
     for (long i = from; step > 0 ? i < to : step < 0 && i > to; i += step) {
       if (numbers.size() >= COUNT_MAX) {
-        return new TemplateValues.Unknown("it counts beyond " + COUNT_MAX);
+        return new TemplateValueOperations.Unknown("it counts beyond " + COUNT_MAX);
       }
       numbers.add(i);
     }

@@ -12,7 +12,10 @@ import java.util.List;
  * @param absent charts it depends on that are not in the repository
  */
 public record RenderedChart(
-    String folder, Environment environment, List<ConfigNode> documents, List<AbsentChart> absent) {
+    String folder,
+    Environment environment,
+    List<ConfigNode> documents,
+    List<ExternalChart> absent) {
   public RenderedChart {
     documents = List.copyOf(documents);
     absent = List.copyOf(absent);

@@ -1,6 +1,6 @@
 package godmode.formats.helm;
 
-import godmode.formats.helm.TemplateValues.Unknown;
+import godmode.formats.helm.TemplateValueOperations.Unknown;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -61,7 +61,7 @@ final class Renderer {
       if (own != null) {
         return own;
       }
-      return outer.map(o -> o.get(name)).orElse(TemplateValues.NOTHING);
+      return outer.map(o -> o.get(name)).orElse(TemplateValueOperations.NOTHING);
     }
   }
 
@@ -168,14 +168,14 @@ final class Renderer {
 
   private static String printed(Object value, Expression expression) {
     if (value instanceof Unknown unknown) {
-      return UnknownMarkers.of(unknown);
+      return UnknownValueMarkers.of(unknown);
     }
-    if (TemplateValues.isNothing(value)) {
+    if (TemplateValueOperations.isNothing(value)) {
       return isField(expression)
-          ? UnknownMarkers.of(new Unknown(shown(expression) + " has no value in the chart"))
+          ? UnknownValueMarkers.of(new Unknown(shown(expression) + " has no value in the chart"))
           : "";
     }
-    return TemplateValues.text(value);
+    return TemplateValueOperations.text(value);
   }
 
   private static boolean isField(Expression expression) {
@@ -197,11 +197,14 @@ final class Renderer {
     }
     if (unknown(condition).isEmpty()) {
       return run(
-          TemplateValues.isTrue(condition) ? choice.body() : choice.otherwise(), dot, inner, out);
+          TemplateValueOperations.isTrue(condition) ? choice.body() : choice.otherwise(),
+          dot,
+          inner,
+          out);
     }
     Unknown why = unknown(condition).get();
     if (!hasLines(choice.body())) {
-      out.write(UnknownMarkers.of(why), choice.line(), choice.column(), false);
+      out.write(UnknownValueMarkers.of(why), choice.line(), choice.column(), false);
       return Flow.ON;
     }
     // Either body may be what is deployed, so nothing in them is certain.
@@ -230,7 +233,7 @@ final class Renderer {
       out.restore(before);
       return Flow.ON;
     }
-    return TemplateValues.isTrue(value)
+    return TemplateValueOperations.isTrue(value)
         ? run(with.body(), value, inner, out)
         : run(with.otherwise(), dot, inner, out);
   }
@@ -246,14 +249,14 @@ final class Renderer {
     }
     Map<Object, Object> items = new LinkedHashMap<>();
     if (value instanceof Map<?, ?> map) {
-      TemplateValues.asMap(map).forEach(items::put);
+      TemplateValueOperations.asMap(map).forEach(items::put);
     } else if (value instanceof Long count) {
       for (long i = 0; i < count; i++) {
         step(range.line());
         items.put(i, i);
       }
     } else {
-      List<Object> list = TemplateValues.asList(value);
+      List<Object> list = TemplateValueOperations.asList(value);
       for (int i = 0; i < list.size(); i++) {
         items.put((long) i, list.get(i));
       }
@@ -281,7 +284,7 @@ final class Renderer {
       return Optional.of(unknown);
     }
     return value instanceof String text
-        ? UnknownMarkers.reason(text).map(Unknown::new)
+        ? UnknownValueMarkers.reason(text).map(Unknown::new)
         : Optional.empty();
   }
 
@@ -346,7 +349,7 @@ final class Renderer {
   /** Short-circuits: arguments after the deciding one are not evaluated. */
   private Object lazily(
       boolean and, List<Expression> arguments, List<Object> last, Object dot, Scope scope) {
-    Object result = TemplateValues.NOTHING;
+    Object result = TemplateValueOperations.NOTHING;
     Optional<Object> doubtful = Optional.empty();
     int count = arguments.size() + last.size();
     for (int i = 0; i < count; i++) {
@@ -356,7 +359,7 @@ final class Renderer {
               : last.get(i - arguments.size());
       if (unknown(result).isPresent()) {
         doubtful = doubtful.isPresent() ? doubtful : Optional.of(result);
-      } else if (TemplateValues.isTrue(result) != and) {
+      } else if (TemplateValueOperations.isTrue(result) != and) {
         return result;
       }
     }
@@ -386,9 +389,9 @@ final class Renderer {
         here = methods.call(field, List.of());
       } else if (here instanceof Map<?, ?> map) {
         Object there = map.get(field);
-        here = there == null ? TemplateValues.NOTHING : there;
+        here = there == null ? TemplateValueOperations.NOTHING : there;
       } else {
-        return TemplateValues.NOTHING;
+        return TemplateValueOperations.NOTHING;
       }
     }
     return here;

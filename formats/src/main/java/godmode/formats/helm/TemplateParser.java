@@ -196,7 +196,7 @@ final class TemplateParser {
         String name = rest.next().text();
         Expression dot =
             rest.peek().kind() == Kind.END
-                ? new Expression.Literal(TemplateValues.NOTHING)
+                ? new Expression.Literal(TemplateValueOperations.NOTHING)
                 : rest.pipeline();
         into.add(new TemplateNode.Template(name, dot, line, piece.column()));
       }

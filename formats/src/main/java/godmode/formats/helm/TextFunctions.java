@@ -4,7 +4,7 @@ import static godmode.formats.helm.Functions.text;
 import static godmode.formats.helm.NumberFunctions.whole;
 
 import godmode.formats.RepositoryPath;
-import godmode.formats.helm.TemplateValues.Unknown;
+import godmode.formats.helm.TemplateValueOperations.Unknown;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -36,7 +36,7 @@ final class TextFunctions {
   static Optional<Object> call(String name, List<Object> a) {
     Optional<Object> result = simple(name, a).or(() -> patterns(name, a));
     // In Go, nil is not a string: these functions reject it or print it as nil.
-    return result.isPresent() && a.stream().anyMatch(TemplateValues::isNothing)
+    return result.isPresent() && a.stream().anyMatch(TemplateValueOperations::isNothing)
         ? Optional.of(new Unknown(name + " is given a value that the chart does not set"))
         : result.map(TextFunctions::bounded);
   }
@@ -50,7 +50,7 @@ final class TextFunctions {
   private static Optional<Object> simple(String name, List<Object> a) {
     return switch (name) {
       case "print", "println", "cat" ->
-          Optional.of(TemplateValues.join(name.equals("print") ? "" : " ", a));
+          Optional.of(TemplateValueOperations.join(name.equals("print") ? "" : " ", a));
       case "urlquery" -> Optional.of(escaped(text(a, 0)));
       case "printf" -> Optional.of(printf(text(a, 0), a.subList(1, a.size())));
       case "toString", "trim" -> Optional.of(name.equals("trim") ? text(a, 0).strip() : text(a, 0));
@@ -216,11 +216,11 @@ final class TextFunctions {
       case "d" -> padded(flags, String.valueOf(whole(value)));
       case "q" -> {
         StringBuilder quoted = new StringBuilder();
-        ValueText.quoted(TemplateValues.text(value), quoted);
+        YamlAndJsonConversion.quoted(TemplateValueOperations.text(value), quoted);
         yield quoted.toString();
       }
       case "f" -> decimals(flags, NumberFunctions.decimal(value));
-      default -> padded(flags, TemplateValues.text(value));
+      default -> padded(flags, TemplateValueOperations.text(value));
     };
   }
 
@@ -256,7 +256,7 @@ final class TextFunctions {
       return Optional.of(new Unknown("its regular expression is too complex"));
     }
     try {
-      Matcher matcher = Pattern.compile(pattern).matcher(new LimitedText(in));
+      Matcher matcher = Pattern.compile(pattern).matcher(new BudgetedRegexInput(in));
       RenderBudget.checkSize(a.size() > 2 ? (long) in.length() * text(a, 2).length() : 0);
       return switch (name) {
         case "regexMatch" -> Optional.of(matcher.find());
@@ -267,7 +267,8 @@ final class TextFunctions {
             Optional.of(matcher.replaceAll(Matcher.quoteReplacement(text(a, 2))));
         case "regexSplit" ->
             Optional.of(
-                new ArrayList<Object>(List.of(matcher.pattern().split(new LimitedText(in), -1))));
+                new ArrayList<Object>(
+                    List.of(matcher.pattern().split(new BudgetedRegexInput(in), -1))));
         default -> Optional.empty();
       };
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {

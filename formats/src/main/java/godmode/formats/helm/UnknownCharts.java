@@ -1,6 +1,6 @@
 package godmode.formats.helm;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.yaml.ConfigNode;
@@ -32,11 +32,11 @@ public final class UnknownCharts {
   private UnknownCharts() {}
 
   /** One problem for each chart that may hold a store, and one for all others together. */
-  public static List<ReadProblem> problems(List<AbsentChart> charts) {
+  public static List<ReadProblem> problems(List<ExternalChart> charts) {
     List<ReadProblem> problems = new ArrayList<>();
-    TreeMap<String, Place> others = new TreeMap<>();
+    TreeMap<String, SourceLocation> others = new TreeMap<>();
     Set<String> listed = new HashSet<>();
-    for (AbsentChart chart : charts) {
+    for (ExternalChart chart : charts) {
       if (ADD_ON.matcher(chart.name()).matches()) {
         continue;
       }
@@ -47,14 +47,14 @@ public final class UnknownCharts {
       }
     }
     if (!others.isEmpty()) {
-      Place first = others.firstEntry().getValue();
+      SourceLocation first = others.firstEntry().getValue();
       problems.add(
           others.size() == 1 ? single(others.firstKey(), first) : several(others.keySet(), first));
     }
     return problems;
   }
 
-  private static boolean mayHoldStore(AbsentChart chart) {
+  private static boolean mayHoldStore(ExternalChart chart) {
     return STORE.matcher(chart.name()).matches()
         || chart.values().stream().anyMatch(UnknownCharts::hasStoreImage)
         || chart.values().stream()
@@ -71,7 +71,7 @@ public final class UnknownCharts {
         || values.entries().stream().anyMatch(entry -> hasStoreImage(entry.value()));
   }
 
-  private static ReadProblem single(String name, Place at) {
+  private static ReadProblem single(String name, SourceLocation at) {
     return new ReadProblem(
         at,
         "chart "
@@ -80,7 +80,7 @@ public final class UnknownCharts {
             + " commit its rendered manifests");
   }
 
-  private static ReadProblem several(Set<String> names, Place at) {
+  private static ReadProblem several(Set<String> names, SourceLocation at) {
     return new ReadProblem(
         at,
         names.size()

@@ -4,7 +4,7 @@
  *
  * <p>Start at {@link godmode.formats.helm.HelmCharts}. {@code TemplateParser} builds {@link
  * godmode.formats.helm.TemplateNode} trees, {@code Renderer} executes them, {@code RenderOutput}
- * maps the output to template lines, and {@code RenderedText} parses it as YAML.
+ * maps the output to template lines, and {@code RenderedYamlParser} parses it as YAML.
  */
 @NullMarked
 package godmode.formats.helm;

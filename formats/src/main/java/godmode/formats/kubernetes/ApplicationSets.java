@@ -4,7 +4,7 @@ import godmode.core.evidence.SourceFile;
 import godmode.formats.RepositoryPath;
 import godmode.formats.releases.ReferenceResolver;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,8 @@ final class ApplicationSets {
         ConfigNode api = ConfigNode.scalar(object.at(), object.apiVersion(), true);
         applications.add(
             KubernetesObject.of(
-                TreeEdits.with(TreeEdits.with(filled, "kind", kind), "apiVersion", api)));
+                ConfigTreeCopier.with(
+                    ConfigTreeCopier.with(filled, "kind", kind), "apiVersion", api)));
       }
     }
     return applications;
@@ -139,7 +140,7 @@ final class ApplicationSets {
 
   private static ConfigNode filled(ConfigNode node, Map<String, String> parameters) {
     if (!node.isScalar()) {
-      return TreeEdits.map(node, value -> filled(value, parameters));
+      return ConfigTreeCopier.map(node, value -> filled(value, parameters));
     }
     if (!node.written().contains("{{")) {
       return node;

@@ -4,15 +4,15 @@ import godmode.core.evidence.Environment;
 import godmode.core.evidence.FilePattern;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
-import godmode.formats.helm.AbsentChart;
 import godmode.formats.helm.ChartName;
+import godmode.formats.helm.ExternalChart;
 import godmode.formats.helm.HelmCharts;
 import godmode.formats.helm.RenderedChart;
-import godmode.formats.releases.AppTemplate;
+import godmode.formats.releases.AppTemplateChartExpander;
 import godmode.formats.releases.ChartReference;
 import godmode.formats.releases.ReferenceResolver;
 import godmode.formats.releases.ReferencedCharts;
@@ -79,7 +79,7 @@ final class ChartReleases implements ReferenceResolver {
 
   private static Environment world(KubernetesObject object, Environment ofUnit) {
     return ofUnit.equals(Environment.DEFAULT)
-        ? ManifestPaths.environment(object.name() + ".yaml")
+        ? EnvironmentFromPath.environment(object.name() + ".yaml")
         : ofUnit;
   }
 
@@ -90,10 +90,10 @@ final class ChartReleases implements ReferenceResolver {
   private static Environment world(ReferencedCharts.Found found) {
     Environment said = found.reference().environment();
     Environment here =
-        said.equals(Environment.DEFAULT) ? ManifestPaths.environment(found.file()) : said;
+        said.equals(Environment.DEFAULT) ? EnvironmentFromPath.environment(found.file()) : said;
     return here.equals(Environment.DEFAULT)
         ? found.reference().values().stream()
-            .map(values -> ManifestPaths.environment(values.place().file()))
+            .map(values -> EnvironmentFromPath.environment(values.place().file()))
             .filter(world -> !world.equals(Environment.DEFAULT))
             .findFirst()
             .orElse(here)
@@ -116,13 +116,13 @@ final class ChartReleases implements ReferenceResolver {
       return;
     }
     ChartName name = reference.chart().get();
-    if (AppTemplate.matches(name)) {
-      List<ConfigNode> objects = AppTemplate.objects(reference);
+    if (AppTemplateChartExpander.matches(name)) {
+      List<ConfigNode> objects = AppTemplateChartExpander.objects(reference);
       released.add(new RenderedChart(file, world, objects, List.of()));
       return;
     }
-    AbsentChart absent =
-        new AbsentChart(
+    ExternalChart absent =
+        new ExternalChart(
             file,
             world,
             name,
@@ -142,7 +142,7 @@ final class ChartReleases implements ReferenceResolver {
     if (!name.isEmpty()) {
       problems.accept(
           new ReadProblem(
-              new Place(file, reference.at().line(), reference.at().column()),
+              new SourceLocation(file, reference.at().line(), reference.at().column()),
               "the chart that is installed here is computed, so its components are unknown"));
     }
     return true;

@@ -1,7 +1,7 @@
 package godmode.formats.kubernetes;
 
 import godmode.core.evidence.Environment;
-import godmode.formats.DeployedPaths;
+import godmode.formats.DeployablePathFilter;
 import godmode.formats.RepositoryPath;
 import godmode.formats.kustomize.Kustomizations;
 import godmode.formats.kustomize.KustomizeOutput;
@@ -54,7 +54,7 @@ final class DeployedOverlays {
   }
 
   private static Environment byPath(KustomizeOutput one) {
-    return ManifestPaths.environment(RepositoryPath.join(one.folder(), "kustomization.yaml"));
+    return EnvironmentFromPath.environment(RepositoryPath.join(one.folder(), "kustomization.yaml"));
   }
 
   private static Environment environment(KustomizeOutput one, List<KustomizeOutput> deployed) {
@@ -66,7 +66,7 @@ final class DeployedOverlays {
             .filter(other -> !other.bases().contains(one.folder()))
             .anyMatch(other -> other.bases().stream().anyMatch(one.bases()::contains));
     String name = RepositoryPath.name(one.folder());
-    return alternative && !name.isEmpty() && !DeployedPaths.isManifestFolder(name)
+    return alternative && !name.isEmpty() && !DeployablePathFilter.isManifestFolder(name)
         ? Environment.named(name)
         : environment;
   }

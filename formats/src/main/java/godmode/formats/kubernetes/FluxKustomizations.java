@@ -1,7 +1,7 @@
 package godmode.formats.kubernetes;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
@@ -9,7 +9,7 @@ import godmode.formats.kustomize.Kustomizations;
 import godmode.formats.kustomize.KustomizeOutput;
 import godmode.formats.kustomize.KustomizedObject;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,7 +74,7 @@ final class FluxKustomizations {
       List<KubernetesObjects> units, Kustomizations kustomizations, ProblemSink problems) {
     this.kustomizations = kustomizations;
     this.problems = problems;
-    Map<Place, KubernetesObject> all = new TreeMap<>();
+    Map<SourceLocation, KubernetesObject> all = new TreeMap<>();
     for (KubernetesObjects unit : units) {
       for (KubernetesObject object : unit.objects()) {
         if (isFlux(object)) {
@@ -88,7 +88,7 @@ final class FluxKustomizations {
       }
     }
     // A Kustomization that another one deploys is applied as that one patches it.
-    Set<Place> children = new HashSet<>();
+    Set<SourceLocation> children = new HashSet<>();
     all.forEach(
         (place, flux) ->
             output(flux).stream()
@@ -100,7 +100,7 @@ final class FluxKustomizations {
         (place, flux) -> {
           if (!children.contains(place)) {
             String cluster = RepositoryPath.folder(place.file()).replaceFirst("/flux-system$", "");
-            apply(flux, cluster, ManifestPaths.environment(place.file()));
+            apply(flux, cluster, EnvironmentFromPath.environment(place.file()));
           }
         });
   }
@@ -111,7 +111,7 @@ final class FluxKustomizations {
   }
 
   private static ConfigNode spec(KubernetesObject flux) {
-    return flux.root().at("spec").orElseGet(() -> TreeEdits.empty(flux.at()));
+    return flux.root().at("spec").orElseGet(() -> ConfigTreeCopier.empty(flux.at()));
   }
 
   private static ConfigNode edits(KubernetesObject flux) {
@@ -187,8 +187,8 @@ final class FluxKustomizations {
     replacedFolders.add(output.folder());
     replacedFolders.addAll(output.bases());
     objects.forEach(object -> replacedFiles.add(object.root().place().file()));
-    Environment own = ManifestPaths.environment(output.folder() + "/kustomization.yaml");
-    Environment ofFile = ManifestPaths.environment(flux.at().file());
+    Environment own = EnvironmentFromPath.environment(output.folder() + "/kustomization.yaml");
+    Environment ofFile = EnvironmentFromPath.environment(flux.at().file());
     Environment environment =
         Stream.of(own, ofCluster, ofFile)
             .filter(one -> !one.equals(Environment.DEFAULT))

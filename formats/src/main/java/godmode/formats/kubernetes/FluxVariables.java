@@ -1,9 +1,9 @@
 package godmode.formats.kubernetes;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.secret.Secrets;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +84,7 @@ final class FluxVariables {
 
   private ConfigNode tree(ConfigNode node) {
     if (!node.isScalar() || !node.written().contains("${")) {
-      return TreeEdits.map(node, this::tree);
+      return ConfigTreeCopier.map(node, this::tree);
     }
     Matcher variable = VARIABLE.matcher(node.written());
     if (variable.matches() && variable.group(1).isEmpty()) {
@@ -104,7 +104,7 @@ final class FluxVariables {
     return node.withText(variable.appendTail(text).toString());
   }
 
-  private Optional<ConfigNode> value(MatchResult variable, Place at) {
+  private Optional<ConfigNode> value(MatchResult variable, SourceLocation at) {
     ConfigNode value = values.get(variable.group(2));
     boolean hasDefault = variable.group(4) != null;
     if (value == null

@@ -1,6 +1,6 @@
 package godmode.formats.kubernetes;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -64,7 +64,7 @@ public record KubernetesObject(
   }
 
   /** The location of its name, or else of its start. */
-  public Place at() {
+  public SourceLocation at() {
     return root.get("metadata.name").map(ConfigNode::place).orElseGet(root::place);
   }
 

@@ -2,8 +2,8 @@ package godmode.formats.kubernetes;
 
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
-import godmode.core.evidence.Platform;
-import godmode.formats.helm.AbsentChart;
+import godmode.core.evidence.SourceFileKind;
+import godmode.formats.helm.ExternalChart;
 import java.util.List;
 
 /**
@@ -21,7 +21,7 @@ public record KubernetesObjects(
     String unit,
     Environment environment,
     List<KubernetesObject> objects,
-    List<AbsentChart> absent,
+    List<ExternalChart> absent,
     boolean offered) {
   public KubernetesObjects {
     objects = List.copyOf(objects);
@@ -35,6 +35,6 @@ public record KubernetesObjects(
 
   /** The source of evidence about these objects. */
   public Evidence.Source source() {
-    return new Evidence.Source(unit, Platform.CLUSTER, environment);
+    return new Evidence.Source(unit, SourceFileKind.CLUSTER, environment);
   }
 }

@@ -4,13 +4,13 @@ import com.google.auto.service.AutoService;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
-import godmode.formats.DeployedPaths;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.DeployablePathFilter;
 import godmode.formats.FileTypes;
 import godmode.formats.FormatReader;
-import godmode.formats.KubernetesKinds;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
+import godmode.formats.RelevantKubernetesKinds;
 import godmode.formats.RepositoryPath;
 import godmode.formats.helm.HelmCharts;
 import godmode.formats.helm.RenderedChart;
@@ -44,8 +44,8 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
 
   @Override
   public List<KubernetesObjects> read(RepositorySnapshot snapshot, ProblemSink problems) {
-    HelmCharts charts = HelmCharts.of(snapshot, DeployedPaths::isDeployed);
-    Kustomizations kustomizations = Kustomizations.of(snapshot, DeployedPaths::isDeployed);
+    HelmCharts charts = HelmCharts.of(snapshot, DeployablePathFilter::isDeployed);
+    Kustomizations kustomizations = Kustomizations.of(snapshot, DeployablePathFilter::isDeployed);
     List<KubernetesObjects> units =
         manifestsAndOverlays(snapshot, charts, kustomizations, problems);
     problems.acceptAll(kustomizations.problems());
@@ -57,7 +57,8 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
       if (offered.has(chart) || (charts.isPublished(chart.folder()) && offered.isOnlyOwn(chart))) {
         charts
             .inClusterMode(chart.folder())
-            .filter(mode -> !ManifestPaths.environment(chart.folder() + "/").isForDevelopment())
+            .filter(
+                mode -> !EnvironmentFromPath.environment(chart.folder() + "/").isForDevelopment())
             .flatMap(mode -> released(mode, true))
             .ifPresent(units::add);
       }
@@ -66,7 +67,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
     units.sort(
         Comparator.comparing(KubernetesObjects::unit)
             .thenComparing(KubernetesObjects::environment));
-    return SameNameWorkloads.apart(units);
+    return NamespaceSplitter.apart(units);
   }
 
   private static List<KubernetesObjects> manifestsAndOverlays(
@@ -111,10 +112,11 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
 
   private static ManifestFile notListed(SourceFile file, ManifestFile manifest) {
     List<ReadProblem> problems = new ArrayList<>(manifest.problems());
-    if (manifest.objects().stream().anyMatch(object -> KubernetesKinds.isRelevant(object.kind()))) {
+    if (manifest.objects().stream()
+        .anyMatch(object -> RelevantKubernetesKinds.isRelevant(object.kind()))) {
       problems.add(
           new ReadProblem(
-              Place.startOf(file.path()),
+              SourceLocation.startOf(file.path()),
               "is not listed in the kustomization next to it, so it is not deployed; list it"
                   + " there or remove it"));
     }
@@ -129,7 +131,8 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
       RepositorySnapshot snapshot) {
     List<RenderedChart> found = new ArrayList<>(releases.of(units));
     found.addAll(
-        releases.ofFiles(ReferencedCharts.in(snapshot, DeployedPaths::isDeployed, releases)));
+        releases.ofFiles(
+            ReferencedCharts.in(snapshot, DeployablePathFilter::isDeployed, releases)));
     List<RenderedChart> next = new ArrayList<>(found);
     next.addAll(charts.rendered());
     while (!next.isEmpty()) {
@@ -141,7 +144,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
             ReferencedCharts.assumed(
                 snapshot,
                 file ->
-                    DeployedPaths.isDeployed(file.path())
+                    DeployablePathFilter.isDeployed(file.path())
                         && !releases.uses(file.path())
                         && !charts.isOfChart(file.path()))));
     return Stream.concat(
@@ -164,7 +167,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
         ManifestFile.deployed(ManifestFile.objectsOf(chart.documents()));
     Environment environment =
         chart.environment().equals(Environment.DEFAULT)
-            ? ManifestPaths.environment(RepositoryPath.join(chart.folder(), "Chart.yaml"))
+            ? EnvironmentFromPath.environment(RepositoryPath.join(chart.folder(), "Chart.yaml"))
             : chart.environment();
     String unit = chart.folder().isEmpty() ? "." : chart.folder();
     return objects.isEmpty() && chart.absent().isEmpty()
@@ -175,14 +178,14 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
   private static boolean isManifest(SourceFile file) {
     return (FileTypes.mayBeYaml(file) || FileTypes.extension(file.path()).equals("json"))
         && !Kustomizations.isKustomization(file)
-        && DeployedPaths.isDeployed(file);
+        && DeployablePathFilter.isDeployed(file);
   }
 
   private static List<KubernetesObjects> units(Map<String, ManifestFile> manifests) {
     Map<String, List<KubernetesObject>> byFile = new TreeMap<>();
     manifests.forEach((path, manifest) -> byFile.put(path, manifest.objects()));
     byFile.values().removeIf(List::isEmpty);
-    FolderVariants folders = new FolderVariants();
+    AlternativeManifestFolders folders = new AlternativeManifestFolders();
     Map<String, Set<String>> workloads = new TreeMap<>();
     byFile.forEach(
         (path, objects) -> {
@@ -193,13 +196,13 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
           workloads.put(path, names);
           folders.add(path, names);
         });
-    FileVariants files = new FileVariants(workloads);
+    AlternativeManifestFiles files = new AlternativeManifestFiles(workloads);
     Map<String, Unit> units = new TreeMap<>();
     byFile.forEach(
         (path, objects) -> {
           Environment environment = environment(path, folders, files);
           boolean alone = files.environment(path).isPresent();
-          String name = alone ? path : ManifestPaths.folder(path);
+          String name = alone ? path : EnvironmentFromPath.folder(path);
           units
               .computeIfAbsent(name + "\n" + environment, unused -> new Unit(name, environment))
               .addAll(objects);
@@ -207,8 +210,9 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
     return units.values().stream().map(Unit::objects).toList();
   }
 
-  private static Environment environment(String path, FolderVariants folders, FileVariants files) {
-    Environment byPath = ManifestPaths.environment(path);
+  private static Environment environment(
+      String path, AlternativeManifestFolders folders, AlternativeManifestFiles files) {
+    Environment byPath = EnvironmentFromPath.environment(path);
     if (!byPath.equals(Environment.DEFAULT)) {
       return byPath;
     }

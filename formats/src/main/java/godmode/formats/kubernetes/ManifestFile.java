@@ -1,9 +1,9 @@
 package godmode.formats.kubernetes;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
-import godmode.formats.KubernetesKinds;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
+import godmode.formats.RelevantKubernetesKinds;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
@@ -54,13 +54,13 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
           !manifest
               || KIND.matcher(text)
                   .results()
-                  .anyMatch(kind -> KubernetesKinds.isRelevant(kind.group(1)));
+                  .anyMatch(kind -> RelevantKubernetesKinds.isRelevant(kind.group(1)));
       return new ManifestFile(
           List.of(),
           matters
               ? List.of(
                   new ReadProblem(
-                      Place.startOf(file.path()),
+                      SourceLocation.startOf(file.path()),
                       "is a template and was skipped; commit its rendered output"))
               : List.of());
     }
@@ -70,7 +70,9 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
       problems.addAll(yaml.problems());
     }
     objects.stream()
-        .filter(object -> object.name().contains("${") && KubernetesKinds.isRelevant(object.kind()))
+        .filter(
+            object ->
+                object.name().contains("${") && RelevantKubernetesKinds.isRelevant(object.kind()))
         .findFirst()
         .ifPresent(object -> problems.add(new ReadProblem(object.at(), VARIABLE_NAMES)));
     return new ManifestFile(deployed(objects), problems);

@@ -2,7 +2,7 @@ package godmode.formats.kustomize;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ final class BuildState {
     return used.contains(path);
   }
 
-  void problem(Place at, String what) {
+  void problem(SourceLocation at, String what) {
     problem(new ReadProblem(at, what));
   }
 

@@ -1,8 +1,8 @@
 package godmode.formats.kustomize;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,12 +63,15 @@ final class FieldPath {
    * @return empty if the path does not exist
    */
   Optional<ConfigNode> change(
-      ConfigNode root, UnaryOperator<ConfigNode> change, Optional<Place> create) {
+      ConfigNode root, UnaryOperator<ConfigNode> change, Optional<SourceLocation> create) {
     return change(root, 0, change, create);
   }
 
   private Optional<ConfigNode> change(
-      ConfigNode node, int depth, UnaryOperator<ConfigNode> change, Optional<Place> create) {
+      ConfigNode node,
+      int depth,
+      UnaryOperator<ConfigNode> change,
+      Optional<SourceLocation> create) {
     if (depth == segments.size()) {
       return Optional.of(change.apply(node));
     }
@@ -96,10 +99,10 @@ final class FieldPath {
                             place ->
                                 last
                                     ? ConfigNode.scalar(place, "", true)
-                                    : TreeEdits.empty(place)));
+                                    : ConfigTreeCopier.empty(place)));
     return child
         .flatMap(value -> change(value, depth + 1, change, create))
-        .map(value -> TreeEdits.with(node, segment, value));
+        .map(value -> ConfigTreeCopier.with(node, segment, value));
   }
 
   private static boolean isMeant(String segment, ConfigNode item, int index) {

@@ -1,12 +1,12 @@
 package godmode.formats.kustomize;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.FileTypes;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,17 +53,18 @@ final class Generators {
             .filter(other -> other.kind().equals(kind) && other.isCalled(name.get().written()))
             .findFirst();
     if (old.isPresent()) {
-      ConfigNode before = old.get().root().at(field).orElse(TreeEdits.empty(written.place()));
+      ConfigNode before =
+          old.get().root().at(field).orElse(ConfigTreeCopier.empty(written.place()));
       ConfigNode after =
           behavior.equals("merge")
               ? ConfigNode.mapping(
                   before.place(),
                   Stream.concat(before.entries().stream(), data.entries().stream()).toList())
               : data;
-      old.get().change(TreeEdits.with(old.get().root(), field, after));
+      old.get().change(ConfigTreeCopier.with(old.get().root(), field, after));
       return;
     }
-    Place at = written.place();
+    SourceLocation at = written.place();
     ConfigNode metadata =
         ConfigNode.mapping(
             at, List.of(new ConfigNode.Entry("name", name.get().place(), name.get())));
@@ -84,8 +85,9 @@ final class Generators {
       String text = item.written();
       int split = text.indexOf('=');
       if (split > 0) {
-        Place start = item.textPlace();
-        Place at = new Place(start.file(), start.line(), start.column() + split + 1);
+        SourceLocation start = item.textPlace();
+        SourceLocation at =
+            new SourceLocation(start.file(), start.line(), start.column() + split + 1);
         put(
             data,
             text.substring(0, split),
@@ -102,7 +104,7 @@ final class Generators {
           .filter(found -> found.text().isPresent()) // binaryData holds no settings
           .ifPresent(
               found -> {
-                Place start = Place.startOf(found.path());
+                SourceLocation start = SourceLocation.startOf(found.path());
                 put(
                     data,
                     key,
@@ -139,7 +141,7 @@ final class Generators {
       String text = line.stripLeading();
       int equals = text.indexOf('=');
       if (!text.startsWith("#") && equals > 0) {
-        Place at = new Place(file.path(), number, line.indexOf('=') + 2);
+        SourceLocation at = new SourceLocation(file.path(), number, line.indexOf('=') + 2);
         values.put(
             text.substring(0, equals), ConfigNode.scalar(at, text.substring(equals + 1), true));
       }
@@ -148,7 +150,7 @@ final class Generators {
   }
 
   private static void put(
-      Map<String, ConfigNode.Entry> data, String key, Place at, ConfigNode value) {
+      Map<String, ConfigNode.Entry> data, String key, SourceLocation at, ConfigNode value) {
     data.put(key, new ConfigNode.Entry(key, at, value));
   }
 

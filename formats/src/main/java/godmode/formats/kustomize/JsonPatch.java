@@ -2,7 +2,7 @@ package godmode.formats.kustomize;
 
 import godmode.formats.ReadProblem;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,10 +105,10 @@ final class JsonPatch {
       if (last) {
         return old.isEmpty() && mode == Mode.REPLACE
             ? Optional.empty()
-            : Optional.of(TreeEdits.with(node, segment, value));
+            : Optional.of(ConfigTreeCopier.with(node, segment, value));
       }
       return old.flatMap(child -> put(child, path, depth + 1, value, mode))
-          .map(changed -> TreeEdits.with(node, segment, changed));
+          .map(changed -> ConfigTreeCopier.with(node, segment, changed));
     }
     if (!node.isSequence()) {
       return Optional.empty();
@@ -136,9 +136,9 @@ final class JsonPatch {
         return Optional.empty();
       }
       return last
-          ? Optional.of(TreeEdits.without(node, segment))
+          ? Optional.of(ConfigTreeCopier.without(node, segment))
           : remove(node.at(segment).get(), path, depth + 1)
-              .map(changed -> TreeEdits.with(node, segment, changed));
+              .map(changed -> ConfigTreeCopier.with(node, segment, changed));
     }
     List<ConfigNode> items = new ArrayList<>(node.items());
     Optional<Integer> at = index(segment, items.size() - 1);

@@ -1,6 +1,6 @@
 package godmode.formats.kustomize;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ record KustomizationFile(String folder, String path, ConfigNode root) {
         : "correct it";
   }
 
-  Place place(String field) {
+  SourceLocation place(String field) {
     return root.entry(field).map(ConfigNode.Entry::keyPlace).orElseGet(root::place);
   }
 }

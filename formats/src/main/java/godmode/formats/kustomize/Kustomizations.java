@@ -2,7 +2,7 @@ package godmode.formats.kustomize;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.FileIndex;
 import godmode.formats.FileTypes;
 import godmode.formats.ReadProblem;
@@ -167,7 +167,8 @@ public final class Kustomizations {
       KustomizationFile file, List<MutableResource> into, Set<String> path, Set<String> bases) {
     if (!path.add(file.folder())) {
       building.problem(
-          Place.startOf(file.path()), "includes itself through its resources; break the cycle");
+          SourceLocation.startOf(file.path()),
+          "includes itself through its resources; break the cycle");
       return;
     }
     bases.add(file.folder());

@@ -1,7 +1,7 @@
 package godmode.formats.kustomize;
 
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,10 +69,10 @@ final class MutableResource {
         .flatMap(metadata -> metadata.at("name").map(name -> Map.entry(metadata, name)))
         .map(
             found ->
-                TreeEdits.with(
+                ConfigTreeCopier.with(
                     root,
                     "metadata",
-                    TreeEdits.with(
+                    ConfigTreeCopier.with(
                         found.getKey(),
                         "name",
                         ConfigNode.scalar(found.getValue().place(), deployedName(), true))))

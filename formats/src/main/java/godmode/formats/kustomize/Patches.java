@@ -4,7 +4,7 @@ import godmode.core.evidence.SourceFile;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -149,6 +149,7 @@ final class Patches {
     Optional<ConfigNode> name = resource.root().get("metadata.name");
     return name.isEmpty()
         ? patch
-        : TreeEdits.with(patch, "metadata", TreeEdits.with(metadata.get(), "name", name.get()));
+        : ConfigTreeCopier.with(
+            patch, "metadata", ConfigTreeCopier.with(metadata.get(), "name", name.get()));
   }
 }

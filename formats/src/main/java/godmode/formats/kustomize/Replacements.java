@@ -1,7 +1,7 @@
 package godmode.formats.kustomize;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlReader;
@@ -104,7 +104,7 @@ final class Replacements {
       ConfigNode value, ConfigNode path, Optional<ConfigNode> options, MutableResource resource) {
     boolean create =
         options.flatMap(all -> all.at("create")).flatMap(ConfigNode::flag).orElse(false);
-    Optional<Place> at = create ? Optional.of(value.place()) : Optional.empty();
+    Optional<SourceLocation> at = create ? Optional.of(value.place()) : Optional.empty();
     new FieldPath(path.written())
         .change(resource.root(), old -> changed(old, value, options), at)
         .ifPresentOrElse(resource::change, () -> missing(path, "field " + path.written()));

@@ -1,7 +1,7 @@
 package godmode.formats.kustomize;
 
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ final class StrategicMerge {
 
   private ConfigNode mapping(ConfigNode base, ConfigNode patch) {
     if (directive(patch).equals("replace")) {
-      return TreeEdits.without(patch, DIRECTIVE);
+      return ConfigTreeCopier.without(patch, DIRECTIVE);
     }
     Map<String, ConfigNode.Entry> merged = new LinkedHashMap<>();
     base.entries().forEach(entry -> merged.put(entry.key(), entry));
@@ -66,7 +66,7 @@ final class StrategicMerge {
         ConfigNode value = value(entry.key(), old, entry.value());
         ConfigNode.Entry named =
             value.isMapping() ? merged.getOrDefault(entry.key(), entry) : entry;
-        merged.put(entry.key(), TreeEdits.entry(named, value));
+        merged.put(entry.key(), ConfigTreeCopier.entry(named, value));
       }
     }
     return ConfigNode.mapping(base.place(), List.copyOf(merged.values()));
@@ -75,7 +75,7 @@ final class StrategicMerge {
   private ConfigNode value(String field, Optional<ConfigNode> old, ConfigNode patch) {
     if (patch.isMapping()) {
       return mapping(
-          old.filter(ConfigNode::isMapping).orElse(TreeEdits.empty(patch.place())), patch);
+          old.filter(ConfigNode::isMapping).orElse(ConfigTreeCopier.empty(patch.place())), patch);
     }
     Optional<String> key =
         lists && patch.isSequence()
@@ -102,7 +102,7 @@ final class StrategicMerge {
       if (directive(item).equals("delete")) {
         items.remove(identity);
       } else if (item.entries().size() != 1 || item.at(DIRECTIVE).isEmpty()) {
-        ConfigNode before = items.getOrDefault(identity, TreeEdits.empty(item.place()));
+        ConfigNode before = items.getOrDefault(identity, ConfigTreeCopier.empty(item.place()));
         items.put(identity, mapping(before, item));
       }
     }
@@ -120,7 +120,7 @@ final class StrategicMerge {
     List<ConfigNode> items = new ArrayList<>();
     for (ConfigNode item : patch.items()) {
       if (item.at(DIRECTIVE).isEmpty() || directive(item).equals("merge")) {
-        items.add(TreeEdits.without(item, DIRECTIVE));
+        items.add(ConfigTreeCopier.without(item, DIRECTIVE));
       }
     }
     return patch.items().stream().anyMatch(item -> item.at(DIRECTIVE).isPresent())

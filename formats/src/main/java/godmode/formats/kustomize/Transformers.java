@@ -1,7 +1,7 @@
 package godmode.formats.kustomize;
 
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -98,7 +98,7 @@ final class Transformers {
   /** A tree with more entries in the mapping at a path. */
   private static ConfigNode with(ConfigNode root, String path, ConfigNode more) {
     ConfigNode old =
-        root.get(path).filter(ConfigNode::isMapping).orElse(TreeEdits.empty(more.place()));
+        root.get(path).filter(ConfigNode::isMapping).orElse(ConfigTreeCopier.empty(more.place()));
     ConfigNode all =
         ConfigNode.mapping(
             old.place(), Stream.concat(old.entries().stream(), more.entries().stream()).toList());
@@ -112,27 +112,28 @@ final class Transformers {
   private static ConfigNode put(ConfigNode node, List<String> path, ConfigNode value) {
     String key = path.get(0);
     if (path.size() == 1) {
-      return TreeEdits.with(node, key, value);
+      return ConfigTreeCopier.with(node, key, value);
     }
     ConfigNode child =
-        node.at(key).filter(ConfigNode::isMapping).orElse(TreeEdits.empty(value.place()));
-    return TreeEdits.with(node, key, put(child, path.subList(1, path.size()), value));
+        node.at(key).filter(ConfigNode::isMapping).orElse(ConfigTreeCopier.empty(value.place()));
+    return ConfigTreeCopier.with(node, key, put(child, path.subList(1, path.size()), value));
   }
 
   /** Every {@code image} of a container, wherever the containers are. */
   private static ConfigNode images(ConfigNode node, ConfigNode change) {
     if (node.isSequence()) {
-      return TreeEdits.map(node, item -> images(item, change));
+      return ConfigTreeCopier.map(node, item -> images(item, change));
     }
     ConfigNode result = node;
     for (ConfigNode.Entry entry : node.entries()) {
       boolean containers = entry.key().equals("containers") || entry.key().equals("initContainers");
       ConfigNode value =
           containers && entry.value().isSequence()
-              ? TreeEdits.map(
-                  entry.value(), c -> TreeEdits.change(c, "image", image -> image(image, change)))
+              ? ConfigTreeCopier.map(
+                  entry.value(),
+                  c -> ConfigTreeCopier.change(c, "image", image -> image(image, change)))
               : images(entry.value(), change);
-      result = TreeEdits.with(result, entry.key(), value);
+      result = ConfigTreeCopier.with(result, entry.key(), value);
     }
     return result;
   }

@@ -1,7 +1,7 @@
 package godmode.formats.kustomize;
 
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +55,7 @@ final class Vars {
 
   private static ConfigNode replaced(ConfigNode node, Map<String, ConfigNode> values) {
     if (!node.isScalar()) {
-      return TreeEdits.map(node, child -> replaced(child, values));
+      return ConfigTreeCopier.map(node, child -> replaced(child, values));
     }
     Matcher uses = USE.matcher(node.written());
     if (!uses.find()) {

@@ -1,7 +1,7 @@
 package godmode.formats.properties;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,10 +79,10 @@ public record PropertiesFile(List<List<Property>> documents) {
       start += indent(logical.substring(start));
     }
     // A continued value starts on the key's line, so that line is also the value's location.
-    Place valuePlace = new Place(path, line, indent + start + 1);
+    SourceLocation valuePlace = new SourceLocation(path, line, indent + start + 1);
     return new Property(
         unescaped(logical.substring(0, end)),
-        new Place(path, line, indent + 1),
+        new SourceLocation(path, line, indent + 1),
         ConfigNode.scalar(valuePlace, unescaped(logical.substring(start)), true));
   }
 

@@ -1,6 +1,6 @@
 package godmode.formats.properties;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 
 /**
@@ -11,7 +11,7 @@ import godmode.formats.yaml.ConfigNode;
  * @param keyPlace where the key stands
  * @param value a scalar, or an unresolved value with its reason
  */
-public record Property(String key, Place keyPlace, ConfigNode value) {
+public record Property(String key, SourceLocation keyPlace, ConfigNode value) {
   /** The same setting with another value. */
   public Property with(ConfigNode other) {
     return new Property(key, keyPlace, other);

@@ -1,7 +1,7 @@
 package godmode.formats.properties;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class TomlFile {
         table = key(']');
         restOfLine();
       } else {
-        Place keyPlace = place();
+        SourceLocation keyPlace = place();
         String key = key('=');
         if (at < text.length() && text.charAt(at) == '=') {
           at++;
@@ -58,13 +58,13 @@ public final class TomlFile {
     }
   }
 
-  private void value(String key, Place keyPlace) {
+  private void value(String key, SourceLocation keyPlace) {
     blanks();
     if (at >= text.length()) {
       return;
     }
     char c = text.charAt(at);
-    Place place = place();
+    SourceLocation place = place();
     if (c == '"' || c == '\'') {
       found.add(new Property(key, keyPlace, ConfigNode.scalar(place, string(c), true)));
     } else if (c == '[') {
@@ -83,7 +83,7 @@ public final class TomlFile {
       at++;
       while (skipToContent() && text.charAt(at) != '}') {
         int before = at;
-        Place inner = place();
+        SourceLocation inner = place();
         String name = key('=');
         skipOver('=');
         value(joined(key, name), inner);
@@ -197,7 +197,7 @@ public final class TomlFile {
     lineStart = at;
   }
 
-  private Place place() {
-    return new Place(path, line, at - lineStart + 1);
+  private SourceLocation place() {
+    return new SourceLocation(path, line, at - lineStart + 1);
   }
 }

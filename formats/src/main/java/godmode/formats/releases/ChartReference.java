@@ -1,7 +1,7 @@
 package godmode.formats.releases;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.helm.ChartName;
 import godmode.formats.yaml.ConfigNode;
 import java.util.List;
@@ -23,7 +23,7 @@ public record ChartReference(
     String release,
     List<ConfigNode> values,
     Environment environment,
-    Place at) {
+    SourceLocation at) {
   public ChartReference {
     values = List.copyOf(values);
   }

@@ -1,6 +1,6 @@
 package godmode.formats.releases;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.releases.CodeTokens.Kind;
 import godmode.formats.releases.CodeTokens.Token;
 import godmode.formats.yaml.ConfigNode;
@@ -37,7 +37,7 @@ final class CodeLiterals {
   /** The arguments that begin at a parenthesis: by number and name, with the fields of the last. */
   static ConfigNode arguments(String file, String text, int parenthesis) {
     CodeLiterals code = new CodeLiterals(CodeTokens.of(file, text, parenthesis));
-    Place at = code.place();
+    SourceLocation at = code.place();
     code.next++;
     return flat(ConfigNode.mapping(at, code.entries(")")));
   }
@@ -54,7 +54,7 @@ final class CodeLiterals {
     return ConfigNode.mapping(arguments.place(), all);
   }
 
-  private Place place() {
+  private SourceLocation place() {
     return tokens.place(peek().offset());
   }
 
@@ -63,7 +63,7 @@ final class CodeLiterals {
   }
 
   private ConfigNode value() {
-    Place at = place();
+    SourceLocation at = place();
     if (++depth > DEPTH_MAX) {
       depth--;
       return skipped(at);
@@ -79,7 +79,7 @@ final class CodeLiterals {
   }
 
   /** Skips a computed expression and returns it as unresolved. */
-  private ConfigNode skipped(Place at) {
+  private ConfigNode skipped(SourceLocation at) {
     int open = 0;
     while (peek().kind() != Kind.END) {
       Token token = peek();
@@ -96,7 +96,7 @@ final class CodeLiterals {
 
   private ConfigNode operand() {
     Token token = peek();
-    Place at = place();
+    SourceLocation at = place();
     next++;
     if (token.kind() == Kind.TEXT) {
       return calls(ConfigNode.scalar(at, token.text(), true));
@@ -125,7 +125,7 @@ final class CodeLiterals {
     }
   }
 
-  private ConfigNode word(Token word, Place at) {
+  private ConfigNode word(Token word, SourceLocation at) {
     if (word.text().equals("new") && peek().kind() == Kind.WORD) {
       return operand();
     }
@@ -184,7 +184,7 @@ final class CodeLiterals {
         next++;
       }
       Token name = peek();
-      Place at = place();
+      SourceLocation at = place();
       next++;
       if (!peek().is("(")) {
         return ConfigNode.unresolved(at, "", "it is computed by code");
@@ -215,7 +215,7 @@ final class CodeLiterals {
         continue;
       }
       int before = next;
-      Place at = place();
+      SourceLocation at = place();
       Optional<String> key = key();
       if (key.isPresent()) {
         add(found, key.get(), at, value());
@@ -229,13 +229,14 @@ final class CodeLiterals {
     return found;
   }
 
-  private static void add(List<ConfigNode.Entry> found, String key, Place at, ConfigNode value) {
+  private static void add(
+      List<ConfigNode.Entry> found, String key, SourceLocation at, ConfigNode value) {
     String first = key;
     ConfigNode own = value;
     int dot = key.indexOf('.');
     if (dot > 0 && key.matches("[A-Za-z_][\\w-]*(\\.[A-Za-z_][\\w-]*)+")) {
       first = key.substring(0, dot);
-      own = SetPaths.tree(key.substring(dot + 1), value);
+      own = HelmSetPaths.tree(key.substring(dot + 1), value);
     }
     for (int i = 0; i < found.size(); i++) {
       ConfigNode.Entry other = found.get(i);

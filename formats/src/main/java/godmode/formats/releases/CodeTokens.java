@@ -1,6 +1,6 @@
 package godmode.formats.releases;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -65,7 +65,7 @@ final class CodeTokens {
     return index < tokens.size() ? tokens.get(index) : new Token(Kind.END, "", text.length(), true);
   }
 
-  Place place(int offset) {
+  SourceLocation place(int offset) {
     int line = 1;
     int start = 0;
     for (int i = 0; i < offset && i < text.length(); i++) {
@@ -74,7 +74,7 @@ final class CodeTokens {
         start = i + 1;
       }
     }
-    return new Place(file, line, offset - start + 1);
+    return new SourceLocation(file, line, offset - start + 1);
   }
 
   private Token next() {

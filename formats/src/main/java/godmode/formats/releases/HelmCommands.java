@@ -1,7 +1,7 @@
 package godmode.formats.releases;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.helm.ChartName;
 import godmode.formats.yaml.ConfigNode;
@@ -144,17 +144,17 @@ final class HelmCommands {
     return variable.appendTail(filled).toString();
   }
 
-  private record Option(String name, String value, Place at) {}
+  private record Option(String name, String value, SourceLocation at) {}
 
   private Optional<ChartReference> read(Matcher command, Map<String, ChartName> vendored) {
     List<String> plain = new ArrayList<>();
     List<Option> options = new ArrayList<>();
     Matcher word = WORD.matcher(text).region(command.start(2), command.end(2));
     String open = "";
-    Place chartAt = place(command.start());
+    SourceLocation chartAt = place(command.start());
     while (word.find()) {
       String one = filled(unquoted(word.group()));
-      Place at = place(word.start());
+      SourceLocation at = place(word.start());
       if (one.isBlank() || one.equals("\\") || one.equals("`")) {
         continue;
       }
@@ -177,7 +177,10 @@ final class HelmCommands {
   }
 
   private Optional<ChartReference> reference(
-      List<String> plain, List<Option> options, Place at, Map<String, ChartName> vendored) {
+      List<String> plain,
+      List<Option> options,
+      SourceLocation at,
+      Map<String, ChartName> vendored) {
     if (plain.isEmpty()) {
       return Optional.empty();
     }
@@ -244,9 +247,9 @@ final class HelmCommands {
     return word.replaceAll("^[\"'](.*)[\"']$", "$1").replace("\\\"", "\"");
   }
 
-  private Place place(int offset) {
+  private SourceLocation place(int offset) {
     int found = Arrays.binarySearch(lineStarts, offset);
     int line = found >= 0 ? found : -found - 2;
-    return new Place(file, line + 1, offset - lineStarts[line] + 1);
+    return new SourceLocation(file, line + 1, offset - lineStarts[line] + 1);
   }
 }

@@ -3,11 +3,11 @@ package godmode.formats.releases;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
-import godmode.formats.helm.GoTemplates;
+import godmode.formats.helm.NonChartGoTemplates;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,11 +49,11 @@ final class Helmfiles {
   }
 
   private List<ChartReference> references() {
-    ConfigNode all = root(TreeEdits.empty(Place.startOf(file.path())), "default");
+    ConfigNode all = root(ConfigTreeCopier.empty(SourceLocation.startOf(file.path())), "default");
     Map<String, ConfigNode> environments = environments(all);
     List<ChartReference> found = new ArrayList<>();
     if (environments.isEmpty()) {
-      add(all, TreeEdits.empty(all.place()), Environment.DEFAULT, found);
+      add(all, ConfigTreeCopier.empty(all.place()), Environment.DEFAULT, found);
     }
     environments.entrySet().stream()
         .limit(ENVIRONMENTS_MAX)
@@ -67,15 +67,15 @@ final class Helmfiles {
 
   /** All documents merged into one mapping. */
   private ConfigNode root(ConfigNode values, String environment) {
-    ConfigNode root = TreeEdits.empty(Place.startOf(file.path()));
+    ConfigNode root = ConfigTreeCopier.empty(SourceLocation.startOf(file.path()));
     for (ConfigNode document : documents(file, values, environment)) {
       if (document.isMapping()) {
         ConfigNode before = root;
         List<ConfigNode> releases = new ArrayList<>(items(before, "releases"));
         releases.addAll(items(document, "releases"));
         root =
-            TreeEdits.with(
-                TreeEdits.over(document, before),
+            ConfigTreeCopier.with(
+                ConfigTreeCopier.over(document, before),
                 "releases",
                 ConfigNode.sequence(document.place(), releases));
       }
@@ -89,14 +89,14 @@ final class Helmfiles {
 
   private static List<ConfigNode> documents(
       SourceFile file, ConfigNode values, String environment) {
-    Place at = values.place();
+    SourceLocation at = values.place();
     ConfigNode world =
         ConfigNode.mapping(
             at,
             List.of(
                 new ConfigNode.Entry("Name", at, ConfigNode.scalar(at, environment, true)),
                 new ConfigNode.Entry("Values", at, values)));
-    return GoTemplates.documents(
+    return NonChartGoTemplates.documents(
         file.path(),
         file.text().orElse(""),
         Map.of("Values", values, "StateValues", values, "Environment", world));
@@ -110,7 +110,7 @@ final class Helmfiles {
           .flatMap(snapshot::file)
           .ifPresent(
               other ->
-                  documents(other, TreeEdits.empty(base.place()), "default").stream()
+                  documents(other, ConfigTreeCopier.empty(base.place()), "default").stream()
                       .flatMap(document -> document.at("environments").stream())
                       .flatMap(all -> all.entries().stream())
                       .forEach(one -> found.put(one.key(), one.value())));
@@ -124,10 +124,13 @@ final class Helmfiles {
   private ConfigNode values(ConfigNode environment) {
     ValueLayers layers = new ValueLayers(around, file.folder());
     environment.at("values").ifPresent(layers::add);
-    ConfigNode all = TreeEdits.empty(environment.place());
+    ConfigNode all = ConfigTreeCopier.empty(environment.place());
     List<ConfigNode> strongestFirst = layers.strongestFirst();
     for (int i = strongestFirst.size() - 1; i >= 0; i--) {
-      all = strongestFirst.get(i).isMapping() ? TreeEdits.over(strongestFirst.get(i), all) : all;
+      all =
+          strongestFirst.get(i).isMapping()
+              ? ConfigTreeCopier.over(strongestFirst.get(i), all)
+              : all;
     }
     return all;
   }

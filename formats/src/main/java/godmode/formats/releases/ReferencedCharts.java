@@ -135,7 +135,7 @@ public final class ReferencedCharts {
         }
       }
     } else {
-      forms.forEach(form -> found.addAll(CodeReferences.in(form, path, text, around)));
+      forms.forEach(form -> found.addAll(ChartReferencesInCode.in(form, path, text, around)));
     }
     boolean manifest = text.contains("apiVersion:") && text.contains("kind:") && !ci;
     if (!ReleaseSyntax.isCode(path) && text.contains("helm") && !manifest) {

@@ -1,7 +1,7 @@
 package godmode.formats.releases;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.helm.ChartName;
 import godmode.formats.yaml.ConfigNode;
@@ -57,7 +57,7 @@ final class ReleaseSyntax {
         throw new IOException("forms.yaml is not beside its class");
       }
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return YamlReader.read(Place.startOf("forms.yaml"), text).roots().stream()
+      return YamlReader.read(SourceLocation.startOf("forms.yaml"), text).roots().stream()
           .flatMap(root -> root.items().stream())
           .map(ReleaseSyntax::new)
           .toList();
@@ -181,7 +181,7 @@ final class ReleaseSyntax {
                         described
                             .text("repositories")
                             .flatMap(path -> TreePath.get(root, path.substring(1)))
-                            .flatMap(all -> RepositoryNames.address(all, alias)));
+                            .flatMap(all -> HelmRepositoryNames.address(all, alias)));
     return known.isPresent() ? ChartName.of(plain.name(), known, plain.version()) : plain;
   }
 

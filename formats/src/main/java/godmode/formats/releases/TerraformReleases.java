@@ -2,8 +2,8 @@ package godmode.formats.releases;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.formats.RepositoryPath;
-import godmode.formats.hcl.Documents;
 import godmode.formats.hcl.Value;
+import godmode.formats.hcl.YamlValueConverter;
 import godmode.formats.terraform.Resource;
 import godmode.formats.terraform.Stack;
 import godmode.formats.terraform.TerraformReader;
@@ -49,8 +49,9 @@ final class TerraformReleases {
               ConfigNode node =
                   switch (name) {
                     case "chart" -> chart(value, stack);
-                    case "values" -> value.isList() ? layers(value) : Documents.node(value);
-                    default -> Documents.node(value);
+                    case "values" ->
+                        value.isList() ? layers(value) : YamlValueConverter.node(value);
+                    default -> YamlValueConverter.node(value);
                   };
               entries.add(new ConfigNode.Entry(name, resource.at(), node));
             });
@@ -64,7 +65,7 @@ final class TerraformReleases {
         .filter(path -> path.startsWith("."))
         .flatMap(path -> RepositoryPath.resolve(stack.path(), path))
         .map(path -> ConfigNode.scalar(chart.span().start(), "./" + path, true))
-        .orElseGet(() -> Documents.node(chart));
+        .orElseGet(() -> YamlValueConverter.node(chart));
   }
 
   private static ConfigNode layers(Value values) {
@@ -75,7 +76,7 @@ final class TerraformReleases {
   /** A file that is read as it is keeps its name, so that it counts as used. */
   private static ConfigNode layer(Value values) {
     if (values.partialText().equals(Value.GAP)) {
-      return Documents.node(values);
+      return YamlValueConverter.node(values);
     }
     return Optional.of(values.span())
         .filter(span -> span.start().equals(span.end()) && values.isKnown())

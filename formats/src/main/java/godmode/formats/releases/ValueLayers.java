@@ -1,6 +1,6 @@
 package godmode.formats.releases;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlFile;
@@ -70,13 +70,13 @@ final class ValueLayers {
     if (written.isSequence()) {
       written.items().forEach(this::set);
     } else if (written.isScalar()) {
-      layers.addAll(SetPaths.of(written));
+      layers.addAll(HelmSetPaths.of(written));
     } else if (written.isMapping()) {
-      Optional<ConfigNode> parts = SetPaths.ofParts(written);
+      Optional<ConfigNode> parts = HelmSetPaths.ofParts(written);
       if (parts.isPresent()) {
         layers.add(parts.get());
       } else {
-        written.entries().forEach(e -> layers.add(SetPaths.tree(e.key(), e.value())));
+        written.entries().forEach(e -> layers.add(HelmSetPaths.tree(e.key(), e.value())));
       }
     } else {
       layers.add(written);
@@ -92,7 +92,7 @@ final class ValueLayers {
     yaml.roots().stream().filter(ConfigNode::isMapping).forEach(layers::add);
   }
 
-  void file(String written, Place at) {
+  void file(String written, SourceLocation at) {
     String path = written.strip().replaceFirst("^(secrets?|file)(\\+[\\w-]+)?://", "");
     Optional<ConfigNode> found = find(path).flatMap(around::values);
     if (found.isPresent()) {
@@ -102,7 +102,7 @@ final class ValueLayers {
     }
   }
 
-  private void gap(Place at, String why) {
+  private void gap(SourceLocation at, String why) {
     layers.add(ConfigNode.unresolved(at, "", why));
   }
 
@@ -161,12 +161,12 @@ final class ValueLayers {
     Optional<ConfigNode> data = object.flatMap(found -> data(found, key));
     Optional<String> target = written.text("targetPath");
     if (data.isPresent() && target.isPresent()) {
-      layers.add(SetPaths.tree(target.get(), data.get()));
+      layers.add(HelmSetPaths.tree(target.get(), data.get()));
     } else if (data.isPresent()) {
       text(data.get());
     } else if (target.isPresent()) {
       layers.add(
-          SetPaths.tree(
+          HelmSetPaths.tree(
               target.get(), ConfigNode.unresolved(written.place(), "", "it is in a " + kind)));
     } else if (!written.at("optional").flatMap(ConfigNode::flag).orElse(false)) {
       gap(written.place(), kind + " " + name.get() + " with its values is not in the repository");

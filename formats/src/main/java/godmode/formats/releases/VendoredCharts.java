@@ -62,7 +62,8 @@ final class VendoredCharts {
                 .repository()
                 .flatMap(
                     name ->
-                        root.at("repositories").flatMap(all -> RepositoryNames.address(all, name)));
+                        root.at("repositories")
+                            .flatMap(all -> HelmRepositoryNames.address(all, name)));
         ChartName chart =
             address.isPresent() ? ChartName.of(plain.name(), address, plain.version()) : plain;
         String path = one.node().text("directory").orElse(plain.name());

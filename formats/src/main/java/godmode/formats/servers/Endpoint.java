@@ -1,6 +1,6 @@
 package godmode.formats.servers;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /**
  * An address in a configuration file.
@@ -8,7 +8,7 @@ import godmode.core.fact.Place;
  * @param technology catalog id of the target, if the file identifies it; otherwise empty
  * @param address as written: a host, with or without scheme, port and path
  */
-public record Endpoint(String technology, String address, Place at) {
+public record Endpoint(String technology, String address, SourceLocation at) {
   @Override
   public String toString() {
     return (technology.isEmpty() ? "" : technology + " ") + address + " @" + at.line();

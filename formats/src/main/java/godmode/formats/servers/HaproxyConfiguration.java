@@ -1,7 +1,7 @@
 package godmode.formats.servers;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,11 @@ public final class HaproxyConfiguration {
    * @param at its first server
    */
   public record Section(
-      String name, List<String> servers, List<Integer> ports, boolean asksForRole, Place at) {
+      String name,
+      List<String> servers,
+      List<Integer> ports,
+      boolean asksForRole,
+      SourceLocation at) {
     public Section {
       servers = List.copyOf(servers);
       ports = List.copyOf(ports);
@@ -54,7 +58,7 @@ public final class HaproxyConfiguration {
     List<Integer> ports = new ArrayList<>();
     boolean role = false;
     boolean standardRole = false;
-    Place at = Place.startOf(file.path());
+    SourceLocation at = SourceLocation.startOf(file.path());
     String[] lines = file.text().orElse("").split("\n", -1);
     for (int i = 0; i <= lines.length; i++) {
       String line = i < lines.length ? lines[i].replaceFirst("#.*$", "").stripTrailing() : "";
@@ -73,7 +77,7 @@ public final class HaproxyConfiguration {
       }
       Matcher server = SERVER.matcher(line);
       if (server.matches() && !isReserve(line)) {
-        at = servers.isEmpty() ? new Place(file.path(), i + 1, server.start(1) + 1) : at;
+        at = servers.isEmpty() ? new SourceLocation(file.path(), i + 1, server.start(1) + 1) : at;
         servers.add(server.group(1));
         Optional.ofNullable(server.group(2)).map(Integer::valueOf).ifPresent(ports::add);
       }

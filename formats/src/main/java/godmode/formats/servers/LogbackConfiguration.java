@@ -1,7 +1,7 @@
 package godmode.formats.servers;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -41,7 +41,7 @@ public final class LogbackConfiguration {
         Matcher address = pattern.matcher(appender.group(2));
         while (address.find()) {
           int group = address.groupCount();
-          Place at = place(file, text, appender.start(2) + address.start(group));
+          SourceLocation at = place(file, text, appender.start(2) + address.start(group));
           for (String host : address.group(group).split("\\s*,\\s*", -1)) {
             found.add(new Endpoint(technology, host, at));
           }
@@ -68,8 +68,8 @@ public final class LogbackConfiguration {
     return name.startsWith("Fluency") || name.startsWith("DataFluent") ? "fluentd" : "";
   }
 
-  private static Place place(SourceFile file, String text, int offset) {
+  private static SourceLocation place(SourceFile file, String text, int offset) {
     int line = 1 + (int) text.substring(0, offset).chars().filter(c -> c == '\n').count();
-    return new Place(file.path(), line, offset - text.lastIndexOf('\n', offset - 1));
+    return new SourceLocation(file.path(), line, offset - text.lastIndexOf('\n', offset - 1));
   }
 }

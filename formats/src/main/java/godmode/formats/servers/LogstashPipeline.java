@@ -1,7 +1,7 @@
 package godmode.formats.servers;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -29,11 +29,11 @@ public final class LogstashPipeline {
   }
 
   /** The addresses of a pipeline that stands in a command line. */
-  public static List<Endpoint> inCommand(String command, Place at) {
+  public static List<Endpoint> inCommand(String command, SourceLocation at) {
     return read(command, offset -> at);
   }
 
-  private static List<Endpoint> read(String text, IntFunction<Place> places) {
+  private static List<Endpoint> read(String text, IntFunction<SourceLocation> places) {
     List<Endpoint> found = new ArrayList<>();
     Matcher plugin = PLUGIN.matcher(text);
     while (plugin.find()) {
@@ -51,8 +51,8 @@ public final class LogstashPipeline {
     return found;
   }
 
-  private static Place place(SourceFile file, String text, int offset) {
+  private static SourceLocation place(SourceFile file, String text, int offset) {
     int line = 1 + (int) text.substring(0, offset).chars().filter(c -> c == '\n').count();
-    return new Place(file.path(), line, offset - text.lastIndexOf('\n', offset - 1));
+    return new SourceLocation(file.path(), line, offset - text.lastIndexOf('\n', offset - 1));
   }
 }

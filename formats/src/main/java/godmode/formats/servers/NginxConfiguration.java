@@ -1,7 +1,7 @@
 package godmode.formats.servers;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,8 +76,8 @@ public final class NginxConfiguration {
     return result;
   }
 
-  private static Place place(SourceFile file, String text, int offset) {
+  private static SourceLocation place(SourceFile file, String text, int offset) {
     int line = 1 + (int) text.substring(0, offset).chars().filter(c -> c == '\n').count();
-    return new Place(file.path(), line, offset - text.lastIndexOf('\n', offset - 1));
+    return new SourceLocation(file.path(), line, offset - text.lastIndexOf('\n', offset - 1));
   }
 }

@@ -1,9 +1,9 @@
 package godmode.formats.settings;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.hcl.Body;
 import godmode.formats.hcl.Expression;
-import godmode.formats.hcl.LenientParser;
+import godmode.formats.hcl.ServerConfigBlockParser;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,23 +25,21 @@ final class BlockSettings {
     return BLOCK.matcher(text).find();
   }
 
-  static List<WrittenSetting> read(String text, Place start) {
-    List<WrittenSetting> found = new ArrayList<>();
-    add("", LenientParser.parse(start, text), found);
-    found.sort(Comparator.comparing(WrittenSetting::at));
+  static List<RawSetting> read(String text, SourceLocation start) {
+    List<RawSetting> found = new ArrayList<>();
+    add("", ServerConfigBlockParser.parse(start, text), found);
+    found.sort(Comparator.comparing(RawSetting::at));
     return found;
   }
 
   /** A block is a setting, too: {@code storage} is {@code raft}. */
-  private static void add(String prefix, Body body, List<WrittenSetting> found) {
+  private static void add(String prefix, Body body, List<RawSetting> found) {
     for (Body.Attribute attribute : body.attributes()) {
-      found.add(
-          new WrittenSetting(prefix + attribute.name(), text(attribute.value()), attribute.at()));
+      found.add(new RawSetting(prefix + attribute.name(), text(attribute.value()), attribute.at()));
     }
     for (Body.Block block : body.blocks()) {
       String key = prefix + block.type();
-      found.add(
-          new WrittenSetting(key, block.labels().isEmpty() ? "{}" : block.label(0), block.at()));
+      found.add(new RawSetting(key, block.labels().isEmpty() ? "{}" : block.label(0), block.at()));
       String labels = block.labels().isEmpty() ? "" : "." + String.join(".", block.labels());
       add(key + labels + ".", block.body(), found);
     }

@@ -70,12 +70,12 @@ record ConfigurationFile(SourceFile file, String base, boolean isYaml) {
     String text = file.text().orElse("");
     YamlFile yaml =
         YamlReader.read(
-            godmode.core.fact.Place.startOf(file.path()),
+            godmode.core.fact.SourceLocation.startOf(file.path()),
             BARE_TOKEN.matcher(text).replaceAll("$1'$2'"));
     problems.acceptAll(yaml.problems());
     List<List<Property>> found = new ArrayList<>();
     for (YamlDocument document : yaml.documents()) {
-      found.add(FlatYaml.of(document.root()));
+      found.add(YamlFlattener.of(document.root()));
     }
     return found;
   }

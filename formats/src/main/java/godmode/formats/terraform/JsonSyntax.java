@@ -2,11 +2,11 @@ package godmode.formats.terraform;
 
 import godmode.core.evidence.SourceFile;
 import godmode.formats.hcl.Body;
-import godmode.formats.hcl.Documents;
 import godmode.formats.hcl.Expression;
 import godmode.formats.hcl.HclParser;
 import godmode.formats.hcl.Span;
 import godmode.formats.hcl.Value;
+import godmode.formats.hcl.YamlValueConverter;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -97,12 +97,12 @@ final class JsonSyntax {
   }
 
   private static Expression constant(ConfigNode node) {
-    Value value = Documents.value(node);
+    Value value = YamlValueConverter.value(node);
     return new Expression.Literal(value.span(), value);
   }
 
   private static Expression expression(ConfigNode node) {
-    Span span = Documents.span(node);
+    Span span = YamlValueConverter.span(node);
     if (node.isSequence()) {
       return new Expression.Tuple(span, node.items().stream().map(JsonSyntax::expression).toList());
     } else if (node.isMapping()) {

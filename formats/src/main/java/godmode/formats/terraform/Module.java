@@ -1,6 +1,6 @@
 package godmode.formats.terraform;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.hcl.Body;
 import godmode.formats.hcl.Expression;
@@ -17,7 +17,7 @@ final class Module {
   final String folder;
 
   /** Where its first file begins. */
-  final Place at;
+  final SourceLocation at;
 
   final Map<String, Body.Block> variables = new LinkedHashMap<>();
   final Map<String, Expression> locals = new LinkedHashMap<>();
@@ -27,7 +27,7 @@ final class Module {
   /** Resources by {@code type.name}, and data sources by {@code data.type.name}. */
   final Map<String, Body.Block> resources = new LinkedHashMap<>();
 
-  Module(String folder, Place at) {
+  Module(String folder, SourceLocation at) {
     this.folder = folder;
     this.at = at;
   }

@@ -1,11 +1,11 @@
 package godmode.formats.terraform;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.hcl.Body;
-import godmode.formats.hcl.Budget;
+import godmode.formats.hcl.EvaluationBudget;
 import godmode.formats.hcl.Evaluator;
 import godmode.formats.hcl.Scope;
 import godmode.formats.hcl.Span;
@@ -27,13 +27,13 @@ final class ModuleInstance implements Scope {
   record Run(
       TerraformFiles files,
       String rootFolder,
-      Budget budget,
+      EvaluationBudget budget,
       ProblemSink problems,
       List<Resource> resources,
       List<Resource> disabled) {}
 
   /** The instances of a local module call. */
-  private record Children(Repetition repetition, List<ModuleInstance> instances) {}
+  private record Children(CountAndForEach repetition, List<ModuleInstance> instances) {}
 
   /** What a module instance costs, so that a tree of empty modules is limited, too. */
   private static final int INSTANCE_STEPS = 20;
@@ -174,12 +174,12 @@ final class ModuleInstance implements Scope {
   }
 
   private Value instantiate(String type, String reference, Body.Block block) {
-    Repetition repetition = Repetition.of(block, evaluator);
+    CountAndForEach repetition = CountAndForEach.of(block, evaluator);
     noteIfDisabled(repetition, type, reference, block);
     List<Value> instances = new ArrayList<>();
-    for (Repetition.Instance instance : repetition.instances()) {
+    for (CountAndForEach.Instance instance : repetition.instances()) {
       run.budget().spend(INSTANCE_STEPS);
-      Map<String, Value> attributes = Blocks.arguments(block.body(), instance.evaluator());
+      Map<String, Value> attributes = BlockEvaluator.arguments(block.body(), instance.evaluator());
       String address = prefix + reference + instance.suffix();
       Set<String> open = conditions(repetition, reference);
       run.resources().add(new Resource(type, address, block.at(), attributes, open));
@@ -190,13 +190,14 @@ final class ModuleInstance implements Scope {
     return repetition.collect(instances);
   }
 
-  private void noteIfDisabled(Repetition repetition, String type, String name, Body.Block block) {
+  private void noteIfDisabled(
+      CountAndForEach repetition, String type, String name, Body.Block block) {
     if (repetition.instances().isEmpty()) {
       run.disabled().add(new Resource(type, prefix + name, block.at(), Map.of(), conditions));
     }
   }
 
-  private Set<String> conditions(Repetition repetition, String reference) {
+  private Set<String> conditions(CountAndForEach repetition, String reference) {
     return repetition.isCertain() ? conditions : Resource.with(conditions, prefix + reference);
   }
 
@@ -261,18 +262,18 @@ final class ModuleInstance implements Scope {
     return called;
   }
 
-  private void report(Place at, String what) {
+  private void report(SourceLocation at, String what) {
     run.problems().accept(new ReadProblem(at, what));
   }
 
   private Children children(Body.Block call, Module called) {
-    Repetition repetition = Repetition.of(call, evaluator);
+    CountAndForEach repetition = CountAndForEach.of(call, evaluator);
     noteIfDisabled(repetition, Module.source(call), "module." + call.label(0), call);
     Map<String, Body.Attribute> arguments = new HashMap<>();
     run.budget().spend(call.body().attributes().size());
     call.body().attributes().forEach(argument -> arguments.put(argument.name(), argument));
     List<ModuleInstance> instances = new ArrayList<>();
-    for (Repetition.Instance instance : repetition.instances()) {
+    for (CountAndForEach.Instance instance : repetition.instances()) {
       instances.add(
           new ModuleInstance(
               run,
@@ -312,7 +313,7 @@ final class ModuleInstance implements Scope {
     }
     run.budget().spend(text.get().length() / 16);
     if (!renders) {
-      return Optional.of(Value.of(Span.at(Place.startOf(path.get())), text.get()));
+      return Optional.of(Value.of(Span.at(SourceLocation.startOf(path.get())), text.get()));
     }
     Value variables = arguments.get(1);
     Scope scope = (names, place) -> new Found(variables.get(names.get(0), place), 1);

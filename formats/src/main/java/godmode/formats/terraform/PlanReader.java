@@ -1,12 +1,12 @@
 package godmode.formats.terraform;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
-import godmode.formats.hcl.Budget;
-import godmode.formats.hcl.Documents;
+import godmode.formats.hcl.EvaluationBudget;
 import godmode.formats.hcl.Span;
 import godmode.formats.hcl.Value;
+import godmode.formats.hcl.YamlValueConverter;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class PlanReader {
 
   private record Call(ConfigNode arguments, Configured caller) {}
 
-  private final Budget budget;
+  private final EvaluationBudget budget;
   private final List<ConfigNode> planned = new ArrayList<>();
 
   /** The addresses of the instances of each resource, by its address without indexes. */
@@ -41,7 +41,7 @@ final class PlanReader {
 
   private final Map<String, Map.Entry<ConfigNode, Configured>> expressions = new HashMap<>();
 
-  private PlanReader(Budget budget) {
+  private PlanReader(EvaluationBudget budget) {
     this.budget = budget;
   }
 
@@ -55,8 +55,9 @@ final class PlanReader {
   }
 
   static Optional<Stack> read(SourceFile file, ProblemSink problems) {
-    return new StackBudgets(problems)
-        .evaluate(Place.startOf(file.path()), budget -> new PlanReader(budget).stack(file));
+    return new StackEvaluationBudgets(problems)
+        .evaluate(
+            SourceLocation.startOf(file.path()), budget -> new PlanReader(budget).stack(file));
   }
 
   private Stack stack(SourceFile file) {
@@ -68,7 +69,7 @@ final class PlanReader {
           .ifPresent(module -> index(new Configured(module, "", Optional.empty())));
     }
     List<Resource> resources = planned.stream().map(this::resource).toList();
-    return new Stack(file.path(), StackPaths.environment(file.path()), resources);
+    return new Stack(file.path(), EnvironmentFromStackPath.environment(file.path()), resources);
   }
 
   private static List<ConfigNode> items(ConfigNode node, String key) {
@@ -149,7 +150,7 @@ final class PlanReader {
       }
       return Value.map(at, entries);
     } else if (!node.isSequence()) {
-      return Documents.value(node).asComputed();
+      return YamlValueConverter.value(node).asComputed();
     }
     List<ConfigNode> marks = sensitive.map(ConfigNode::items).orElse(List.of());
     List<Value> items = new ArrayList<>();

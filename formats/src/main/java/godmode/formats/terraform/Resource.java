@@ -1,6 +1,6 @@
 package godmode.formats.terraform;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.hcl.Value;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,7 +16,11 @@ import java.util.Set;
  * @param conditions the unknown conditions and counts that decide whether it exists, and how often
  */
 public record Resource(
-    String type, String address, Place at, Map<String, Value> attributes, Set<String> conditions) {
+    String type,
+    String address,
+    SourceLocation at,
+    Map<String, Value> attributes,
+    Set<String> conditions) {
 
   /** Whether the files show that it exists exactly once. */
   public boolean isCertain() {

@@ -43,7 +43,7 @@ final class RootModules {
     finder.findRoots();
     Map<Module, List<SourceFile>> variables = new HashMap<>();
     for (SourceFile file : files.variableFiles()) {
-      if (StackPaths.isDeployed(file.folder())
+      if (EnvironmentFromStackPath.isDeployed(file.folder())
           && !TEMPLATE.matcher(TerraformFiles.baseName(file)).find()) {
         finder
             .usersOf(file)
@@ -64,7 +64,7 @@ final class RootModules {
   private void findRoots() {
     List<Module> all =
         files.folders().stream()
-            .filter(StackPaths::isDeployed)
+            .filter(EnvironmentFromStackPath::isDeployed)
             .flatMap(folder -> files.module(folder).stream())
             .filter(module -> !isExampleOfOwnModule(module))
             .toList();
@@ -72,11 +72,14 @@ final class RootModules {
     all.forEach(module -> called.addAll(module.calledFolders()));
     boolean callsLibrary =
         all.stream()
-            .filter(one -> !StackPaths.isLibrary(one.folder) && !StackPaths.isExample(one.folder))
+            .filter(
+                one ->
+                    !EnvironmentFromStackPath.isLibrary(one.folder)
+                        && !EnvironmentFromStackPath.isExample(one.folder))
             .anyMatch(one -> !one.calledFolders().isEmpty());
     for (Module module : all) {
       if (!called.contains(module.folder)
-          && !(callsLibrary && StackPaths.isLibrary(module.folder))) {
+          && !(callsLibrary && EnvironmentFromStackPath.isLibrary(module.folder))) {
         roots.put(module.folder, module);
         ancestors(module.folder)
             .forEach(folder -> below.computeIfAbsent(folder, k -> new ArrayList<>()).add(module));
@@ -85,8 +88,8 @@ final class RootModules {
   }
 
   private static boolean isExampleOfOwnModule(Module module) {
-    return StackPaths.isExample(module.folder)
-        && !module.calledFolders().stream().allMatch(StackPaths::isExample);
+    return EnvironmentFromStackPath.isExample(module.folder)
+        && !module.calledFolders().stream().allMatch(EnvironmentFromStackPath::isExample);
   }
 
   /** A folder and those above it, the nearest first. */
@@ -129,12 +132,13 @@ final class RootModules {
 
   /** The root of one environment does not take the variables of another. */
   private static boolean fits(Module root, SourceFile file) {
-    Environment own = StackPaths.environment(root.folder);
-    return own.equals(Environment.DEFAULT) || own.equals(StackPaths.environment(file.path()));
+    Environment own = EnvironmentFromStackPath.environment(root.folder);
+    return own.equals(Environment.DEFAULT)
+        || own.equals(EnvironmentFromStackPath.environment(file.path()));
   }
 
   private static List<Variant> variants(Module root, List<SourceFile> variableFiles) {
-    Environment own = StackPaths.environment(root.folder);
+    Environment own = EnvironmentFromStackPath.environment(root.folder);
     List<SourceFile> shared = new ArrayList<>();
     SortedMap<Environment, List<SourceFile>> named = new TreeMap<>();
     for (SourceFile file : variableFiles) {
@@ -155,7 +159,7 @@ final class RootModules {
         (environment, specific) -> {
           List<SourceFile> all = new ArrayList<>(shared);
           all.addAll(specific);
-          boolean isExample = StackPaths.isExample(root.folder);
+          boolean isExample = EnvironmentFromStackPath.isExample(root.folder);
           variants.add(
               new Variant(
                   root, isExample ? Environment.named("demo-" + environment) : environment, all));
@@ -171,12 +175,14 @@ final class RootModules {
       return Environment.DEFAULT;
     }
     String stem = withoutFiller(name.replace(".auto.", "."));
-    Environment ofFolder = isBeside ? Environment.DEFAULT : StackPaths.environment(file.folder());
+    Environment ofFolder =
+        isBeside ? Environment.DEFAULT : EnvironmentFromStackPath.environment(file.folder());
     if (stem.isEmpty() && ofFolder.equals(Environment.DEFAULT) && !isBeside) {
       stem = withoutFiller(RepositoryPath.name(file.folder()));
     }
-    if (ofFolder.equals(Environment.DEFAULT) || ofFolder.equals(StackPaths.environment(stem))) {
-      return StackPaths.named(stem);
+    if (ofFolder.equals(Environment.DEFAULT)
+        || ofFolder.equals(EnvironmentFromStackPath.environment(stem))) {
+      return EnvironmentFromStackPath.named(stem);
     }
     boolean namesRoot = stem.isEmpty() || stem.equals(RepositoryPath.name(root.folder));
     return namesRoot ? ofFolder : Environment.named(ofFolder + "-" + stem);

@@ -2,7 +2,7 @@ package godmode.formats.terraform;
 
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
-import godmode.core.evidence.Platform;
+import godmode.core.evidence.SourceFileKind;
 import java.util.List;
 
 /**
@@ -37,6 +37,6 @@ public record Stack(
 
   /** The source of evidence about it. */
   public Evidence.Source source() {
-    return new Evidence.Source("stack:" + path, Platform.CLOUD, environment);
+    return new Evidence.Source("stack:" + path, SourceFileKind.CLOUD, environment);
   }
 }

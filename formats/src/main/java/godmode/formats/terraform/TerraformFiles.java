@@ -2,7 +2,7 @@ package godmode.formats.terraform;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
 import godmode.formats.hcl.Body;
 import godmode.formats.hcl.Expression;
@@ -74,7 +74,7 @@ final class TerraformFiles {
   private Module read(String folder, List<SourceFile> files) {
     Set<String> names = new HashSet<>();
     files.forEach(file -> names.add(baseName(file)));
-    Module module = new Module(folder, Place.startOf(files.get(0).path()));
+    Module module = new Module(folder, SourceLocation.startOf(files.get(0).path()));
     files.forEach(SourceFile::markRead);
     files.stream()
         .filter(file -> !(baseName(file).endsWith(".tf") && names.contains(tofuName(file))))
@@ -94,7 +94,7 @@ final class TerraformFiles {
   private Body parse(SourceFile file) {
     file.markRead();
     if (!file.name().toLowerCase(Locale.ROOT).endsWith(".json")) {
-      return HclParser.parse(Place.startOf(file.path()), file.text().orElse(""), problems);
+      return HclParser.parse(SourceLocation.startOf(file.path()), file.text().orElse(""), problems);
     }
     return baseName(file).endsWith(".tfvars")
         ? JsonSyntax.variables(file)
@@ -108,6 +108,7 @@ final class TerraformFiles {
 
   /** A file as a template, for {@code templatefile()}. */
   Expression template(String path, String text) {
-    return templates.computeIfAbsent(path, unused -> HclParser.template(Place.startOf(path), text));
+    return templates.computeIfAbsent(
+        path, unused -> HclParser.template(SourceLocation.startOf(path), text));
   }
 }

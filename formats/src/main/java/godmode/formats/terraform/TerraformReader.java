@@ -5,7 +5,7 @@ import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.formats.FormatReader;
 import godmode.formats.ProblemSink;
-import godmode.formats.hcl.Budget;
+import godmode.formats.hcl.EvaluationBudget;
 import godmode.formats.hcl.Evaluator;
 import godmode.formats.hcl.Expression;
 import godmode.formats.hcl.Scope;
@@ -57,7 +57,7 @@ public final class TerraformReader implements FormatReader<Stack> {
   }
 
   private static List<Stack> evaluate(TerraformFiles files, ProblemSink problems) {
-    StackBudgets budgets = new StackBudgets(problems);
+    StackEvaluationBudgets budgets = new StackEvaluationBudgets(problems);
     List<Stack> stacks = new ArrayList<>();
     for (RootModules.Variant variant : RootModules.in(files)) {
       budgets
@@ -68,7 +68,10 @@ public final class TerraformReader implements FormatReader<Stack> {
   }
 
   private static Stack evaluate(
-      RootModules.Variant variant, TerraformFiles files, Budget budget, ProblemSink problems) {
+      RootModules.Variant variant,
+      TerraformFiles files,
+      EvaluationBudget budget,
+      ProblemSink problems) {
     Map<String, Expression> given = new HashMap<>();
     for (SourceFile file : variant.variables()) {
       budget.spend(files.body(file).attributes().size());

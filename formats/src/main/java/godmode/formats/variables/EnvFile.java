@@ -1,7 +1,7 @@
 package godmode.formats.variables;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -52,11 +52,11 @@ public final class EnvFile {
     if (text.stripLeading().startsWith("#")) {
       line++;
     } else if (assignment.matches()) {
-      Place place = new Place(path, line + 1, assignment.end(1) + 1);
+      SourceLocation place = new SourceLocation(path, line + 1, assignment.end(1) + 1);
       values.put(assignment.group(2), value(place, assignment.group(3)));
       line++;
     } else if (alone.matches()) {
-      Place place = new Place(path, line + 1, alone.end(1) + 1);
+      SourceLocation place = new SourceLocation(path, line + 1, alone.end(1) + 1);
       values.put(alone.group(2), ConfigNode.scalar(place, "", false));
       line++;
     } else {
@@ -64,7 +64,7 @@ public final class EnvFile {
     }
   }
 
-  private ConfigNode value(Place place, String rest) {
+  private ConfigNode value(SourceLocation place, String rest) {
     if (rest.startsWith("'")) {
       return ConfigNode.scalar(place, quoted(rest, '\''), true);
     }

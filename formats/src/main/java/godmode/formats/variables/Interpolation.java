@@ -1,8 +1,8 @@
 package godmode.formats.variables;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.TreeEdits;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,7 +50,7 @@ public final class Interpolation {
     if (node.isScalar()) {
       return node.isNull() ? node : scalar(node).withTag(node.tag());
     }
-    return TreeEdits.map(node, this::tree);
+    return ConfigTreeCopier.map(node, this::tree);
   }
 
   /** One scalar. Where it is nothing but a variable, the place of the variable's value is kept. */
@@ -63,7 +63,7 @@ public final class Interpolation {
     if (expansion.failed()) {
       return ConfigNode.unresolved(node.place(), written, expansion.reason());
     }
-    Place place = onlyVariable(written).map(ConfigNode::place).orElse(node.place());
+    SourceLocation place = onlyVariable(written).map(ConfigNode::place).orElse(node.place());
     return ConfigNode.scalar(place, expansion.text(), node.quoted() || expansion.text().isEmpty());
   }
 

@@ -1,6 +1,6 @@
 package godmode.formats.xml;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,12 +9,12 @@ import java.util.Optional;
 /** An XML element with its line number. Names are local names; namespaces are ignored. */
 public final class XmlElement {
   private final String name;
-  private final Place place;
+  private final SourceLocation place;
   private final Map<String, String> attributes;
   private final List<XmlElement> children = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
 
-  XmlElement(String name, Place place, Map<String, String> attributes) {
+  XmlElement(String name, SourceLocation place, Map<String, String> attributes) {
     this.name = name;
     this.place = place;
     this.attributes = attributes;
@@ -32,7 +32,7 @@ public final class XmlElement {
     return name;
   }
 
-  public Place place() {
+  public SourceLocation place() {
     return place;
   }
 

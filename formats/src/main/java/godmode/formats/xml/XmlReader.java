@@ -1,7 +1,7 @@
 package godmode.formats.xml;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
 import java.io.StringReader;
@@ -32,14 +32,14 @@ public final class XmlReader {
       return Optional.empty();
     }
     try {
-      return parse(Place.startOf(file.path()), text);
+      return parse(SourceLocation.startOf(file.path()), text);
     } catch (XMLStreamException malformed) {
       int line =
           Math.max(
               1, malformed.getLocation() == null ? 1 : malformed.getLocation().getLineNumber());
       problems.accept(
           new ReadProblem(
-              new Place(file.path(), line, 1),
+              new SourceLocation(file.path(), line, 1),
               String.valueOf(malformed.getMessage()).contains(TOO_DEEP)
                   ? TOO_DEEP + ", file skipped; flatten it"
                   : "invalid XML, file skipped; check the tags, and write & as &amp;"));
@@ -52,7 +52,7 @@ public final class XmlReader {
    *
    * @param start where the first character of the text stands
    */
-  public static Optional<XmlElement> read(Place start, String text) {
+  public static Optional<XmlElement> read(SourceLocation start, String text) {
     try {
       return text.isBlank() ? Optional.empty() : parse(start, text);
     } catch (XMLStreamException malformed) {
@@ -60,7 +60,8 @@ public final class XmlReader {
     }
   }
 
-  private static Optional<XmlElement> parse(Place start, String text) throws XMLStreamException {
+  private static Optional<XmlElement> parse(SourceLocation start, String text)
+      throws XMLStreamException {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -107,6 +108,6 @@ public final class XmlReader {
     int behind = Math.max(1, reader.getLocation().getColumnNumber());
     int column = attributes.isEmpty() ? Math.max(1, behind - name.length() - 2) : 1;
     int line = linesBefore + Math.max(1, reader.getLocation().getLineNumber());
-    return new XmlElement(name, new Place(path, line, column), attributes);
+    return new XmlElement(name, new SourceLocation(path, line, column), attributes);
   }
 }

@@ -1,6 +1,6 @@
 package godmode.formats.yaml;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,11 +35,11 @@ public final class ConfigNode {
    *
    * @param keyPlace the key's location; for a merged key, where it was written
    */
-  public record Entry(String key, Place keyPlace, ConfigNode value) {}
+  public record Entry(String key, SourceLocation keyPlace, ConfigNode value) {}
 
   private final Kind kind;
-  private final Place place;
-  private final Place textPlace;
+  private final SourceLocation place;
+  private final SourceLocation textPlace;
   private final String tag;
   private final String written;
   private final boolean quoted;
@@ -52,8 +52,8 @@ public final class ConfigNode {
 
   private ConfigNode(
       Kind kind,
-      Place place,
-      Place textPlace,
+      SourceLocation place,
+      SourceLocation textPlace,
       String tag,
       String written,
       boolean quoted,
@@ -88,7 +88,7 @@ public final class ConfigNode {
   }
 
   /** A mapping; of two entries with one key, the later wins. */
-  public static ConfigNode mapping(Place place, List<Entry> entries) {
+  public static ConfigNode mapping(SourceLocation place, List<Entry> entries) {
     Map<String, Entry> byKey = new LinkedHashMap<>();
     for (Entry entry : entries) {
       byKey.put(entry.key(), entry);
@@ -97,7 +97,7 @@ public final class ConfigNode {
   }
 
   /** A sequence. */
-  public static ConfigNode sequence(Place place, List<ConfigNode> items) {
+  public static ConfigNode sequence(SourceLocation place, List<ConfigNode> items) {
     return new ConfigNode(
         Kind.SEQUENCE, place, place, "", "", false, "", Map.of(), List.copyOf(items));
   }
@@ -107,11 +107,12 @@ public final class ConfigNode {
    *
    * @param quoted whether it was in quotes or in a block, so that it can only be a text
    */
-  public static ConfigNode scalar(Place place, String written, boolean quoted) {
+  public static ConfigNode scalar(SourceLocation place, String written, boolean quoted) {
     return scalar(place, place, written, quoted);
   }
 
-  static ConfigNode scalar(Place place, Place textPlace, String written, boolean quoted) {
+  static ConfigNode scalar(
+      SourceLocation place, SourceLocation textPlace, String written, boolean quoted) {
     if (written.length() > LENGTH_MAX) {
       return unresolved(
           place,
@@ -128,7 +129,7 @@ public final class ConfigNode {
    * @param written the source text
    * @param reason why it has no value, in one line
    */
-  public static ConfigNode unresolved(Place place, String written, String reason) {
+  public static ConfigNode unresolved(SourceLocation place, String written, String reason) {
     return new ConfigNode(
         Kind.UNRESOLVED, place, place, "", written, false, reason, Map.of(), List.of());
   }
@@ -171,7 +172,7 @@ public final class ConfigNode {
   }
 
   /** Where the value begins. */
-  public Place place() {
+  public SourceLocation place() {
     return place;
   }
 
@@ -179,7 +180,7 @@ public final class ConfigNode {
    * The location of the text's first character: after the quote, or in the line after {@code |}. It
    * is the offset for reading a file that is embedded in a block scalar.
    */
-  public Place textPlace() {
+  public SourceLocation textPlace() {
     return textPlace;
   }
 

@@ -1,6 +1,6 @@
 package godmode.formats.yaml;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.FileTypes;
 import godmode.formats.ReadProblem;
 import java.util.ArrayList;
@@ -34,11 +34,11 @@ record DocumentStream(
    * @param linesBefore lines between the offset and this text
    * @param nodesMax how many values and keys may still be read
    */
-  static DocumentStream read(Place offset, int linesBefore, String text, long nodesMax) {
+  static DocumentStream read(SourceLocation offset, int linesBefore, String text, long nodesMax) {
     Reading reading = new Reading(offset, linesBefore, text, nodesMax);
     reading.run();
     if (reading.complaint.isPresent()) {
-      Optional<String> repaired = LenientYaml.after(reading.complaint.get(), text);
+      Optional<String> repaired = YamlRepairer.after(reading.complaint.get(), text);
       if (repaired.isPresent()) {
         Reading again = new Reading(offset, linesBefore, repaired.get(), nodesMax);
         again.run();
@@ -68,7 +68,7 @@ record DocumentStream(
     private int documentLine;
     private long nodes;
 
-    Reading(Place offset, int linesBefore, String text, long nodesMax) {
+    Reading(SourceLocation offset, int linesBefore, String text, long nodesMax) {
       this.origin = new MarkLocator(offset, linesBefore, text);
       this.text = text;
       this.nodesMax = nodesMax;
@@ -121,7 +121,7 @@ record DocumentStream(
       }
     }
 
-    private void fail(Place at, String parserMessage) {
+    private void fail(SourceLocation at, String parserMessage) {
       complaint = Optional.of(parserMessage);
       problems.add(
           new ReadProblem(

@@ -1,6 +1,6 @@
 package godmode.formats.yaml;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,7 +63,7 @@ final class DocumentTree {
     if (event instanceof AliasEvent alias) {
       return alias(alias);
     }
-    Place at = origin.place(event.getStartMark());
+    SourceLocation at = origin.place(event.getStartMark());
     count(at, 1);
     ConfigNode value;
     if (event instanceof ScalarEvent scalar) {
@@ -81,7 +81,7 @@ final class DocumentTree {
   }
 
   private ConfigNode alias(AliasEvent alias) {
-    Place at = origin.place(alias.getStartMark());
+    SourceLocation at = origin.place(alias.getStartMark());
     ConfigNode target = anchors.get(alias.getAnchor());
     if (target == null) {
       throw new RejectedDocumentException(
@@ -111,10 +111,10 @@ final class DocumentTree {
   }
 
   private ConfigNode scalar(ScalarEvent event) {
-    Place at = origin.place(event.getStartMark());
+    SourceLocation at = origin.place(event.getStartMark());
     ScalarStyle style = event.getScalarStyle();
     boolean plain = style == ScalarStyle.PLAIN;
-    Place textAt = at;
+    SourceLocation textAt = at;
     if (style == ScalarStyle.LITERAL || style == ScalarStyle.FOLDED) {
       textAt = origin.below(event.getStartMark());
     } else if (!plain) {
@@ -128,7 +128,7 @@ final class DocumentTree {
     return value;
   }
 
-  private ConfigNode sequence(Place at) {
+  private ConfigNode sequence(SourceLocation at) {
     List<ConfigNode> items = new ArrayList<>();
     while (!parser.checkEvent(Event.ID.SequenceEnd)) {
       items.add(value());
@@ -137,7 +137,7 @@ final class DocumentTree {
     return ConfigNode.sequence(at, items);
   }
 
-  private ConfigNode mapping(Place at) {
+  private ConfigNode mapping(SourceLocation at) {
     MappingEntries entries = new MappingEntries(notices);
     while (!parser.checkEvent(Event.ID.MappingEnd)) {
       ConfigNode key = value();
@@ -175,7 +175,7 @@ final class DocumentTree {
     };
   }
 
-  private void count(Place at, long more) {
+  private void count(SourceLocation at, long more) {
     nodes += more;
     if (nodes > nodesMax) {
       throw new RejectedDocumentException(
@@ -188,7 +188,7 @@ final class DocumentTree {
     }
   }
 
-  private static void checkDepth(Place at, int depth) {
+  private static void checkDepth(SourceLocation at, int depth) {
     if (depth > YamlReader.NESTING_MAX) {
       throw new RejectedDocumentException(
           at,

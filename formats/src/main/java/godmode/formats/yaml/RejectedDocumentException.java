@@ -1,6 +1,6 @@
 package godmode.formats.yaml;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /**
  * Aborts a document that exceeds a limit or has a bad alias. It is reported as a problem and never
@@ -9,16 +9,16 @@ import godmode.core.fact.Place;
 final class RejectedDocumentException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final transient Place at;
+  private final transient SourceLocation at;
   private final String what;
 
-  RejectedDocumentException(Place at, String what) {
+  RejectedDocumentException(SourceLocation at, String what) {
     super(what, null, false, false);
     this.at = at;
     this.what = what;
   }
 
-  Place at() {
+  SourceLocation at() {
     return at;
   }
 

@@ -1,6 +1,6 @@
 package godmode.formats.yaml;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 
 /**
  * One document of a file.
@@ -10,7 +10,7 @@ import godmode.core.fact.Place;
  */
 public record YamlDocument(int index, ConfigNode root) {
   /** Where the value of the document begins. */
-  public Place place() {
+  public SourceLocation place() {
     return root.place();
   }
 }

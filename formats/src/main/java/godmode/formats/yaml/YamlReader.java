@@ -1,7 +1,7 @@
 package godmode.formats.yaml;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class YamlReader {
 
   /** Parses a file that may be meant for another reader, without marking or reporting it. */
   public static YamlFile probe(SourceFile file) {
-    return read(Place.startOf(file.path()), file.text().orElse(""));
+    return read(SourceLocation.startOf(file.path()), file.text().orElse(""));
   }
 
   /**
@@ -62,12 +62,12 @@ public final class YamlReader {
    * @param offset where the text's first character stands; its other lines are taken to begin in
    *     the same column
    */
-  public static YamlFile read(Place offset, String text) {
+  public static YamlFile read(SourceLocation offset, String text) {
     List<YamlDocument> documents = new ArrayList<>();
     List<ReadProblem> problems = new ArrayList<>();
     List<ReadProblem> notices = new ArrayList<>();
     boolean templated = looksTemplated(text);
-    String rest = LenientYaml.printable(text);
+    String rest = YamlRepairer.printable(text);
     int line = 0;
     long nodes = 0;
     while (true) {

@@ -120,7 +120,7 @@ final class ComposeFilesTest {
                   net: bridge
                 """);
 
-    ComposeProject project = ComposeProjects.of(snapshot, problem -> {}).get(0);
+    ComposeProject project = ComposeProjectFinder.of(snapshot, problem -> {}).get(0);
 
     assertThat(project.services()).extracting(ComposeService::name).containsExactly("db", "web");
     assertThat(project.service("web").orElseThrow().links())
@@ -179,7 +179,7 @@ final class ComposeFilesTest {
   @Test
   void keeps_a_project_that_cannot_be_read_with_its_problem() {
     ComposeProject project =
-        ComposeProjects.of(
+        ComposeProjectFinder.of(
                 new MemorySnapshot().with("compose.yml", "services:\n  a: [\n"), problem -> {})
             .get(0);
 
@@ -227,7 +227,7 @@ final class ComposeFilesTest {
             .with("other.yml", "include: [compose.yml]\nservices: {a: {image: b}}");
 
     assertThat(projects(snapshot)).containsExactly(" default [compose.yml, other.yml] [a]");
-    assertThat(ComposeProjects.of(snapshot, problem -> {}).get(0).problems())
+    assertThat(ComposeProjectFinder.of(snapshot, problem -> {}).get(0).problems())
         .extracting(Object::toString)
         .containsExactly(
             "other.yml:1: 'include' of compose.yml is circular; break the cycle",
@@ -238,7 +238,7 @@ final class ComposeFilesTest {
   }
 
   static List<String> projects(MemorySnapshot snapshot) {
-    return ComposeProjects.of(snapshot, problem -> {}).stream()
+    return ComposeProjectFinder.of(snapshot, problem -> {}).stream()
         .map(
             project ->
                 project.folder()
@@ -252,7 +252,7 @@ final class ComposeFilesTest {
   }
 
   private static List<String> trees(MemorySnapshot snapshot) {
-    return ComposeProjects.of(snapshot, problem -> {}).get(0).services().stream()
+    return ComposeProjectFinder.of(snapshot, problem -> {}).get(0).services().stream()
         .map(service -> service.tree().toString())
         .toList();
   }

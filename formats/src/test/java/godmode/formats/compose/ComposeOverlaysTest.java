@@ -16,7 +16,9 @@ class ComposeOverlaysTest {
   private final List<ReadProblem> problems = new ArrayList<>();
 
   private List<List<String>> projects(MemorySnapshot files) {
-    return ComposeProjects.of(files, problems::add).stream().map(ComposeProject::files).toList();
+    return ComposeProjectFinder.of(files, problems::add).stream()
+        .map(ComposeProject::files)
+        .toList();
   }
 
   @Test

@@ -76,7 +76,7 @@ final class ComposeServiceTest {
             .with("compose.yml", "services: {a: {}, b: {profiles: [x]}, c: {profiles: [y]}}")
             .with(".env", "COMPOSE_PROFILES=z, x\n");
 
-    assertThat(ComposeProjects.of(snapshot, problem -> {}).get(0).services())
+    assertThat(ComposeProjectFinder.of(snapshot, problem -> {}).get(0).services())
         .extracting(service -> service.name() + " " + service.startsByDefault())
         .containsExactly("a true", "b true", "c false");
   }
@@ -121,7 +121,7 @@ final class ComposeServiceTest {
     assertThat(service.containerName()).hasToString("Optional[c]");
     assertThat(service.hostname()).hasToString("Optional[h]");
     assertThat(service("{image: a}").networks())
-        .extracting(ComposeAttachment::network)
+        .extracting(ComposeNetworkAttachment::network)
         .containsExactly("default");
     assertThat(service("{network_mode: host}").networks()).isEmpty();
   }
@@ -139,7 +139,7 @@ final class ComposeServiceTest {
   }
 
   private static ComposeService service(String written) {
-    return ComposeProjects.of(
+    return ComposeProjectFinder.of(
             new MemorySnapshot().with("app/compose.yml", "services:\n  a: " + written + "\n"),
             problem -> {})
         .get(0)

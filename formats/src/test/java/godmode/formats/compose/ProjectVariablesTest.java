@@ -15,7 +15,7 @@ class ProjectVariablesTest {
             .with(
                 "compose.yml",
                 "name: lib\nservices: {a: {image: a, environment: {V: '%s'}}}".formatted(value));
-    ComposeService service = ComposeProjects.of(files, problem -> {}).get(0).services().get(0);
+    ComposeService service = ComposeProjectFinder.of(files, problem -> {}).get(0).services().get(0);
     return service.environment().values().iterator().next();
   }
 

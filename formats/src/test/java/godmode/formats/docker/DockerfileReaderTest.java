@@ -3,7 +3,7 @@ package godmode.formats.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.yaml.ConfigNode;
 import java.util.Map;
@@ -31,10 +31,11 @@ final class DockerfileReaderTest {
             """);
 
     assertThat(file.base()).hasToString("Optional[\"eclipse-temurin:17-jre\"]");
-    assertThat(file.base().map(ConfigNode::place)).hasValue(new Place("web/Dockerfile", 5, 1));
+    assertThat(file.base().map(ConfigNode::place))
+        .hasValue(new SourceLocation("web/Dockerfile", 5, 1));
     assertThat(file.exposed()).hasToString("[\"8080\", \"9000/udp\"]");
     assertThat(file.environment()).hasToString("{A=\"1\", B=\"two words\", C=\"three four\"}");
-    assertThat(file.healthcheck()).hasValue(new Place("web/Dockerfile", 10, 1));
+    assertThat(file.healthcheck()).hasValue(new SourceLocation("web/Dockerfile", 10, 1));
     assertThat(file.archives()).hasToString("[\"/app/target/orders-1.0.jar\"]");
     assertThat(file.archives().get(0).place().line()).isEqualTo(11);
     assertThat(file.entrypoint().map(ConfigNode::written))
@@ -55,7 +56,9 @@ final class DockerfileReaderTest {
             DockerfileReader.read(
                     file(text),
                     Optional.of("ONE"),
-                    Map.of("TAG", ConfigNode.scalar(Place.startOf("compose.yml"), "3", false)))
+                    Map.of(
+                        "TAG",
+                        ConfigNode.scalar(SourceLocation.startOf("compose.yml"), "3", false)))
                 .base())
         .hasToString("Optional[\"kafka:3\"]");
     assertThat(DockerfileReader.read(file(text), Optional.of("0"), Map.of()).base())

@@ -3,7 +3,7 @@ package godmode.formats.hcl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,9 +77,10 @@ class EvaluatorTest {
 
   private static Value evaluate(String expression) {
     List<ReadProblem> problems = new ArrayList<>();
-    Body body = HclParser.parse(Place.startOf("a.tf"), "x = " + expression + "\n", problems::add);
+    Body body =
+        HclParser.parse(SourceLocation.startOf("a.tf"), "x = " + expression + "\n", problems::add);
     assertThat(problems).as(expression).isEmpty();
-    return new Evaluator(Scope.EMPTY, new Budget(100_000))
+    return new Evaluator(Scope.EMPTY, new EvaluationBudget(100_000))
         .evaluate(body.attribute("x").orElseThrow());
   }
 
@@ -127,14 +128,14 @@ class EvaluatorTest {
   void a_heredoc_loses_its_indentation_and_carriage_returns() {
     Value text = evaluate("<<-EOT\r\n    a=${1}\r\n\r\n      b\\n\r\n  EOT");
     assertThat(text.text()).contains("a=1\n\n  b\\n\n");
-    assertThat(text.span().start()).isEqualTo(new Place("a.tf", 2, 5));
+    assertThat(text.span().start()).isEqualTo(new SourceLocation("a.tf", 2, 5));
   }
 
   @Test
   void a_selected_value_keeps_the_range_of_its_literal() {
     Value value = evaluate("true ? lookup({a = \"two\"}, \"a\") : 1");
     assertThat(value.span())
-        .isEqualTo(new Span(new Place("a.tf", 1, 24), new Place("a.tf", 1, 29)));
+        .isEqualTo(new Span(new SourceLocation("a.tf", 1, 24), new SourceLocation("a.tf", 1, 29)));
     assertThat(value.isLiteral()).isTrue();
     assertThat(evaluate("1 + 1").isLiteral()).isFalse();
   }
@@ -146,7 +147,9 @@ class EvaluatorTest {
             "[for a in range(999) : [for b in range(999) : 1]]",
             "setproduct(range(999), range(999), range(999))",
             "regex(\"(.*a){20}b\", \"" + "a".repeat(60) + "\")")) {
-      assertThatThrownBy(() -> evaluate(text)).as(text).isInstanceOf(Budget.Exceeded.class);
+      assertThatThrownBy(() -> evaluate(text))
+          .as(text)
+          .isInstanceOf(EvaluationBudget.Exceeded.class);
     }
   }
 }

@@ -2,9 +2,9 @@ package godmode.formats.hcl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
-import godmode.formats.settings.WrittenSettings;
+import godmode.formats.settings.RawSettingParser;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,11 +13,11 @@ class HclParserTest {
   private final List<ReadProblem> problems = new ArrayList<>();
 
   private Body parse(String text) {
-    return HclParser.parse(Place.startOf("a.tf"), text, problems::add);
+    return HclParser.parse(SourceLocation.startOf("a.tf"), text, problems::add);
   }
 
   private static List<String> settings(String file, String text) {
-    return WrittenSettings.ofFile(file, text, Place.startOf(file)).stream()
+    return RawSettingParser.ofFile(file, text, SourceLocation.startOf(file)).stream()
         .map(one -> one.at().line() + " " + one.key() + "=" + one.value())
         .toList();
   }

@@ -337,7 +337,7 @@ final class HelmChartsTest {
             .with("shop/charts/none.tgz", new byte[] {1, 2, 3});
 
     assertThat(render(snapshot).rendered().get(0).absent())
-        .extracting(AbsentChart::name)
+        .extracting(ExternalChart::name)
         .containsExactly("lib");
   }
 

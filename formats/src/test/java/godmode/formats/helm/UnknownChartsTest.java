@@ -3,16 +3,16 @@ package godmode.formats.helm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.YamlReader;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UnknownChartsTest {
-  private static AbsentChart chart(String name, String values) {
-    Place at = Place.startOf(name + ".yaml");
-    return new AbsentChart(
+  private static ExternalChart chart(String name, String values) {
+    SourceLocation at = SourceLocation.startOf(name + ".yaml");
+    return new ExternalChart(
         "",
         Environment.DEFAULT,
         ChartName.of(name, Optional.empty(), Optional.empty()),
@@ -24,7 +24,7 @@ class UnknownChartsTest {
 
   @Test
   void charts_that_may_hold_a_store_are_listed_one_by_one_and_the_rest_together() {
-    List<AbsentChart> charts =
+    List<ExternalChart> charts =
         List.of(
             chart("photos", ""),
             chart("acme-db", ""),

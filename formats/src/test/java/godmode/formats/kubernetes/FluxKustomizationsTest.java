@@ -2,7 +2,7 @@ package godmode.formats.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ReadProblem;
 import godmode.formats.yaml.ConfigNode;
@@ -141,6 +141,6 @@ class FluxKustomizationsTest {
   }
 
   private static ConfigNode yaml(String text) {
-    return YamlReader.read(Place.startOf("a.yaml"), text).roots().get(0);
+    return YamlReader.read(SourceLocation.startOf("a.yaml"), text).roots().get(0);
   }
 }

@@ -31,7 +31,7 @@ class ServerConfigurationTest {
   @Test
   void httpd_names_proxied_addresses_with_or_without_path() {
     assertThat(
-            LineConfiguration.ofHttpd(
+            LineBasedProxyConfiguration.ofHttpd(
                 file(
                     """
                     ProxyPass /order http://order:8080/
@@ -46,7 +46,7 @@ class ServerConfigurationTest {
   @Test
   void haproxy_names_the_servers_of_its_backends() {
     assertThat(
-            LineConfiguration.ofHaproxy(
+            LineBasedProxyConfiguration.ofHaproxy(
                 file("backend b\n  server s1 db-1:5432 check\n  server s2 10.0.0.1:5432\n")))
         .hasToString("[db-1:5432 @2]");
   }
@@ -54,7 +54,7 @@ class ServerConfigurationTest {
   @Test
   void prometheus_scrapes_static_targets_and_alerts() {
     assertThat(
-            YamlConfiguration.ofPrometheus(
+            MonitoringYamlConfiguration.ofPrometheus(
                 file(
                     """
                     alerting:
@@ -73,7 +73,7 @@ class ServerConfigurationTest {
   @Test
   void grafana_has_data_sources_of_a_type() {
     assertThat(
-            YamlConfiguration.ofGrafana(
+            MonitoringYamlConfiguration.ofGrafana(
                 file("datasources:\n  - {name: P, type: prometheus, url: 'http://p:9090'}\n")))
         .hasToString("[prometheus http://p:9090 @2]");
   }
@@ -89,7 +89,7 @@ class ServerConfigurationTest {
           kafka.hosts: [kafka:9092]
         """;
 
-    assertThat(YamlConfiguration.ofBeat(file(text)))
+    assertThat(MonitoringYamlConfiguration.ofBeat(file(text)))
         .hasToString("[logstash logs:5044 @2, kafka kafka:9092 @5]");
   }
 

@@ -2,7 +2,7 @@ package godmode.formats.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ReadProblem;
 import godmode.formats.spring.SpringApplication.Activation;
@@ -43,7 +43,7 @@ class SpringApplicationTest {
   }
 
   private static ConfigNode value(String text) {
-    return ConfigNode.scalar(new Place("compose.yaml", 7, 3), text, false);
+    return ConfigNode.scalar(new SourceLocation("compose.yaml", 7, 3), text, false);
   }
 
   @Test

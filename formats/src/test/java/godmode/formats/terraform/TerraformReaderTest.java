@@ -2,7 +2,7 @@ package godmode.formats.terraform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ReadProblem;
 import godmode.formats.hcl.Span;
@@ -94,7 +94,9 @@ class TerraformReaderTest {
     Value size = last(stacks, "n");
     assertThat(size.span())
         .isEqualTo(
-            new Span(new Place("terraform.tfvars", 2, 16), new Place("terraform.tfvars", 2, 18)));
+            new Span(
+                new SourceLocation("terraform.tfvars", 2, 16),
+                new SourceLocation("terraform.tfvars", 2, 18)));
     assertThat(size.isLiteral()).isTrue();
   }
 

@@ -2,7 +2,7 @@ package godmode.formats.variables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.yaml.ConfigNode;
 import org.junit.jupiter.api.Test;
@@ -86,11 +86,12 @@ final class InterpolationTest {
 
   @Test
   void keeps_the_place_of_the_variable_where_the_text_is_nothing_else() {
-    assertThat(interpolate("${B}").place()).isEqualTo(new Place(".env", 3, 12));
-    assertThat(interpolate("${B:-x}").place()).isEqualTo(new Place(".env", 3, 12));
-    assertThat(interpolate("${NONE:-x}").place()).isEqualTo(new Place("compose.yml", 7, 3));
-    assertThat(interpolate("${B}x").place()).isEqualTo(new Place("compose.yml", 7, 3));
-    assertThat(interpolate("$B-x").place()).isEqualTo(new Place("compose.yml", 7, 3));
+    assertThat(interpolate("${B}").place()).isEqualTo(new SourceLocation(".env", 3, 12));
+    assertThat(interpolate("${B:-x}").place()).isEqualTo(new SourceLocation(".env", 3, 12));
+    assertThat(interpolate("${NONE:-x}").place())
+        .isEqualTo(new SourceLocation("compose.yml", 7, 3));
+    assertThat(interpolate("${B}x").place()).isEqualTo(new SourceLocation("compose.yml", 7, 3));
+    assertThat(interpolate("$B-x").place()).isEqualTo(new SourceLocation("compose.yml", 7, 3));
   }
 
   @Test
@@ -125,6 +126,6 @@ final class InterpolationTest {
     Variables variables =
         new Variables(EnvFile.read(snapshot.file(".env").orElseThrow(), Variables.NONE));
     return new Interpolation(variables)
-        .scalar(ConfigNode.scalar(new Place("compose.yml", 7, 3), written, false));
+        .scalar(ConfigNode.scalar(new SourceLocation("compose.yml", 7, 3), written, false));
   }
 }

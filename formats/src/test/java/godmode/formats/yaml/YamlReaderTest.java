@@ -2,7 +2,7 @@ package godmode.formats.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -160,7 +160,7 @@ final class YamlReaderTest {
     YamlFile file = read("a: 1\n---\nb: [1\nc: 2\n---\nd: 4\n");
 
     assertThat(file.roots()).hasToString("[{a: 1}, {d: 4}]");
-    assertThat(file.documents().get(1).place()).isEqualTo(new Place("f.yml", 6, 1));
+    assertThat(file.documents().get(1).place()).isEqualTo(new SourceLocation("f.yml", 6, 1));
     assertThat(file.problems()).hasSize(1);
     assertThat(file.problems().get(0).at().line()).isEqualTo(4);
     assertThat(file.problems().get(0).what())
@@ -302,7 +302,7 @@ final class YamlReaderTest {
   }
 
   private static YamlFile read(String text) {
-    return YamlReader.read(Place.startOf("f.yml"), text);
+    return YamlReader.read(SourceLocation.startOf("f.yml"), text);
   }
 
   private static ConfigNode root(String text) {
@@ -319,7 +319,7 @@ final class YamlReaderTest {
       lines.add(node + "=" + node.place().line() + ":" + node.place().column());
     }
     for (ConfigNode.Entry entry : node.entries()) {
-      Place key = entry.keyPlace();
+      SourceLocation key = entry.keyPlace();
       lines.add(entry.key() + "=" + key.line() + ":" + key.column());
       lines.addAll(places(entry.value()));
     }

@@ -1,7 +1,7 @@
 package godmode.interview.advice;
 
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
-import godmode.core.design.Operation;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class CapAdvice {
         it.operations().stream()
             .filter(operation -> operation.dataClass().equals(data))
             .filter(CapAdvice::isInvariant)
-            .map(Operation::id)
+            .map(BusinessOperation::id)
             .toList();
     if (reads.equals("latest") && !invariants.isEmpty()) {
       return Optional.of(invariant(it, data, invariants));
@@ -63,7 +63,7 @@ final class CapAdvice {
         .anyMatch(type -> type != ComponentType.BROKER && type != ComponentType.OBJECT_STORE);
   }
 
-  private static boolean isInvariant(Operation operation) {
+  private static boolean isInvariant(BusinessOperation operation) {
     return operation
         .fact(Attributes.CONSISTENCY)
         .value()

@@ -1,11 +1,11 @@
 package godmode.interview.advice;
 
 import godmode.core.design.Cluster;
-import godmode.core.design.Link;
+import godmode.core.design.DependencyLink;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
-import godmode.core.evidence.GuardKind;
-import godmode.core.evidence.Platform;
+import godmode.core.evidence.MutualExclusionKind;
+import godmode.core.evidence.SourceFileKind;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.FailureModel;
@@ -102,7 +102,8 @@ public final class ChaosPlan {
     }
     stores.stream().findFirst().ifPresent(store -> plan.add(stop(store)));
     slowLink().ifPresent(link -> plan.add(delay(link)));
-    if (!it.guards(GuardKind.LEADER).isEmpty() || !it.guards(GuardKind.LOCK).isEmpty()) {
+    if (!it.guards(MutualExclusionKind.LEADER).isEmpty()
+        || !it.guards(MutualExclusionKind.LOCK).isEmpty()) {
       holder().ifPresent(owner -> plan.add(pause(owner)));
     }
     if (it.text("clocks.synchronised").isPresent() || lastWriter()) {
@@ -143,14 +144,15 @@ public final class ChaosPlan {
         .findFirst();
   }
 
-  private Optional<Link> slowLink() {
+  private Optional<DependencyLink> slowLink() {
     return it.links().stream()
         .filter(link -> link.kind() == ConnectionKind.CALL || link.kind() == ConnectionKind.DATA)
         .filter(link -> type(link.source()) == ComponentType.SERVICE)
         .filter(link -> type(link.target()) != ComponentType.USER)
         .min(
-            Comparator.comparing((Link link) -> link.kind() == ConnectionKind.CALL ? 0 : 1)
-                .thenComparing(Link::id));
+            Comparator.comparing(
+                    (DependencyLink link) -> link.kind() == ConnectionKind.CALL ? 0 : 1)
+                .thenComparing(DependencyLink::id));
   }
 
   private ComponentType type(String id) {
@@ -163,7 +165,7 @@ public final class ChaosPlan {
         .map(
             found ->
                 found.platforms().values().stream()
-                    .anyMatch(platforms -> platforms.contains(Platform.CLUSTER)))
+                    .anyMatch(platforms -> platforms.contains(SourceFileKind.CLUSTER)))
         .orElse(false);
   }
 
@@ -302,7 +304,7 @@ public final class ChaosPlan {
         .filter(unused -> destroys);
   }
 
-  private Experiment delay(Link link) {
+  private Experiment delay(DependencyLink link) {
     return new Experiment(
         Fault.DELAY,
         "delay " + link.target() + " by 500 ms ± 200 ms",

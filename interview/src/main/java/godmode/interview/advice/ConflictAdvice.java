@@ -1,6 +1,6 @@
 package godmode.interview.advice;
 
-import godmode.core.evidence.GuardKind;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ final class ConflictAdvice {
         }
       }
     }
-    if (clocksUnknown(it) && (lastWriter || !it.guards(GuardKind.LEADER).isEmpty())) {
+    if (clocksUnknown(it) && (lastWriter || !it.guards(MutualExclusionKind.LEADER).isEmpty())) {
       rows.add(clocks(it));
     }
     return rows;

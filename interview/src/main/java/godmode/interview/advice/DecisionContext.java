@@ -1,21 +1,21 @@
 package godmode.interview.advice;
 
-import godmode.core.consistency.ConsistencyModel;
-import godmode.core.consistency.MemberCounts;
+import godmode.core.consistency.MemberCountsByEnvironment;
 import godmode.core.consistency.ReplicationMechanism;
+import godmode.core.consistency.SystemConsistency;
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
-import godmode.core.design.Declarations;
+import godmode.core.design.CodeFlow;
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.Flow;
-import godmode.core.design.Guard;
-import godmode.core.design.Link;
-import godmode.core.design.Operation;
-import godmode.core.design.Quantities;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.QuantityWithUnitParser;
+import godmode.core.evidence.CodeFlowKind;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
-import godmode.core.evidence.FlowKind;
-import godmode.core.evidence.GuardKind;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import java.time.Duration;
@@ -38,15 +38,15 @@ public final class DecisionContext {
   private static final int FAILURES_DEFAULT = 1;
 
   private final List<Design> designs;
-  private final Declarations declared;
+  private final DeclaredValues declared;
   private final Map<String, Cluster> clusters = new TreeMap<>();
   private final Set<String> aside = new HashSet<>();
-  private final ConsistencyModel consistency;
-  private final List<Link> links;
-  private final Map<String, List<Link>> bySource = new LinkedHashMap<>();
+  private final SystemConsistency consistency;
+  private final List<DependencyLink> links;
+  private final Map<String, List<DependencyLink>> bySource = new LinkedHashMap<>();
   private final Map<String, TreeSet<String>> users = new LinkedHashMap<>();
 
-  public DecisionContext(List<Design> designs, Declarations declared) {
+  public DecisionContext(List<Design> designs, DeclaredValues declared) {
     this.designs = List.copyOf(designs);
     this.declared = declared;
     for (Design design : designs) {
@@ -55,9 +55,9 @@ public final class DecisionContext {
     clusters.keySet().stream()
         .filter(id -> Design.isInternalStore(designs, id))
         .forEach(aside::add);
-    this.consistency = ConsistencyModel.of(designs, declared);
+    this.consistency = SystemConsistency.of(designs, declared);
     this.links = links(designs);
-    for (Link link : links) {
+    for (DependencyLink link : links) {
       bySource.computeIfAbsent(link.source(), source -> new ArrayList<>()).add(link);
       if (link.kind() != ConnectionKind.USER) {
         users.computeIfAbsent(link.target(), target -> new TreeSet<>()).add(link.source());
@@ -65,8 +65,8 @@ public final class DecisionContext {
     }
   }
 
-  private static List<Link> links(List<Design> designs) {
-    Map<String, Link> links = new LinkedHashMap<>();
+  private static List<DependencyLink> links(List<Design> designs) {
+    Map<String, DependencyLink> links = new LinkedHashMap<>();
     for (Design design : designs) {
       design.links().forEach(link -> links.putIfAbsent(link.id() + " " + link.kind(), link));
     }
@@ -87,7 +87,7 @@ public final class DecisionContext {
     return designs;
   }
 
-  public Declarations declared() {
+  public DeclaredValues declared() {
     return declared;
   }
 
@@ -134,7 +134,7 @@ public final class DecisionContext {
   /** Whether a partition can separate replicas: no environment is known to run just one member. */
   public boolean mayBePartitioned(Cluster cluster) {
     return ReplicationMechanism.mayReplicate(cluster)
-        && !MemberCounts.of(designs, cluster.id()).isOne();
+        && !MemberCountsByEnvironment.of(designs, cluster.id()).isOne();
   }
 
   /** Whether a store of the class runs several members somewhere. */
@@ -162,7 +162,7 @@ public final class DecisionContext {
   }
 
   /** What the stores guarantee. */
-  public ConsistencyModel consistency() {
+  public SystemConsistency consistency() {
     return consistency;
   }
 
@@ -178,7 +178,7 @@ public final class DecisionContext {
 
   /** A declared duration: section, name, field. */
   public Optional<Duration> duration(String section, String name, String field) {
-    return text(section, name, field).flatMap(Quantities::duration);
+    return text(section, name, field).flatMap(QuantityWithUnitParser::duration);
   }
 
   /** How many failures are to be survived; one, where nobody said. */
@@ -190,8 +190,8 @@ public final class DecisionContext {
   }
 
   /** The locks, leaders or schedules, each once. */
-  public List<Guard> guards(GuardKind kind) {
-    Map<String, Guard> guards = new LinkedHashMap<>();
+  public List<MutualExclusionGuard> guards(MutualExclusionKind kind) {
+    Map<String, MutualExclusionGuard> guards = new LinkedHashMap<>();
     for (Design design : designs) {
       design.guards().stream()
           .filter(guard -> guard.kind() == kind)
@@ -201,8 +201,8 @@ public final class DecisionContext {
   }
 
   /** The paths of a kind through the code, each once. */
-  public List<Flow> flows(FlowKind kind) {
-    Map<String, Flow> flows = new LinkedHashMap<>();
+  public List<CodeFlow> flows(CodeFlowKind kind) {
+    Map<String, CodeFlow> flows = new LinkedHashMap<>();
     for (Design design : designs) {
       design.flows().stream()
           .filter(flow -> flow.kind() == kind)
@@ -212,12 +212,12 @@ public final class DecisionContext {
   }
 
   /** The operations that the record names. */
-  public List<Operation> operations() {
+  public List<BusinessOperation> operations() {
     return designs.get(0).operations();
   }
 
   /** Each connection of the services once. */
-  public List<Link> links() {
+  public List<DependencyLink> links() {
     return links;
   }
 
@@ -234,7 +234,7 @@ public final class DecisionContext {
 
   private List<String> targets(String source, List<ConnectionKind> kinds, ComponentType type) {
     TreeSet<String> targets = new TreeSet<>();
-    for (Link link : bySource.getOrDefault(source, List.of())) {
+    for (DependencyLink link : bySource.getOrDefault(source, List.of())) {
       if (kinds.contains(link.kind())
           && cluster(link.target()).filter(cluster -> cluster.type() == type).isPresent()) {
         targets.add(link.target());
@@ -257,7 +257,7 @@ public final class DecisionContext {
 
   /** The brokers from which something is consumed, or that something uses, sorted by id. */
   public List<Cluster> brokersInUse() {
-    List<String> used = links().stream().map(Link::target).distinct().toList();
+    List<String> used = links().stream().map(DependencyLink::target).distinct().toList();
     return clusters().stream()
         .filter(cluster -> cluster.type() == ComponentType.BROKER)
         .filter(cluster -> used.contains(cluster.id()))

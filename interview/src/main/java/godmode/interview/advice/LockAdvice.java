@@ -1,7 +1,7 @@
 package godmode.interview.advice;
 
-import godmode.core.design.Guard;
-import godmode.core.evidence.GuardKind;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +21,14 @@ final class LockAdvice {
 
   static List<Recommendation> of(DecisionContext it) {
     List<Recommendation> rows = new ArrayList<>();
-    it.guards(GuardKind.LOCK).forEach(lock -> lock(it, lock).ifPresent(rows::add));
-    it.guards(GuardKind.SCHEDULE).forEach(job -> lock(it, job).ifPresent(rows::add));
-    it.guards(GuardKind.LEADER).forEach(leader -> leader(it, leader).ifPresent(rows::add));
+    it.guards(MutualExclusionKind.LOCK).forEach(lock -> lock(it, lock).ifPresent(rows::add));
+    it.guards(MutualExclusionKind.SCHEDULE).forEach(job -> lock(it, job).ifPresent(rows::add));
+    it.guards(MutualExclusionKind.LEADER)
+        .forEach(leader -> leader(it, leader).ifPresent(rows::add));
     return rows;
   }
 
-  private static Optional<Recommendation> lock(DecisionContext it, Guard lock) {
+  private static Optional<Recommendation> lock(DecisionContext it, MutualExclusionGuard lock) {
     String purpose = lock.fact(Attributes.PURPOSE).value().orElse("");
     if (purpose.equals("efficiency")) {
       return Optional.of(efficiency(lock));
@@ -41,7 +42,7 @@ final class LockAdvice {
         : Optional.empty();
   }
 
-  private static Recommendation efficiency(Guard lock) {
+  private static Recommendation efficiency(MutualExclusionGuard lock) {
     return RecommendationBuilder.of("efficiency-lock", "locks", lock.id())
         .choose(
             "use any lease for %s that outlasts the work, and make the work idempotent", lock.id())
@@ -50,7 +51,7 @@ final class LockAdvice {
         .sources("unfenced-lock", KLEPPMANN);
   }
 
-  private static Recommendation fenced(Guard lock) {
+  private static Recommendation fenced(MutualExclusionGuard lock) {
     return RecommendationBuilder.of("fenced-lock", "locks", lock.id())
         .choose("send the fencing token of %s with every write and reject outdated ones", lock.id())
         .because(
@@ -62,7 +63,7 @@ final class LockAdvice {
         .sources("unfenced-lock", KLEPPMANN, "https://etcd.io/docs/v3.6/learning/why/");
   }
 
-  private static Recommendation inStore(Guard lock) {
+  private static Recommendation inStore(MutualExclusionGuard lock) {
     return RecommendationBuilder.of("invariant-in-store", "locks", lock.id())
         .choose(
             "protect the data of %s in the database: with a unique constraint, a conditional update"
@@ -76,7 +77,7 @@ final class LockAdvice {
         .sources("unfenced-lock", KLEPPMANN);
   }
 
-  private static Optional<Recommendation> leader(DecisionContext it, Guard leader) {
+  private static Optional<Recommendation> leader(DecisionContext it, MutualExclusionGuard leader) {
     return switch (it.text("leaders", leader.id(), "two-at-once").orElse("")) {
       case "corruption" ->
           Optional.of(

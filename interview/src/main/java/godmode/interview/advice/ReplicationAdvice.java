@@ -1,7 +1,7 @@
 package godmode.interview.advice;
 
 import godmode.core.design.Cluster;
-import godmode.core.design.Quantities;
+import godmode.core.design.QuantityWithUnitParser;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import java.time.Duration;
@@ -39,7 +39,8 @@ final class ReplicationAdvice {
 
   private static Recommendation placement(DecisionContext it, Cluster cluster) {
     String domain = it.text("survives.domain").orElse("node");
-    Optional<Duration> roundTrip = it.text("survives.round-trip").flatMap(Quantities::duration);
+    Optional<Duration> roundTrip =
+        it.text("survives.round-trip").flatMap(QuantityWithUnitParser::duration);
     boolean wide = !domain.equals("node");
     if (wide && (it.every(cluster, Attributes.ZONES).contains(2) || sites(it) == 2)) {
       return twoSites(cluster, domain);

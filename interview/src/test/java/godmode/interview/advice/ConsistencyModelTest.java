@@ -3,7 +3,7 @@ package godmode.interview.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.consistency.ConflictingAnswers;
-import godmode.core.consistency.ConsistencyModel;
+import godmode.core.consistency.SystemConsistency;
 import godmode.core.design.Pacelc;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,11 +11,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ConsistencyModelTest {
-  private static ConsistencyModel orders(int members, String... answers) {
+  private static SystemConsistency orders(int members, String... answers) {
     return new DesignFixture().database(members).says(answers).situation().consistency();
   }
 
-  private static ConsistencyModel decided(int members, String reads, String side, String normally) {
+  private static SystemConsistency decided(
+      int members, String reads, String side, String normally) {
     return orders(
         members,
         "data.orders.reads",
@@ -44,7 +45,7 @@ class ConsistencyModelTest {
 
   @Test
   void one_member_leaves_no_choice_to_make() {
-    ConsistencyModel one = decided(1, "latest", "refuse", "consistency");
+    SystemConsistency one = decided(1, "latest", "refuse", "consistency");
 
     assertThat(one.cap()).isEmpty();
     assertThat(one.pacelc()).isEmpty();
@@ -86,7 +87,7 @@ class ConsistencyModelTest {
 
   @Test
   void a_missing_decision_leaves_the_class_open_but_not_the_side() {
-    ConsistencyModel open =
+    SystemConsistency open =
         orders(3, "data.orders.reads", "any", "data.orders.partition", "refuse");
 
     assertThat(open.cap()).contains("CP");
@@ -97,7 +98,7 @@ class ConsistencyModelTest {
 
   @Test
   void an_answer_can_be_tried_before_it_is_taken() {
-    ConsistencyModel open = orders(3, "data.orders.reads", "latest");
+    SystemConsistency open = orders(3, "data.orders.reads", "latest");
 
     assertThat(open.with(Map.of("data.orders.partition", "refuse")).impossible()).isEmpty();
     assertThat(open.with(Map.of("data.orders.partition", "serve")).impossible())
@@ -111,7 +112,7 @@ class ConsistencyModelTest {
     for (String level :
         List.of(
             "linearizable", "sequential", "causal", "session", "bounded-staleness", "eventual")) {
-      ConsistencyModel model =
+      SystemConsistency model =
           new DesignFixture()
               .database(3)
               .says(

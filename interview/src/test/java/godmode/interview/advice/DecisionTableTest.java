@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.consistency.ConflictingAnswers;
 import godmode.core.evidence.ConnectionKind;
-import godmode.core.evidence.GuardKind;
+import godmode.core.evidence.MutualExclusionKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,7 +92,7 @@ class DecisionTableTest {
   }
 
   private static DesignFixture lock(String... said) {
-    return new DesignFixture().database(1).guard(GuardKind.LOCK, "stock-lock").says(said);
+    return new DesignFixture().database(1).guard(MutualExclusionKind.LOCK, "stock-lock").says(said);
   }
 
   private static void guards(Map<String, DesignFixture> rows) {
@@ -109,13 +109,13 @@ class DecisionTableTest {
         "fenced-leader",
         new DesignFixture()
             .database(1)
-            .guard(GuardKind.LEADER, "billing")
+            .guard(MutualExclusionKind.LEADER, "billing")
             .says("leaders.billing.two-at-once", "corruption"));
     rows.put(
         "plain-leader",
         new DesignFixture()
             .database(1)
-            .guard(GuardKind.LEADER, "billing")
+            .guard(MutualExclusionKind.LEADER, "billing")
             .says("leaders.billing.two-at-once", "duplicates"));
   }
 

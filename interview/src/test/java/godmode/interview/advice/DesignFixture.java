@@ -3,28 +3,28 @@ package godmode.interview.advice;
 import godmode.core.catalog.Fingerprints;
 import godmode.core.catalog.Technology;
 import godmode.core.catalog.TechnologyRole;
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
-import godmode.core.design.Declarations;
+import godmode.core.design.CodeFlow;
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.Flow;
-import godmode.core.design.Guard;
-import godmode.core.design.Link;
-import godmode.core.design.Operation;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.evidence.ArchitectureStyle;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.FlowKind;
-import godmode.core.evidence.FlowStep;
-import godmode.core.evidence.GuardKind;
-import godmode.core.evidence.SystemClassification;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
@@ -38,14 +38,15 @@ import java.util.TreeMap;
 
 /** A system drawn by hand, with what its people said. */
 public final class DesignFixture {
-  private static final Origin SEEN =
-      new Origin.Detected(new Place("compose.yaml", 7, 5), "compose", Directness.STATED);
+  private static final FactOrigin SEEN =
+      new FactOrigin.Detected(
+          new SourceLocation("compose.yaml", 7, 5), "compose", InferenceLevel.STATED);
 
   private final List<Cluster> clusters = new ArrayList<>();
-  private final List<Link> links = new ArrayList<>();
+  private final List<DependencyLink> links = new ArrayList<>();
   private final List<String[]> guards = new ArrayList<>();
-  private final List<Flow> flows = new ArrayList<>();
-  private final Map<String, Declarations.Declared> said = new LinkedHashMap<>();
+  private final List<CodeFlow> flows = new ArrayList<>();
+  private final Map<String, DeclaredValues.Declared> said = new LinkedHashMap<>();
   private final List<OpenDecision> open = new ArrayList<>();
 
   /** Says something: path, value, path, value … */
@@ -53,18 +54,19 @@ public final class DesignFixture {
     for (int i = 0; i < pathsAndValues.length; i += 2) {
       said.put(
           pathsAndValues[i],
-          new Declarations.Declared(pathsAndValues[i + 1], new Origin.Answered(pathsAndValues[i])));
+          new DeclaredValues.Declared(
+              pathsAndValues[i + 1], new FactOrigin.Answered(pathsAndValues[i])));
     }
     return this;
   }
 
   /** The same as it stands in the record. */
   public DesignFixture records(String... pathsAndValues) {
-    Place at = new Place(".godmode/shop.design.yaml", 3, 1);
+    SourceLocation at = new SourceLocation(".godmode/shop.design.yaml", 3, 1);
     for (int i = 0; i < pathsAndValues.length; i += 2) {
       said.put(
           pathsAndValues[i],
-          new Declarations.Declared(pathsAndValues[i + 1], new Origin.Declared(at)));
+          new DeclaredValues.Declared(pathsAndValues[i + 1], new FactOrigin.Declared(at)));
     }
     return this;
   }
@@ -138,25 +140,25 @@ public final class DesignFixture {
 
   /** A service that uses a store or a broker. */
   public DesignFixture uses(String service, String target, ConnectionKind kind) {
-    links.add(new Link(service, target, kind, "", Facts.none(service)));
+    links.add(new DependencyLink(service, target, kind, "", Facts.none(service)));
     return this;
   }
 
   /** A lock or leader, with what is said of it. */
-  public DesignFixture guard(GuardKind kind, String name) {
+  public DesignFixture guard(MutualExclusionKind kind, String name) {
     guards.add(new String[] {kind.name(), name});
     return this;
   }
 
   /** What a request, a message or a clock changes; each in a line of its own. */
   public DesignFixture changes(String owner, String method, String trigger, String effect) {
-    Place at = new Place("Code.java", flows.size() + 1, 1);
+    SourceLocation at = new SourceLocation("Code.java", flows.size() + 1, 1);
     flows.add(
-        new Flow(
+        new CodeFlow(
             method,
-            FlowKind.OPERATION,
+            CodeFlowKind.OPERATION,
             owner,
-            List.of(new FlowStep(trigger + " starts " + method, at)),
+            List.of(new CodeFlowStep(trigger + " starts " + method, at)),
             Facts.about(method)
                 .add(Attributes.TRIGGER, trigger, SEEN)
                 .add(Attributes.EFFECT, effect, SEEN)
@@ -186,7 +188,11 @@ public final class DesignFixture {
         .value()
         .ifPresent(n -> facts.add(Attributes.MEMBERS, n, SEEN));
     for (Attribute<String> attribute :
-        List.of(Attributes.READS, Attributes.PARTITION, Attributes.ELSE, Attributes.CONFLICTS)) {
+        List.of(
+            Attributes.READS,
+            Attributes.PARTITION,
+            Attributes.NORMAL_OPERATION_PRIORITY,
+            Attributes.CONFLICTS)) {
       add(facts, attribute, DesignRecordKey.of(attribute.record(), cluster.dataClass()));
     }
     add(facts, Attributes.FAILOVER, DesignRecordKey.of(Attributes.FAILOVER.record(), cluster.id()));
@@ -203,27 +209,28 @@ public final class DesignFixture {
   }
 
   private void add(Facts.Collector facts, Attribute<String> attribute, String path) {
-    Declarations.Declared value = said.get(path);
+    DeclaredValues.Declared value = said.get(path);
     if (value != null) {
       facts.add(attribute, value.text(), value.origin());
     }
   }
 
-  private Guard guard(String[] drawn) {
-    GuardKind kind = GuardKind.valueOf(drawn[0]);
+  private MutualExclusionGuard guard(String[] drawn) {
+    MutualExclusionKind kind = MutualExclusionKind.valueOf(drawn[0]);
     Facts.Collector facts = Facts.about(drawn[1]);
     add(facts, Attributes.PURPOSE, kind.section() + "." + drawn[1] + ".purpose");
-    return new Guard(drawn[1], kind, "order-service", Optional.empty(), facts.facts());
+    return new MutualExclusionGuard(
+        drawn[1], kind, "order-service", Optional.empty(), facts.facts());
   }
 
-  private List<Operation> operations() {
-    List<Operation> operations = new ArrayList<>();
-    Declarations declared = Declarations.of(said);
+  private List<BusinessOperation> operations() {
+    List<BusinessOperation> operations = new ArrayList<>();
+    DeclaredValues declared = DeclaredValues.of(said);
     for (String name : declared.keys("operations")) {
       Facts.Collector facts = Facts.about(name);
       add(facts, Attributes.CONSISTENCY, "operations." + name + ".consistency");
       operations.add(
-          new Operation(
+          new BusinessOperation(
               name, declared.text("operations." + name + ".data").orElse(""), facts.facts()));
     }
     return operations;
@@ -231,14 +238,14 @@ public final class DesignFixture {
 
   /** What decisions look at. */
   public DecisionContext situation() {
-    return new DecisionContext(review().designs(), Declarations.of(said));
+    return new DecisionContext(review().designs(), DeclaredValues.of(said));
   }
 
   /** A review in which nothing was found. */
   public Review review() {
     Topology topology =
         new Topology(
-            new SystemClassification("event-driven", "two services and a broker"),
+            new ArchitectureStyle("event-driven", "two services and a broker"),
             List.of(),
             List.of(),
             List.of(),
@@ -262,7 +269,7 @@ public final class DesignFixture {
         "shop",
         topology,
         List.of(design),
-        Declarations.of(said),
+        DeclaredValues.of(said),
         Verdict.OPEN_QUESTIONS,
         List.of(),
         List.of(),

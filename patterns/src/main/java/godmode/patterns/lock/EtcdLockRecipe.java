@@ -25,7 +25,7 @@ public final class EtcdLockRecipe implements PatternRecipe {
             Flavour.SPRING,
             "org.springframework.boot:spring-boot-starter-actuator",
             "com.fasterxml.jackson.core:jackson-databind")
-        .warning(Caution.PAUSED)
+        .warning(LockWarnings.PAUSED)
         .without("one at a time", "two hold the lock")
         .without("end with its holder", "a holder that died keeps the lock for good")
         .without("a higher token each time", "old tokens pass for new ones")

@@ -35,7 +35,7 @@ public final class KubernetesLeaderElectionRecipe implements PatternRecipe {
             Flavour.SPRING,
             "org.springframework.boot:spring-boot-starter-actuator",
             "com.fasterxml.jackson.core:jackson-databind")
-        .warning(Caution.PAUSED)
+        .warning(LockWarnings.PAUSED)
         .without("compare the version", "two that find the lease over both lead")
         .without("wait by its own clock", "a clock that is ahead makes a second leader")
         .without("stop before the lease is over", "one that is cut off leads beside the next")

@@ -15,7 +15,7 @@ public final class LeaseLockRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "LeaseLock.java", "LeaseLockTest.java")
         .in(Flavour.PYTHON, "lease_lock.py", "test_lease_lock.py")
         .in(Flavour.GO, "lease_lock.go", "lease_lock_test.go")
-        .warning(Caution.PAUSED)
+        .warning(LockWarnings.PAUSED)
         .without("wait for the end of the lease", "two hold it at a time")
         .without("end without renewal", "a holder that crashed holds it for ever")
         .without("a higher token each time", "a resource cannot tell who holds it now")

@@ -25,7 +25,7 @@ public final class PostgresLockRecipe implements PatternRecipe {
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-jdbc")
         .needing(Flavour.SPRING, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
-        .warning(Caution.PAUSED)
+        .warning(LockWarnings.PAUSED)
         .without("one at a time", "two hold the lock")
         .without("take over when the time is up", "a holder that died keeps the lock for good")
         .without(

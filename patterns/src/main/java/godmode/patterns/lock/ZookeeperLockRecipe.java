@@ -27,7 +27,7 @@ public final class ZookeeperLockRecipe implements PatternRecipe {
             "org.springframework.boot:spring-boot-starter-actuator",
             "org.apache.curator:curator-recipes")
         .needing(Flavour.SPRING, Scope.TEST, "org.apache.curator:curator-test")
-        .warning(Caution.PAUSED)
+        .warning(LockWarnings.PAUSED)
         .without("a token that never starts over", "old tokens pass for new ones")
         .without("stop while suspended", "two hold the lock while one of them is cut off")
         .without("stay lost", "a lock comes back with the connection, though another has it")

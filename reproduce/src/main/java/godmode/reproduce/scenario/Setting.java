@@ -1,6 +1,6 @@
 package godmode.reproduce.scenario;
 
-import godmode.core.catalog.BooleanSetting;
+import godmode.core.catalog.BooleanSettingParser;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public record Setting(
           .filter(yes -> yes.equals(value) || QUANTITY.matcher(value).matches());
     }
     return List.of(type.split("\\|", -1)).stream()
-        .filter(word -> BooleanSetting.isSame(value, word))
+        .filter(word -> BooleanSettingParser.isSame(value, word))
         .findFirst();
   }
 

@@ -1,17 +1,17 @@
 package godmode.rules.drift;
 
-import static godmode.core.review.Outcome.holds;
-import static godmode.core.review.Outcome.notApplicable;
-import static godmode.core.review.Outcome.violated;
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
 
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.review.ConsultedFacts;
 import godmode.core.review.Fix;
-import godmode.core.review.Outcome;
-import godmode.core.review.Premises;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
 import godmode.rules.Plural;
 
@@ -20,7 +20,7 @@ final class DriftComparison {
   private DriftComparison() {}
 
   /** Compares a number that the record promises with the one that the repository shows. */
-  static Outcome ofNumbers(
+  static RuleOutcome ofNumbers(
       Cluster cluster, Design design, Attribute<Integer> attribute, String noun, String why) {
     Fact<Integer> declared = cluster.declared().get(attribute);
     if (declared.isAbsent()) {
@@ -31,7 +31,7 @@ final class DriftComparison {
     if (detected.isAbsent() && !attribute.equals(Attributes.MEMBERS)) {
       return notApplicable("the repository does not set how many %ss %s has", noun, cluster.id());
     }
-    return Premises.judge(
+    return ConsultedFacts.judge(
         given -> {
           int recorded = given.require(declared);
           int deployed = given.require(detected);

@@ -1,25 +1,25 @@
 package godmode.rules.fixes;
 
-import godmode.core.design.Link;
-import godmode.core.design.Subject;
+import godmode.core.design.DependencyLink;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.review.Fix;
 import godmode.rules.Plural;
-import godmode.rules.Products;
+import godmode.rules.ProductLookup;
 
 /** Changes to how a primary replicates and is replaced. */
 public final class FailoverFixes {
   private FailoverFixes() {}
 
   /** Makes commits wait for one of two standbys. */
-  public static Fix replicateSynchronously(Subject store) {
+  public static Fix replicateSynchronously(RuleSubject store) {
     Fix selfHosted =
         Fix.needsSteps(
             "Let every commit on " + store.id() + " wait for one of two standbys.",
             "Run two standbys and wait until both have caught up; otherwise commits hang.",
-            Products.runs(store, "patroni")
+            ProductLookup.runs(store, "patroni")
                 ? "Set synchronous_mode with 'patronictl edit-config'; an existing cluster ignores"
                     + " bootstrap.dcs."
                 : "Turn on synchronous replication on the primary and on both standbys.",
@@ -30,7 +30,7 @@ public final class FailoverFixes {
   }
 
   /** Promotes a replica automatically. */
-  public static Fix promoteAutomatically(Subject store) {
+  public static Fix promoteAutomatically(RuleSubject store) {
     return ManagedFixes.orElse(
         store,
         "Turn on the provider's automatic failover for " + store.id() + ", such as Multi-AZ.",
@@ -40,8 +40,8 @@ public final class FailoverFixes {
   }
 
   /** Stops a primary that is isolated. */
-  public static Fix fence(Subject store) {
-    return Products.runs(store, "redis") || Products.runs(store, "valkey")
+  public static Fix fence(RuleSubject store) {
+    return ProductLookup.runs(store, "redis") || ProductLookup.runs(store, "valkey")
         ? RedisFixes.fence(store)
         : Fix.needsDecision(
             "Let the primary of " + store.id() + " reject writes while it reaches no replica.",
@@ -49,9 +49,9 @@ public final class FailoverFixes {
   }
 
   /** Lets a client wait for replication. That blocks it if the store has no replica to spare. */
-  public static Fix waitForReplicas(Link client, StoreAnalysis store) {
+  public static Fix waitForReplicas(DependencyLink client, StoreAnalysis store) {
     Fact<String> acks = client.fact(Attributes.ACKNOWLEDGED_BY);
-    boolean kafka = Products.runs(store.subject(), "kafka");
+    boolean kafka = ProductLookup.runs(store.subject(), "kafka");
     String action =
         kafka
             ? "Set "
@@ -74,7 +74,7 @@ public final class FailoverFixes {
   }
 
   /** Adds a spare standby to a store whose commits wait for all of them. */
-  public static Fix spareStandby(Subject store, int waitedFor, int standbys) {
+  public static Fix spareStandby(RuleSubject store, int waitedFor, int standbys) {
     Fix fix =
         Fix.needsSteps(
                 "Run " + (waitedFor + 2) + " members of " + store.id() + ".",
@@ -86,7 +86,7 @@ public final class FailoverFixes {
                     : "Or turn off synchronous replication (in PostgreSQL, with an empty"
                         + " synchronous_standby_names); a failover can then lose commits.");
     // The operator makes a new instance a standby; elsewhere it would be one more primary.
-    return Products.runs(store, "cloudnativepg")
+    return ProductLookup.runs(store, "cloudnativepg")
         ? fix.changing(store.fact(Attributes.MEMBERS), waitedFor + 2)
         : fix;
   }

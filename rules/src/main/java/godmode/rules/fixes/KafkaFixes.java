@@ -1,9 +1,9 @@
 package godmode.rules.fixes;
 
 import godmode.core.catalog.VersionRange;
-import godmode.core.design.Channel;
 import godmode.core.design.Cluster;
-import godmode.core.design.Subject;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.review.Fix;
@@ -25,13 +25,14 @@ public final class KafkaFixes {
   private KafkaFixes() {}
 
   /** Lowers min.insync.replicas of a broker or of one of its topics. */
-  public static Fix lowerMinimum(Subject owner, Cluster broker, Fact<Integer> minimum, int value) {
+  public static Fix lowerMinimum(
+      RuleSubject owner, Cluster broker, Fact<Integer> minimum, int value) {
     List<String> steps = new ArrayList<>();
     if (broker.fact(Attributes.UNCLEAN_LEADER_ELECTION).value().orElse(false)) {
       steps.add(CLEAN_ELECTIONS);
     }
     steps.add(alterMinimum(owner, value));
-    String where = owner instanceof Channel ? " on the topic " + owner.id() : "";
+    String where = owner instanceof MessageChannel ? " on the topic " + owner.id() : "";
     return Fix.needsSteps("Set " + minimumKey(minimum) + "=" + value + where + ".", steps)
         .changing(minimum, value);
   }
@@ -60,7 +61,7 @@ public final class KafkaFixes {
   }
 
   /** Gives topics 3 replicas, of which a write needs 2. */
-  public static Fix threeReplicas(Subject owner, Cluster broker, int minimum) {
+  public static Fix threeReplicas(RuleSubject owner, Cluster broker, int minimum) {
     List<String> steps = new ArrayList<>();
     if (broker.fact(Attributes.MEMBERS).value().orElse(0) < 3) {
       steps.add("Make sure that 3 brokers run; with fewer, no such topic can be created.");
@@ -89,16 +90,16 @@ public final class KafkaFixes {
   }
 
   /** A cluster with eligible leader replicas copies the first value into its dynamic settings. */
-  private static String alterMinimum(Subject owner, int value) {
+  private static String alterMinimum(RuleSubject owner, int value) {
     String entity =
-        owner instanceof Channel
+        owner instanceof MessageChannel
             ? "topics --entity-name " + owner.id()
             : "brokers --entity-default";
     return "Run 'kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type "
         + entity
         + " --add-config min.insync.replicas="
         + value
-        + (owner instanceof Channel
+        + (owner instanceof MessageChannel
             ? "', unless an operator manages the topic."
             : "'; since Kafka 4.1 the value stored in the cluster overrides the file.");
   }

@@ -1,6 +1,6 @@
 package godmode.rules.fixes;
 
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.Orchestrator;
@@ -11,7 +11,7 @@ public final class ManagedFixes {
   private ManagedFixes() {}
 
   /** The fix for a managed store, or else the other one. */
-  public static Fix orElse(Subject store, String action, Fix selfHosted) {
+  public static Fix orElse(RuleSubject store, String action, Fix selfHosted) {
     return store.fact(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.MANAGED))
         ? Fix.needsSteps(
             action,

@@ -1,12 +1,12 @@
 package godmode.rules.fixes;
 
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.quorum.Majority;
 import godmode.core.review.Fix;
 import godmode.rules.Plural;
-import godmode.rules.Products;
+import godmode.rules.ProductLookup;
 import java.util.Map;
 
 /** Changes to the voters of a cluster. Products store their membership, so files do not set it. */
@@ -28,8 +28,8 @@ public final class MembershipFixes {
   private MembershipFixes() {}
 
   /** The step that adds a voter to a running cluster. */
-  public static String addStep(Subject cluster) {
-    return Products.of(cluster)
+  public static String addStep(RuleSubject cluster) {
+    return ProductLookup.of(cluster)
         .map(product -> HOW_TO_ADD.get(product.id()))
         .orElse(
             "Join one new member at a time to the existing cluster, and wait until it has caught"
@@ -37,14 +37,14 @@ public final class MembershipFixes {
   }
 
   /** The step that removes a voter from a running cluster. */
-  public static String removeStep(Subject cluster) {
+  public static String removeStep(RuleSubject cluster) {
     return "Remove one member at a time with the membership commands of "
-        + Products.name(cluster)
+        + ProductLookup.name(cluster)
         + " before you stop it; a stopped member can still count toward the quorum.";
   }
 
   /** Adds voters to reach a size. */
-  public static Fix grow(Subject cluster, int size, String noun) {
+  public static Fix grow(RuleSubject cluster, int size, String noun) {
     String failures = Plural.of(Majority.tolerates(size), "failure");
     String action =
         "Run " + size + " " + noun + "s of " + cluster.id() + ", which tolerate " + failures + ".";
@@ -58,14 +58,14 @@ public final class MembershipFixes {
   }
 
   /** Makes a configured member list and the deployment agree. */
-  public static Fix reconcile(Subject cluster, int listed, int running) {
+  public static Fix reconcile(RuleSubject cluster, int listed, int running) {
     return Fix.needsDecision(
         "List " + Plural.of(running, "member") + ", or deploy " + listed + ".",
         "Ask the cluster which members it has registered, and take a backup.",
         listed > running
             ? "To keep the list, start the missing members. To shorten it, first remove them with"
                 + " the membership commands of "
-                + Products.name(cluster)
+                + ProductLookup.name(cluster)
                 + "."
             : addStep(cluster));
   }

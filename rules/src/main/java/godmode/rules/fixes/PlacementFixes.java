@@ -1,8 +1,8 @@
 package godmode.rules.fixes;
 
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
-import godmode.core.failure.Spread;
+import godmode.core.failure.SpreadStrictness;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.Orchestrator;
@@ -25,13 +25,13 @@ public final class PlacementFixes {
   }
 
   /** Keeps members on different nodes. */
-  public static Fix spreadOverNodes(Subject store, Spread current, int members) {
+  public static Fix spreadOverNodes(RuleSubject store, SpreadStrictness current, int members) {
     String action;
     boolean antiAffinity = false;
     if (store.fact(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.SWARM))
         || store.fact(Attributes.NODE_SPREAD).value().equals(Optional.of("pinned"))) {
       action = "Give each member a placement constraint that names another node.";
-    } else if (current == Spread.REQUIRED) {
+    } else if (current == SpreadStrictness.REQUIRED) {
       action = "Set minDomains: " + members + " in the constraint on kubernetes.io/hostname.";
     } else {
       action = "Require a podAntiAffinity on kubernetes.io/hostname that selects the members.";
@@ -46,7 +46,7 @@ public final class PlacementFixes {
   }
 
   /** Keeps members in three zones. */
-  public static Fix spreadOverZones(Subject store) {
+  public static Fix spreadOverZones(RuleSubject store) {
     Fix selfHosted =
         Fix.needsSteps(
             "Spread "
@@ -60,7 +60,7 @@ public final class PlacementFixes {
   }
 
   /** Lets a drain evict one member at a time. A second budget would block every eviction. */
-  public static Fix evictOneAtATime(Subject store, boolean hasBudget) {
+  public static Fix evictOneAtATime(RuleSubject store, boolean hasBudget) {
     return Fix.safe(
             hasBudget
                 ? "Set maxUnavailable: 1 in the PodDisruptionBudget of "
@@ -71,7 +71,7 @@ public final class PlacementFixes {
   }
 
   /** Starts the pods of a StatefulSet together. */
-  public static Fix startInParallel(Subject store) {
+  public static Fix startInParallel(RuleSubject store) {
     return Fix.needsSteps(
             "Set podManagementPolicy: Parallel.",
             "The field is immutable: delete the StatefulSet with --cascade=orphan, which keeps its"
@@ -81,7 +81,7 @@ public final class PlacementFixes {
   }
 
   /** Stops the old pod of a Deployment before the new one starts. */
-  public static Fix recreate(Subject workload) {
+  public static Fix recreate(RuleSubject workload) {
     return Fix.needsSteps(
             "Set strategy.type: Recreate for " + workload.id() + ".",
             "Make sure that strategy.rollingUpdate is set to null; otherwise Kubernetes can reject the change.",

@@ -1,7 +1,7 @@
 package godmode.rules.fixes;
 
 import godmode.core.design.Cluster;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.review.Fix;
@@ -11,7 +11,7 @@ public final class RedisFixes {
   private RedisFixes() {}
 
   /** With only one replica, the setting would block that replica after its promotion. */
-  static Fix fence(Subject redis) {
+  static Fix fence(RuleSubject redis) {
     String key = SettingKeys.of(redis.fact(Attributes.MIN_REPLICAS_TO_WRITE), redis);
     return Fix.needsSteps(
             "Run 2 replicas and set "

@@ -1,12 +1,12 @@
 package godmode.rules.fixes;
 
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.Orchestrator;
-import godmode.rules.Products;
+import godmode.rules.ProductLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public final class StorageFixes {
 
   /** Mounts a volume where there is none. It starts empty. */
   public static Fix addVolume(StoreAnalysis store) {
-    Subject subject = store.subject();
+    RuleSubject subject = store.subject();
     List<String> steps = new ArrayList<>();
     steps.add("Back up the data first; the change replaces the container.");
     if (!subject.fact(Attributes.START_ORDER).isAbsent()) {
@@ -54,10 +54,10 @@ public final class StorageFixes {
   }
 
   /** Raises the replication factor of a store. */
-  public static Fix raiseFactor(Subject store, int value) {
+  public static Fix raiseFactor(RuleSubject store, int value) {
     Fact<Integer> factor = store.fact(Attributes.REPLICATION_FACTOR);
     String key = SettingKeys.of(factor, store);
-    if (Products.runs(store, "kafka")) {
+    if (ProductLookup.runs(store, "kafka")) {
       return KafkaFixes.raiseFactor(key, List.of(factor), value);
     }
     return Fix.needsSteps(

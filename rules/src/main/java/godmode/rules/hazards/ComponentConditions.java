@@ -14,10 +14,10 @@ import java.util.Optional;
 record ComponentConditions(
     EffectiveSettings settings, NeighborConditions neighbors, EvaluationEvidence evidence) {
 
-  Truth evaluate(HazardCondition condition) {
+  ThreeValuedTruth evaluate(HazardCondition condition) {
     String name = condition.subject();
     if (name.equals("used-as")) {
-      return Truth.of(neighbors.isUsedAs(condition));
+      return ThreeValuedTruth.of(neighbors.isUsedAs(condition));
     }
     Optional<String> value =
         switch (name) {
@@ -27,24 +27,24 @@ record ComponentConditions(
           default -> fact(name).value().map(String::valueOf);
         };
     if (condition.operator() == Operator.WRITTEN) {
-      return Truth.of(value.isPresent() == Boolean.parseBoolean(condition.operand()));
+      return ThreeValuedTruth.of(value.isPresent() == Boolean.parseBoolean(condition.operand()));
     }
     if (value.isEmpty()) {
       return missing(name);
     }
     evidence.show(name, value.get());
     evidence.add(SupportingFact.of(fact(name)));
-    Truth truth =
+    ThreeValuedTruth truth =
         name.equals("version")
             ? ValueComparison.inRange(value.get(), condition.operand())
             : ValueComparison.compare(value.get(), condition.operator(), condition.operands(), "");
-    return truth == Truth.UNKNOWN
+    return truth == ThreeValuedTruth.UNKNOWN
         ? evidence.speculative(settings.missing(name, value.get() + " cannot be compared"))
         : truth;
   }
 
   /** Records that a fact without a value was needed. */
-  Truth missing(String name) {
+  ThreeValuedTruth missing(String name) {
     Fact<?> fact = fact(name);
     MissingFact why = MissingFact.among(List.of(fact)).get(0);
     return fact.isAbsent() ? evidence.speculative(why) : evidence.unknown(why);

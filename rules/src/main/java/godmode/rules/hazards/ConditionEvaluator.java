@@ -1,6 +1,6 @@
 package godmode.rules.hazards;
 
-import godmode.core.catalog.BooleanSetting;
+import godmode.core.catalog.BooleanSettingParser;
 import godmode.core.catalog.HazardCondition;
 import godmode.core.catalog.HazardCondition.Operator;
 import godmode.core.quorum.Majority;
@@ -12,7 +12,7 @@ import java.util.Optional;
 record ConditionEvaluator(
     EffectiveSettings settings, ComponentConditions component, EvaluationEvidence evidence) {
 
-  Truth evaluate(HazardCondition condition) {
+  ThreeValuedTruth evaluate(HazardCondition condition) {
     if (condition.isFact()) {
       return component.evaluate(condition);
     }
@@ -25,45 +25,47 @@ record ConditionEvaluator(
     if (values.known().isEmpty()) {
       return values.missing().map(evidence::unknown).orElseGet(() -> unset(condition));
     }
-    Truth truth =
+    ThreeValuedTruth truth =
         switch (condition.operator()) {
           case ON_AT_MOST -> onAtMost(condition, values);
-          case SHARED -> Truth.of(component.neighbors().isShared(condition, values));
+          case SHARED -> ThreeValuedTruth.of(component.neighbors().isShared(condition, values));
           default -> anyMember(condition, values);
         };
     return values
         .missing() // an unread file may override the default
-        .map(why -> truth == Truth.FALSE ? evidence.speculative(why) : evidence.unknown(why))
+        .map(
+            why ->
+                truth == ThreeValuedTruth.FALSE ? evidence.speculative(why) : evidence.unknown(why))
         .orElse(truth);
   }
 
-  private Truth unset(HazardCondition condition) {
-    return Truth.of(condition.operator() == Operator.EXCLUDES);
+  private ThreeValuedTruth unset(HazardCondition condition) {
+    return ThreeValuedTruth.of(condition.operator() == Operator.EXCLUDES);
   }
 
-  private Truth written(HazardCondition condition, SettingValues values) {
+  private ThreeValuedTruth written(HazardCondition condition, SettingValues values) {
     boolean written = settings.isWritten(condition.subject());
     if (Boolean.parseBoolean(condition.operand())) {
       values.known().forEach(evidence::add);
-      return Truth.of(written);
+      return ThreeValuedTruth.of(written);
     }
     evidence.add(settings.configuration());
     return written
-        ? Truth.FALSE
-        : settings.unread(condition.subject()).map(evidence::unknown).orElse(Truth.TRUE);
+        ? ThreeValuedTruth.FALSE
+        : settings.unread(condition.subject()).map(evidence::unknown).orElse(ThreeValuedTruth.TRUE);
   }
 
   /** Members of a cluster may differ: one that meets the condition is enough. */
-  private Truth anyMember(HazardCondition condition, SettingValues values) {
-    Truth result = Truth.FALSE;
+  private ThreeValuedTruth anyMember(HazardCondition condition, SettingValues values) {
+    ThreeValuedTruth result = ThreeValuedTruth.FALSE;
     for (SettingValues.Value value : values.known()) {
-      Truth truth = compare(value.text(), condition);
-      if (truth != Truth.FALSE) {
+      ThreeValuedTruth truth = compare(value.text(), condition);
+      if (truth != ThreeValuedTruth.FALSE) {
         evidence.add(value);
         evidence.show(condition.subject(), value.text());
         result = truth;
       }
-      if (truth == Truth.TRUE) {
+      if (truth == ThreeValuedTruth.TRUE) {
         break;
       }
     }
@@ -71,11 +73,13 @@ record ConditionEvaluator(
   }
 
   /** A value that is written once applies to all members; otherwise each place is one member. */
-  private Truth onAtMost(HazardCondition condition, SettingValues values) {
+  private ThreeValuedTruth onAtMost(HazardCondition condition, SettingValues values) {
     List<SettingValues.Value> on =
-        values.known().stream().filter(it -> BooleanSetting.of(it.text()).orElse(false)).toList();
+        values.known().stream()
+            .filter(it -> BooleanSettingParser.of(it.text()).orElse(false))
+            .toList();
     if (on.isEmpty()) {
-      return Truth.FALSE;
+      return ThreeValuedTruth.FALSE;
     }
     on.forEach(evidence::add);
     Optional<Integer> count =
@@ -85,7 +89,7 @@ record ConditionEvaluator(
   }
 
   /** The operand is a constant, another setting, {@code members} or {@code majority}. */
-  private Truth compare(String value, HazardCondition condition) {
+  private ThreeValuedTruth compare(String value, HazardCondition condition) {
     String name = condition.operand();
     if (name.equals("members") || name.equals("majority")) {
       Optional<Integer> n =
@@ -98,18 +102,18 @@ record ConditionEvaluator(
     }
     SettingValues other = settings.of(name);
     if (other.missing().isPresent() || other.known().isEmpty()) {
-      return other.missing().map(evidence::unknown).orElse(Truth.FALSE);
+      return other.missing().map(evidence::unknown).orElse(ThreeValuedTruth.FALSE);
     }
     other.known().forEach(evidence::add);
     evidence.show(name, other.known().get(0).text());
     return compare(value, condition, List.of(other.known().get(0).text()));
   }
 
-  private Truth compare(String value, HazardCondition condition, List<String> operands) {
+  private ThreeValuedTruth compare(String value, HazardCondition condition, List<String> operands) {
     String key = condition.subject();
-    Truth truth =
+    ThreeValuedTruth truth =
         ValueComparison.compare(value, condition.operator(), operands, settings.unit(key));
     MissingFact why = settings.missing(key, "its value is not an amount");
-    return truth == Truth.UNKNOWN ? evidence.unknown(why) : truth;
+    return truth == ThreeValuedTruth.UNKNOWN ? evidence.unknown(why) : truth;
   }
 }

@@ -3,7 +3,7 @@ package godmode.rules.hazards;
 import godmode.core.catalog.DocumentedSetting;
 import godmode.core.catalog.Technology;
 import godmode.core.catalog.VersionRange;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The settings of a component: the values in its files, or else the defaults of its version. */
-record EffectiveSettings(Technology technology, Subject workload) {
+record EffectiveSettings(Technology technology, RuleSubject workload) {
   /** The attribute behind a name in a condition. */
   static Attribute<?> attribute(Technology technology, String name) {
     return switch (name) {

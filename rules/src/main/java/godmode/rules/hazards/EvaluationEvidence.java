@@ -26,13 +26,13 @@ final class EvaluationEvidence {
   }
 
   /** Records why a condition is unknown. */
-  Truth unknown(MissingFact fact) {
+  ThreeValuedTruth unknown(MissingFact fact) {
     missing.add(fact);
-    return Truth.UNKNOWN;
+    return ThreeValuedTruth.UNKNOWN;
   }
 
   /** Like {@link #unknown}, when nothing in the repository suggests that the condition holds. */
-  Truth speculative(MissingFact fact) {
+  ThreeValuedTruth speculative(MissingFact fact) {
     speculative = true;
     return unknown(fact);
   }

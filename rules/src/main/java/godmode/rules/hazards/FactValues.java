@@ -4,8 +4,8 @@ import godmode.core.catalog.DocumentedSetting;
 import godmode.core.catalog.HazardCondition;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
 import godmode.core.design.Service;
-import godmode.core.design.Subject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.quorum.Majority;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The facts of a subject and its design, by the names that rules use. */
-record FactValues(Subject subject, Design design) {
+record FactValues(RuleSubject subject, Design design) {
 
   /** The value under a name as texts show it; empty if it is not known. */
   Optional<String> of(String name) {
@@ -37,7 +37,7 @@ record FactValues(Subject subject, Design design) {
                       .isPresent());
       default ->
           (subject instanceof Cluster cluster
-                  ? ClusterFacts.of(cluster, design, name)
+                  ? DerivedClusterFacts.of(cluster, design, name)
                   : Optional.<String>empty())
               .or(() -> fact(name).flatMap(Fact::value).map(FactValues::shown));
     };
@@ -68,11 +68,11 @@ record FactValues(Subject subject, Design design) {
   }
 
   String fill(String text) {
-    return Placeholders.fill(text, this::of, this::key);
+    return MessagePlaceholders.fill(text, this::of, this::key);
   }
 
   boolean canFill(String text) {
-    return Placeholders.in(text).allMatch(name -> of(name).isPresent());
+    return MessagePlaceholders.in(text).allMatch(name -> of(name).isPresent());
   }
 
   /** The key that sets a fact: as the file spells it, or else as the product documents it. */
@@ -88,12 +88,12 @@ record FactValues(Subject subject, Design design) {
 
   /** The facts that conditions consult, on both sides. */
   List<Fact<?>> in(List<HazardCondition> conditions) {
-    return facts(conditions.stream().flatMap(FactConditions::names));
+    return facts(conditions.stream().flatMap(DeclarativeConditions::names));
   }
 
   /** The facts that a text names and that have no value. */
   List<Fact<?>> unknownIn(String text) {
-    return facts(Placeholders.in(text).filter(name -> of(name).isEmpty()));
+    return facts(MessagePlaceholders.in(text).filter(name -> of(name).isEmpty()));
   }
 
   private List<Fact<?>> facts(Stream<String> names) {

@@ -1,8 +1,8 @@
 package godmode.rules.hazards;
 
-import godmode.core.catalog.Remedy;
+import godmode.core.catalog.DeclarativeFix;
 import godmode.core.design.Cluster;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
@@ -19,21 +19,24 @@ import java.util.function.UnaryOperator;
  * @param fill replaces the placeholders of a text
  * @param facts the current state of each setting that a remedy names
  */
-record FixBuilder(Subject subject, UnaryOperator<String> fill, Function<String, Fact<?>> facts) {
+record FixBuilder(
+    RuleSubject subject, UnaryOperator<String> fill, Function<String, Fact<?>> facts) {
   private static final String NO_VOLUME =
       "Back up %s first. It has no volume, so a new container starts empty.";
 
   /**
    * @param values those of the remedy's values that differ from the current ones
    */
-  Fix build(Remedy remedy, Map<String, String> values) {
+  Fix build(DeclarativeFix remedy, Map<String, String> values) {
     List<String> steps = new ArrayList<>(remedy.steps().stream().map(fill).toList());
-    if (remedy.safety() == Remedy.Safety.SAFE && !values.isEmpty() && losesDataOnDeployment()) {
+    if (remedy.safety() == DeclarativeFix.Safety.SAFE
+        && !values.isEmpty()
+        && losesDataOnDeployment()) {
       steps.add(NO_VOLUME.formatted(subject.id()));
     }
     String action = fill.apply(action(values, remedy.action()));
     Fix fix =
-        remedy.safety() == Remedy.Safety.NEEDS_DECISION
+        remedy.safety() == DeclarativeFix.Safety.NEEDS_DECISION
             ? Fix.needsDecision(action, steps.toArray(String[]::new))
             : steps.isEmpty() ? Fix.safe(action) : Fix.needsSteps(action, steps);
     for (String alternative : remedy.alternatives()) {

@@ -4,11 +4,11 @@ import godmode.core.catalog.Hazard;
 import godmode.core.catalog.HazardCondition;
 import godmode.core.catalog.Technology;
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.quorum.Majority;
 import godmode.core.review.Fix;
 import godmode.core.review.MissingFact;
-import godmode.core.review.Outcome;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
 import godmode.rules.DisposableStores;
 import java.util.Comparator;
@@ -20,22 +20,22 @@ import java.util.Optional;
 /** Evaluates one hazard for one component. */
 final class HazardEvaluator {
   private final Hazard hazard;
-  private final Subject workload;
+  private final RuleSubject workload;
   private final Design design;
   private final EffectiveSettings settings;
   private final EvaluationEvidence evidence = new EvaluationEvidence();
 
-  HazardEvaluator(Technology technology, Hazard hazard, Subject workload, Design design) {
+  HazardEvaluator(Technology technology, Hazard hazard, RuleSubject workload, Design design) {
     this.hazard = hazard;
     this.workload = workload;
     this.design = design;
     this.settings = new EffectiveSettings(technology, workload);
   }
 
-  Outcome outcome() {
+  RuleOutcome outcome() {
     Optional<Severity> severity = severity();
     if (severity.isEmpty()) {
-      return Outcome.notApplicable("this is normal in development");
+      return RuleOutcome.notApplicable("this is normal in development");
     }
     evidence.show("component", workload.id());
     settings.members().ifPresent(n -> evidence.show("members", "" + n));
@@ -50,11 +50,11 @@ final class HazardEvaluator {
         hazard.when().stream().sorted(Comparator.comparing(HazardCondition::isFact)).toList();
     boolean decided = true;
     for (HazardCondition condition : ordered) {
-      Truth truth = conditions.evaluate(condition);
-      if (truth == Truth.FALSE) {
+      ThreeValuedTruth truth = conditions.evaluate(condition);
+      if (truth == ThreeValuedTruth.FALSE) {
         return ruledOut(condition.subject());
       }
-      decided &= truth == Truth.TRUE;
+      decided &= truth == ThreeValuedTruth.TRUE;
     }
     return decided ? finding(severity.get()) : undecided(severity.get());
   }
@@ -67,23 +67,23 @@ final class HazardEvaluator {
         .map(severity -> DisposableStores.lower(severity, workload, design));
   }
 
-  private Outcome ruledOut(String name) {
+  private RuleOutcome ruledOut(String name) {
     return evidence
         .shown(name)
-        .map(value -> Outcome.holds("%s = %s", name, value))
-        .orElseGet(() -> Outcome.notApplicable("no value for %s was found", name));
+        .map(value -> RuleOutcome.holds("%s = %s", name, value))
+        .orElseGet(() -> RuleOutcome.notApplicable("no value for %s was found", name));
   }
 
   /** Listed as undecided only if a written value, or a default that matters, points to it. */
-  private Outcome undecided(Severity severity) {
+  private RuleOutcome undecided(Severity severity) {
     MissingFact first = evidence.missing().get(0);
     return evidence.isWritten() || (!evidence.isSpeculative() && severity != Severity.INFO)
-        ? new Outcome.Undecided(evidence.missing())
-        : Outcome.notApplicable("%s is unknown: %s", first.attribute().label(), first.why());
+        ? new RuleOutcome.Undecided(evidence.missing())
+        : RuleOutcome.notApplicable("%s is unknown: %s", first.attribute().label(), first.why());
   }
 
-  private Outcome finding(Severity severity) {
-    return Outcome.violated(severity, "%s", fill(hazard.problem()))
+  private RuleOutcome finding(Severity severity) {
+    return RuleOutcome.violated(severity, "%s", fill(hazard.problem()))
         .because(fill(hazard.consequence()))
         .fix(fix())
         .withEvidence(evidence.grounds())
@@ -99,7 +99,7 @@ final class HazardEvaluator {
   }
 
   private String fill(String text) {
-    return Placeholders.fill(
-        text, evidence::shown, new KeySpelling(settings.technology(), workload)::of);
+    return MessagePlaceholders.fill(
+        text, evidence::shown, new SettingKeySpelling(settings.technology(), workload)::of);
   }
 }

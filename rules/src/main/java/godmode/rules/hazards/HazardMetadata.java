@@ -1,6 +1,6 @@
 package godmode.rules.hazards;
 
-import godmode.core.catalog.FactRule;
+import godmode.core.catalog.DeclarativeRule;
 import godmode.core.catalog.Hazard;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.RuleMetadata;
@@ -38,7 +38,7 @@ record HazardMetadata(
             : all(hazards, Hazard::checked));
   }
 
-  static RuleMetadata of(FactRule rule) {
+  static RuleMetadata of(DeclarativeRule rule) {
     return new HazardMetadata(
         rule.title(),
         item(rule.name(), rule.item()),

@@ -5,18 +5,18 @@ import godmode.core.catalog.HazardCondition;
 import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
-import godmode.core.review.DescribedRule;
-import godmode.core.review.Outcome;
+import godmode.core.review.DataDefinedRule;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The hazards of one name. The first variant that holds is reported. */
-final class HazardRule implements Rule.OfWorkload, DescribedRule {
+final class HazardRule implements Rule.OfWorkload, DataDefinedRule {
   /** A hazard and the technology that has it. */
   record Of(Technology technology, Hazard hazard) {}
 
@@ -30,37 +30,37 @@ final class HazardRule implements Rule.OfWorkload, DescribedRule {
   }
 
   @Override
-  public Outcome judge(Subject workload, Design design) {
-    List<Outcome> outcomes = new ArrayList<>();
+  public RuleOutcome judge(RuleSubject workload, Design design) {
+    List<RuleOutcome> outcomes = new ArrayList<>();
     for (Of one : hazards) {
       if (runs(workload, one.technology())) {
-        Outcome outcome =
+        RuleOutcome outcome =
             new HazardEvaluator(one.technology(), one.hazard(), workload, design).outcome();
-        if (outcome instanceof Outcome.Violated) {
+        if (outcome instanceof RuleOutcome.Violated) {
           return outcome;
         }
         outcomes.add(outcome);
       }
     }
-    return first(outcomes, Outcome.Undecided.class)
-        .or(() -> first(outcomes, Outcome.Holds.class))
+    return first(outcomes, RuleOutcome.Undecided.class)
+        .or(() -> first(outcomes, RuleOutcome.Holds.class))
         .or(() -> outcomes.stream().findFirst())
-        .orElseGet(() -> Outcome.notApplicable("%s runs something else", workload.id()));
+        .orElseGet(() -> RuleOutcome.notApplicable("%s runs something else", workload.id()));
   }
 
-  private static Optional<Outcome> first(List<Outcome> outcomes, Class<?> kind) {
+  private static Optional<RuleOutcome> first(List<RuleOutcome> outcomes, Class<?> kind) {
     return outcomes.stream().filter(kind::isInstance).findFirst();
   }
 
   /** A stateless component has no technology, but its settings show what it runs. */
-  private static boolean runs(Subject workload, Technology technology) {
+  private static boolean runs(RuleSubject workload, Technology technology) {
     return workload instanceof Cluster cluster
         ? cluster.runs(technology.id())
         : workload.facts().mentions(Attribute.setting(technology.id(), "configuration"));
   }
 
   @Override
-  public boolean isAbout(Subject subject) {
+  public boolean isAbout(RuleSubject subject) {
     return hazards.stream().anyMatch(one -> runs(subject, one.technology()));
   }
 

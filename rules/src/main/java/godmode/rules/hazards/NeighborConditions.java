@@ -4,8 +4,8 @@ import godmode.core.catalog.HazardCondition;
 import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
 import godmode.core.design.Service;
-import godmode.core.design.Subject;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Fact;
 import godmode.core.review.SupportingFact;
@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 
 /** Evaluates conditions that depend on other components. */
 record NeighborConditions(
-    Technology technology, Subject workload, Design design, EvaluationEvidence evidence) {
+    Technology technology, RuleSubject workload, Design design, EvaluationEvidence evidence) {
   /** Whether another component has the same value. */
   boolean isShared(HazardCondition condition, SettingValues values) {
     Attribute<String> attribute = Attribute.setting(technology.id(), condition.subject());
     for (SettingValues.Value value : values.known()) {
-      Optional<? extends Subject> other =
+      Optional<? extends RuleSubject> other =
           Stream.concat(design.clusters().stream(), design.services().stream())
               .filter(one -> !one.id().equals(workload.id()))
               .filter(one -> one.fact(attribute).value().filter(value.text()::equals).isPresent())

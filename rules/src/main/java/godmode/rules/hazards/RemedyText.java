@@ -1,7 +1,7 @@
 package godmode.rules.hazards;
 
-import godmode.core.catalog.FactRule;
-import godmode.core.catalog.Remedy;
+import godmode.core.catalog.DeclarativeFix;
+import godmode.core.catalog.DeclarativeRule;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,7 +26,7 @@ final class RemedyText {
   private RemedyText() {}
 
   /** The written page of a rule, with the steps from its head after "How to fix it". */
-  static String pageWithSteps(FactRule rule) {
+  static String pageWithSteps(DeclarativeRule rule) {
     String steps =
         rule.cases().stream()
             .flatMap(one -> one.remedy().stream())
@@ -36,16 +36,16 @@ final class RemedyText {
     return rule.page().replace(NEXT_SECTION, steps + NEXT_SECTION);
   }
 
-  static String of(Remedy remedy) {
+  static String of(DeclarativeFix remedy) {
     StringBuilder text = new StringBuilder(FixBuilder.action(remedy.values(), remedy.action()));
-    if (remedy.safety() == Remedy.Safety.SAFE) {
+    if (remedy.safety() == DeclarativeFix.Safety.SAFE) {
       text.append(" This is safe on a running system.");
     }
     remedy.alternatives().forEach(alternative -> text.append(" ").append(alternative));
     return general(text + steps(remedy));
   }
 
-  private static String steps(Remedy remedy) {
+  private static String steps(DeclarativeFix remedy) {
     return IntStream.range(0, remedy.steps().size())
         .mapToObj(i -> (i == 0 ? STEPS : "") + "\n" + (i + 1) + ". " + remedy.steps().get(i))
         .collect(Collectors.joining());
@@ -53,7 +53,7 @@ final class RemedyText {
 
   /** Without the values of one design. */
   static String general(String text) {
-    return Placeholders.fill(
+    return MessagePlaceholders.fill(
         text, name -> Optional.of(GENERAL.getOrDefault(name, code(name))), RemedyText::code);
   }
 

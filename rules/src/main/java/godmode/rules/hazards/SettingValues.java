@@ -4,7 +4,7 @@ import godmode.core.catalog.DocumentedSetting;
 import godmode.core.catalog.Technology;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
 import godmode.core.review.MissingFact;
 import godmode.core.review.SupportingFact;
 import java.util.ArrayList;
@@ -25,8 +25,8 @@ record SettingValues(List<Value> known, Optional<MissingFact> missing) {
 
     static Value byDefault(
         Technology technology, DocumentedSetting setting, String text, List<SupportingFact> at) {
-      Origin origin =
-          new Origin.VendorDefault(
+      FactOrigin origin =
+          new FactOrigin.VendorDefault(
               technology.id(),
               setting.provenance().sources().stream().findFirst().orElse(""),
               setting.provenance().verified());

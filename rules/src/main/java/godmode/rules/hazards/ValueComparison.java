@@ -1,8 +1,8 @@
 package godmode.rules.hazards;
 
-import godmode.core.catalog.BooleanSetting;
+import godmode.core.catalog.BooleanSettingParser;
 import godmode.core.catalog.HazardCondition.Operator;
-import godmode.core.catalog.SettingAmount;
+import godmode.core.catalog.NumericSettingParser;
 import godmode.core.catalog.VersionRange;
 import java.math.BigDecimal;
 import java.util.List;
@@ -18,44 +18,49 @@ final class ValueComparison {
    *
    * @param unit of numbers without one
    */
-  static Truth compare(String value, Operator operator, List<String> operands, String unit) {
+  static ThreeValuedTruth compare(
+      String value, Operator operator, List<String> operands, String unit) {
     String first = operands.get(0);
     return switch (operator) {
-      case IS, ONE_OF -> Truth.of(operands.stream().anyMatch(one -> same(value, one, unit)));
-      case IS_NOT -> Truth.of(operands.stream().noneMatch(one -> same(value, one, unit)));
+      case IS, ONE_OF ->
+          ThreeValuedTruth.of(operands.stream().anyMatch(one -> same(value, one, unit)));
+      case IS_NOT ->
+          ThreeValuedTruth.of(operands.stream().noneMatch(one -> same(value, one, unit)));
       case BELOW -> order(value, first, unit, n -> n < 0);
       case ABOVE -> order(value, first, unit, n -> n > 0);
       case AT_LEAST -> order(value, first, unit, n -> n >= 0);
       case AT_MOST, ON_AT_MOST -> order(value, first, unit, n -> n <= 0);
-      case BEGINS_WITH -> Truth.of(operands.stream().anyMatch(value::startsWith));
-      case INCLUDES -> Truth.of(words(value).containsAll(operands));
+      case BEGINS_WITH -> ThreeValuedTruth.of(operands.stream().anyMatch(value::startsWith));
+      case INCLUDES -> ThreeValuedTruth.of(words(value).containsAll(operands));
       case EXCLUDES ->
-          Truth.of(!first.equals("*") && words(value).stream().noneMatch(operands::contains));
+          ThreeValuedTruth.of(
+              !first.equals("*") && words(value).stream().noneMatch(operands::contains));
       case WRITTEN, SHARED -> throw new IllegalArgumentException(operator + " compares no values");
     };
   }
 
   /** Unknown for a tag that names no version. */
-  static Truth inRange(String version, String range) {
+  static ThreeValuedTruth inRange(String version, String range) {
     return VersionRange.isVersion(version)
-        ? Truth.of(VersionRange.of(range).includes(version))
-        : Truth.UNKNOWN;
+        ? ThreeValuedTruth.of(VersionRange.of(range).includes(version))
+        : ThreeValuedTruth.UNKNOWN;
   }
 
   static boolean same(String first, String second, String unit) {
-    return BooleanSetting.isSame(first, second)
-        || order(first, second, unit, n -> n == 0) == Truth.TRUE;
+    return BooleanSettingParser.isSame(first, second)
+        || order(first, second, unit, n -> n == 0) == ThreeValuedTruth.TRUE;
   }
 
   private static List<String> words(String value) {
     return List.of(value.split("[^\\w./:@-]+", -1));
   }
 
-  private static Truth order(String first, String second, String unit, IntPredicate test) {
-    Optional<BigDecimal> other = SettingAmount.of(second, unit);
-    return SettingAmount.of(first, unit)
+  private static ThreeValuedTruth order(
+      String first, String second, String unit, IntPredicate test) {
+    Optional<BigDecimal> other = NumericSettingParser.of(second, unit);
+    return NumericSettingParser.of(first, unit)
         .flatMap(one -> other.map(one::compareTo))
-        .map(order -> Truth.of(test.test(order)))
-        .orElse(Truth.UNKNOWN);
+        .map(order -> ThreeValuedTruth.of(test.test(order)))
+        .orElse(ThreeValuedTruth.UNKNOWN);
   }
 }

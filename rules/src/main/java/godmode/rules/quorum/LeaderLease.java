@@ -1,16 +1,16 @@
 package godmode.rules.quorum;
 
-import static godmode.core.review.Outcome.holds;
-import static godmode.core.review.Outcome.violated;
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.violated;
 
 import godmode.core.catalog.VersionRange;
 import godmode.core.design.Cluster;
 import godmode.core.fact.Attributes;
+import godmode.core.review.ConsultedFacts;
 import godmode.core.review.Fix;
-import godmode.core.review.Outcome;
-import godmode.core.review.Premises;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
-import godmode.rules.Versions;
+import godmode.rules.VersionConditions;
 import java.time.Duration;
 
 /** Compares the lease of a Patroni leader with the time for which it retries a renewal. */
@@ -20,11 +20,12 @@ final class LeaderLease {
 
   private LeaderLease() {}
 
-  static Outcome judge(Cluster cluster, Duration renewal, Duration lease, Premises given) {
+  static RuleOutcome judge(
+      Cluster cluster, Duration renewal, Duration lease, ConsultedFacts given) {
     if (renewal.compareTo(lease) <= 0) {
       return holds(
           "a leader retries for %s, and its lease expires after %s",
-          HastyElection.ms(renewal), HastyElection.ms(lease));
+          HastyElectionRule.ms(renewal), HastyElectionRule.ms(lease));
     }
     Fix fix =
         Fix.needsSteps(
@@ -33,12 +34,12 @@ final class LeaderLease {
                     + " bootstrap.dcs.")
             .or("Or lower retry_timeout: loop_wait + 2 * retry_timeout must not exceed ttl.")
             .changing(cluster.fact(Attributes.ELECTION_TIMEOUT), renewal.toSeconds());
-    if (!Versions.isIn(UNCORRECTED, cluster, given, "it runs Patroni 3.2 or later")) {
+    if (!VersionConditions.isIn(UNCORRECTED, cluster, given, "it runs Patroni 3.2 or later")) {
       return violated(
               Severity.INFO,
               "%s does not use its configured timeouts: ttl %s is too short for them",
               cluster.id(),
-              HastyElection.ms(lease))
+              HastyElectionRule.ms(lease))
           .because(
               "Since version 3.2, Patroni lowers loop_wait and retry_timeout until loop_wait + 2 *"
                   + " retry_timeout fits into ttl.")
@@ -48,8 +49,8 @@ final class LeaderLease {
             Severity.WARNING,
             "%s can have two leaders: one retries for %s, but its lease expires after %s",
             cluster.id(),
-            HastyElection.ms(renewal),
-            HastyElection.ms(lease))
+            HastyElectionRule.ms(renewal),
+            HastyElectionRule.ms(lease))
         .because(
             "A leader that cannot reach the store keeps retrying after its lease has expired."
                 + " Another member can acquire the lease while the old leader still accepts"

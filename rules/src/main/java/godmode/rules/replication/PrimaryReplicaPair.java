@@ -1,13 +1,13 @@
 package godmode.rules.replication;
 
-import static godmode.core.review.Outcome.holds;
+import static godmode.core.review.RuleOutcome.holds;
 
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.design.PrimaryReplicaPairs;
 import godmode.core.fact.Attributes;
-import godmode.core.review.Outcome;
-import godmode.core.review.Premises;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
 import java.util.Optional;
 
@@ -19,7 +19,8 @@ final class PrimaryReplicaPair {
   private PrimaryReplicaPair() {}
 
   /** Empty if the store has no such counterpart. */
-  static Optional<Outcome> judge(Cluster store, Severity severity, Design design, Premises given) {
+  static Optional<RuleOutcome> judge(
+      Cluster store, Severity severity, Design design, ConsultedFacts given) {
     return PrimaryReplicaPairs.primaryOf(store, design)
         .map(primary -> holds("%s is a replica of %s", store.id(), primary.id()))
         .or(
@@ -29,6 +30,7 @@ final class PrimaryReplicaPair {
                         replica ->
                             given.optional(store.fact(Attributes.SENTINELS)).isPresent()
                                 ? holds("Sentinels promote %s", replica.id())
-                                : SeveralMembers.unpromoted(store, replica.id(), severity, given)));
+                                : SinglePointOfFailureAnalysis.unpromoted(
+                                    store, replica.id(), severity, given)));
   }
 }

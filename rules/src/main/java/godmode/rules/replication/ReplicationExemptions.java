@@ -1,20 +1,20 @@
 package godmode.rules.replication;
 
-import static godmode.core.review.Outcome.notApplicable;
+import static godmode.core.review.RuleOutcome.notApplicable;
 
 import godmode.core.catalog.ConsensusProtocol;
 import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.evidence.ComponentType;
-import godmode.core.review.Outcome;
+import godmode.core.review.RuleOutcome;
 import java.util.Optional;
 
 /** Stores that are not expected to have replicas. */
 final class ReplicationExemptions {
   private ReplicationExemptions() {}
 
-  static Optional<Outcome> from(Cluster store, Design design) {
+  static Optional<RuleOutcome> from(Cluster store, Design design) {
     if (!store.type().keepsState()) {
       return Optional.of(
           notApplicable("%s is stateless: its type is %s", store.id(), store.type().word()));

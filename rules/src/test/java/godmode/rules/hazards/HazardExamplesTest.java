@@ -9,17 +9,17 @@ import godmode.core.catalog.Technology;
 import godmode.core.catalog.VersionRange;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.SystemClassification;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Fix;
-import godmode.core.review.Outcome;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Rules;
 import godmode.core.review.Severity;
 import java.util.ArrayList;
@@ -37,8 +37,8 @@ import org.junit.jupiter.api.TestFactory;
 class HazardExamplesTest {
   private static final List<Technology> KNOWN = Catalog.load().all();
   private static final Pattern SENTENCES = Pattern.compile("[A-Z`].*[.!?]", Pattern.DOTALL);
-  private static final Origin WRITTEN =
-      new Origin.Detected(Place.startOf("server.conf"), "test", Directness.STATED);
+  private static final FactOrigin WRITTEN =
+      new FactOrigin.Detected(SourceLocation.startOf("server.conf"), "test", InferenceLevel.STATED);
 
   @TestFactory
   Stream<DynamicTest> every_bad_example_is_reported_and_no_good_one() {
@@ -54,16 +54,17 @@ class HazardExamplesTest {
   }
 
   private static void check(Technology technology, Hazard hazard) {
-    Outcome bad = judge(technology, hazard, hazard.bad());
-    assertThat(bad).isInstanceOf(Outcome.Violated.class);
-    Outcome.Violated violated = (Outcome.Violated) bad;
+    RuleOutcome bad = judge(technology, hazard, hazard.bad());
+    assertThat(bad).isInstanceOf(RuleOutcome.Violated.class);
+    RuleOutcome.Violated violated = (RuleOutcome.Violated) bad;
     assertThat(violated.severity().word()).isEqualTo(hazard.severity());
     assertThat(violated.what()).contains("it").doesNotContain("{").doesNotEndWith(".");
     assertThat(Character.isUpperCase(violated.what().charAt(0))).as(violated.what()).isFalse();
     assertThat(violated.because()).matches(SENTENCES).doesNotContain("{");
     assertThat(violated.fix()).matches(SENTENCES).doesNotContain("{");
     assertThat(violated.grounds()).isNotEmpty();
-    assertThat(judge(technology, hazard, hazard.good())).isNotInstanceOf(Outcome.Violated.class);
+    assertThat(judge(technology, hazard, hazard.good()))
+        .isNotInstanceOf(RuleOutcome.Violated.class);
     checkFix(technology, hazard, violated.remedy());
   }
 
@@ -84,7 +85,7 @@ class HazardExamplesTest {
       if (other.name().equals(hazard.name()) || other.severity().equals("error")) {
         assertThat(judge(technology, other, fixed))
             .as("%s after the fix", other.name())
-            .isNotInstanceOf(Outcome.Violated.class);
+            .isNotInstanceOf(RuleOutcome.Violated.class);
       }
     }
   }
@@ -100,31 +101,31 @@ class HazardExamplesTest {
   @Test
   void a_placeholder_in_the_judged_setting_leaves_the_rule_undecided() {
     assertThat(judge("redis", "emptied-replicas", "members=2", "save=", "appendonly=?"))
-        .isInstanceOf(Outcome.Undecided.class);
+        .isInstanceOf(RuleOutcome.Undecided.class);
     assertThat(judge("postgresql", "delayed-commits", "synchronous_commit=?"))
-        .isInstanceOf(Outcome.Undecided.class);
+        .isInstanceOf(RuleOutcome.Undecided.class);
   }
 
   @Test
   void an_unknown_operand_or_amount_leaves_the_rule_undecided() {
     assertThat(judge("patroni", "short-leader-lease", "ttl=30", "loop_wait=?"))
-        .isInstanceOf(Outcome.Undecided.class);
+        .isInstanceOf(RuleOutcome.Undecided.class);
     assertThat(judge("temporal", "few-history-shards", "numHistoryShards=SHARDS"))
-        .isInstanceOf(Outcome.Undecided.class);
+        .isInstanceOf(RuleOutcome.Undecided.class);
   }
 
   @Test
   void a_default_does_not_count_if_an_unread_file_may_override_it() {
     assertThat(judge("zookeeper", "endless-snapshots", "members=3"))
-        .isInstanceOf(Outcome.Violated.class);
+        .isInstanceOf(RuleOutcome.Violated.class);
     assertThat(judge("zookeeper", "endless-snapshots", "members=3", "unseen-configuration=x"))
-        .isInstanceOf(Outcome.Undecided.class);
+        .isInstanceOf(RuleOutcome.Undecided.class);
   }
 
   @Test
   void one_false_condition_decides_although_another_is_unknown() {
     assertThat(judge("redis", "emptied-replicas", "members=1", "save=", "appendonly=?"))
-        .isInstanceOf(Outcome.Holds.class);
+        .isInstanceOf(RuleOutcome.Holds.class);
   }
 
   @Test
@@ -138,12 +139,12 @@ class HazardExamplesTest {
         .contains("has no volume");
   }
 
-  private static Fix fix(Outcome outcome) {
-    return ((Outcome.Violated) outcome).remedy();
+  private static Fix fix(RuleOutcome outcome) {
+    return ((RuleOutcome.Violated) outcome).remedy();
   }
 
   /** Judges by all variants of a rule; the value {@code ?} is set, but unreadable. */
-  private static Outcome judge(String id, String rule, String... settings) {
+  private static RuleOutcome judge(String id, String rule, String... settings) {
     Technology technology = KNOWN.stream().filter(it -> it.id().equals(id)).findAny().orElseThrow();
     Map<String, String> example = new TreeMap<>();
     Stream.of(settings).map(it -> it.split("=", 2)).forEach(it -> example.put(it[0], it[1]));
@@ -173,19 +174,20 @@ class HazardExamplesTest {
     assertThat(titles).isNotEmpty();
   }
 
-  private static Outcome judge(Technology technology, Hazard hazard, Map<String, String> example) {
+  private static RuleOutcome judge(
+      Technology technology, Hazard hazard, Map<String, String> example) {
     return judge(technology, List.of(hazard), example);
   }
 
   /** Beside the example there is another component, which is set as in the bad example. */
-  private static Outcome judge(
+  private static RuleOutcome judge(
       Technology technology, List<Hazard> variants, Map<String, String> example) {
     Cluster it = component("it", technology, example);
     Design design =
         new Design(
             "example",
             Environment.DEFAULT,
-            new SystemClassification("microservices", "an example"),
+            new ArchitectureStyle("microservices", "an example"),
             List.of(it, component("twin", technology, variants.get(0).bad())),
             List.of(),
             List.of(),

@@ -1,6 +1,6 @@
 package godmode.templates.chaos;
 
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.Locale;
 
 /** Names of a repository inside scripts and manifests that people run. */
@@ -12,12 +12,12 @@ final class ShellQuoting {
    * Characters that a terminal would act on are spelt out.
    */
   static String word(String name) {
-    return "'" + UntrustedText.line(name).replace("'", "'\\''") + "'";
+    return "'" + UntrustedTextEscaper.line(name).replace("'", "'\\''") + "'";
   }
 
   /** A comment: one line, whatever is in it. */
   static String comment(String text) {
-    return "# " + UntrustedText.line(text);
+    return "# " + UntrustedTextEscaper.line(text);
   }
 
   /** Part of a file name, and a word without quotes: small letters, digits and hyphens. */

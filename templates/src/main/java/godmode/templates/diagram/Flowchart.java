@@ -1,6 +1,6 @@
 package godmode.templates.diagram;
 
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +67,7 @@ final class Flowchart {
   private static String label(List<String> lines) {
     return lines.stream()
         .filter(line -> !line.isEmpty())
-        .map(line -> escaped(UntrustedText.clipped(line, LABEL_MAX)))
+        .map(line -> escaped(UntrustedTextEscaper.clipped(line, LABEL_MAX)))
         .collect(Collectors.joining("<br/>"));
   }
 
@@ -75,18 +75,19 @@ final class Flowchart {
   private static String escaped(String line) {
     int at = line.length() > BREAK_AFTER + 4 ? line.indexOf('-', BREAK_AFTER / 2) : -1;
     if (at < 0 || at > BREAK_AFTER || line.indexOf(' ') >= 0) {
-      return UntrustedText.mermaid(line);
+      return UntrustedTextEscaper.mermaid(line);
     }
-    return UntrustedText.mermaid(line.substring(0, at + 1))
+    return UntrustedTextEscaper.mermaid(line.substring(0, at + 1))
         + "<br/>"
-        + UntrustedText.mermaid(line.substring(at + 1));
+        + UntrustedTextEscaper.mermaid(line.substring(at + 1));
   }
 
   /** Begins a box around the nodes that follow. */
   void open(String title) {
     groups++;
     indent().append("subgraph g").append(groups).append("[\"");
-    out.append(UntrustedText.mermaid(UntrustedText.clipped(title, LABEL_MAX))).append("\"]\n");
+    out.append(UntrustedTextEscaper.mermaid(UntrustedTextEscaper.clipped(title, LABEL_MAX)))
+        .append("\"]\n");
     depth++;
   }
 
@@ -109,7 +110,7 @@ final class Flowchart {
     out.append("  ").append(ids.get(from)).append(' ').append(line.arrow);
     if (!text.isEmpty()) {
       out.append("|\"")
-          .append(UntrustedText.mermaid(UntrustedText.clipped(text, LABEL_MAX)))
+          .append(UntrustedTextEscaper.mermaid(UntrustedTextEscaper.clipped(text, LABEL_MAX)))
           .append("\"|");
     }
     out.append(' ').append(ids.get(to)).append('\n');

@@ -2,8 +2,8 @@ package godmode.templates.diagram;
 
 import godmode.core.review.Counterexample;
 import godmode.core.review.Counterexample.Step;
-import godmode.templates.TraceLine;
-import godmode.templates.UntrustedText;
+import godmode.templates.CounterexampleLine;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,10 +30,10 @@ public final class SequenceDiagram {
   }
 
   private String draw(Counterexample how) {
-    List<TraceLine> beats = TraceLine.of(how);
+    List<CounterexampleLine> beats = CounterexampleLine.of(how);
     int head = beats.size() <= STEPS_MAX ? beats.size() : STEPS_MAX / 2;
     int tail = beats.size() <= STEPS_MAX ? 0 : STEPS_MAX - 1 - head;
-    List<TraceLine> shown = new ArrayList<>(beats.subList(0, head));
+    List<CounterexampleLine> shown = new ArrayList<>(beats.subList(0, head));
     shown.addAll(beats.subList(beats.size() - tail, beats.size()));
     shown.forEach(this::meet);
     ids.forEach(
@@ -42,7 +42,7 @@ public final class SequenceDiagram {
                 "participant "
                     + id
                     + " as "
-                    + (name.isBlank() ? "-" : UntrustedText.mermaid(name))));
+                    + (name.isBlank() ? "-" : UntrustedTextEscaper.mermaid(name))));
     for (int i = 0; i < shown.size(); i++) {
       if (i == head) {
         int left = beats.size() - shown.size();
@@ -54,7 +54,7 @@ public final class SequenceDiagram {
     return out.toString();
   }
 
-  private void meet(TraceLine beat) {
+  private void meet(CounterexampleLine beat) {
     meet(beat.first().actor());
     if (reaches(beat.first())) {
       meet(beat.first().target());
@@ -69,7 +69,7 @@ public final class SequenceDiagram {
     return !step.target().isEmpty() && !step.target().equals(step.actor());
   }
 
-  private void message(TraceLine beat) {
+  private void message(CounterexampleLine beat) {
     Step step = beat.first();
     String actor = ids.get(step.actor());
     String words =
@@ -94,7 +94,7 @@ public final class SequenceDiagram {
   private static String text(String words) {
     StringBuilder text = new StringBuilder();
     int column = 0;
-    for (String word : UntrustedText.line(words).split(" ", -1)) {
+    for (String word : UntrustedTextEscaper.line(words).split(" ", -1)) {
       if (column > 0 && column + 1 + word.length() > COLUMNS) {
         text.append("<br/>");
         column = 0;
@@ -102,7 +102,7 @@ public final class SequenceDiagram {
         text.append(' ');
         column++;
       }
-      text.append(UntrustedText.mermaid(word));
+      text.append(UntrustedTextEscaper.mermaid(word));
       column += word.length();
     }
     return text.toString();

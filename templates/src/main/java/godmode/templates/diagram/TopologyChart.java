@@ -5,7 +5,7 @@ import godmode.core.evidence.Connection;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Topology;
 import godmode.templates.ComponentGroup;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,12 +109,12 @@ public final class TopologyChart {
 
   private static String node(Component component) {
     return NodeShape.of(component.type())
-        .around(UntrustedText.mermaid(component.id()) + detail(component));
+        .around(UntrustedTextEscaper.mermaid(component.id()) + detail(component));
   }
 
   private static String detail(Component component) {
     String technology =
-        component.technology().map(id -> "<br/>" + UntrustedText.mermaid(id)).orElse("");
+        component.technology().map(id -> "<br/>" + UntrustedTextEscaper.mermaid(id)).orElse("");
     return technology
         + component.replicas().value().filter(n -> n > 1).map(n -> " ×" + n).orElse("");
   }
@@ -130,6 +130,6 @@ public final class TopologyChart {
     String kind = connection.kind().word();
     return connection.protocol().isEmpty()
         ? kind
-        : kind + " " + UntrustedText.mermaid(connection.protocol());
+        : kind + " " + UntrustedTextEscaper.mermaid(connection.protocol());
   }
 }

@@ -1,12 +1,12 @@
 package godmode.templates.document;
 
+import godmode.core.design.BusinessOperation;
 import godmode.core.design.DecisionOrigin;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.Operation;
 import godmode.core.evidence.ComponentType;
-import godmode.core.fact.Place;
-import godmode.core.requirement.Phrases;
+import godmode.core.fact.SourceLocation;
+import godmode.core.requirement.SharedPhrases;
 import godmode.core.review.Review;
 import godmode.templates.DataClass;
 import godmode.templates.document.Table.Cell;
@@ -21,7 +21,7 @@ final class CapDecisions {
       List.of("partition", "reads", "survives", "rpo", "disposable");
 
   private final Review review;
-  private final Declarations declared;
+  private final DeclaredValues declared;
   private final String up;
   private final Table table = Table.of("about", "decision", "reason", "source");
 
@@ -78,11 +78,11 @@ final class CapDecisions {
         .text(path + "disposable")
         .filter("true"::equals)
         .ifPresent(it -> parts.add("all data may be lost"));
-    String name = data.stores().isEmpty() ? data.name() : Phrases.some(data.stores(), 6);
+    String name = data.stores().isEmpty() ? data.name() : SharedPhrases.some(data.stores(), 6);
     row(name, parts, data.because(), DATA_FIELDS.stream().map(it -> path + it).toList(), hasCap);
   }
 
-  private void operation(Operation operation) {
+  private void operation(BusinessOperation operation) {
     String path = DesignRecordKey.of("operations.*.", operation.id());
     List<String> parts = new ArrayList<>();
     declared
@@ -103,7 +103,7 @@ final class CapDecisions {
   private void dependency(String name) {
     String path = DesignRecordKey.of("dependencies.*.", name);
     List<String> parts =
-        Stream.of(new CallerRows(review).without(name))
+        Stream.of(new CallerFallbackRows(review).without(name))
             .filter(it -> !it.isEmpty())
             .map(it -> "while it is down, " + it)
             .toList();
@@ -140,7 +140,7 @@ final class CapDecisions {
     if (parts.isEmpty() || (isUntouched && !always)) {
       return;
     }
-    List<Place> places =
+    List<SourceLocation> places =
         present.stream()
             .flatMap(it -> declared.at(it).stream())
             .flatMap(it -> it.origin().place().stream())
@@ -148,7 +148,7 @@ final class CapDecisions {
             .toList();
     table.row(
         Cell.linked(about, EvidenceLink.first(places, up)),
-        Phrases.capitalized(String.join("; ", parts)) + ".",
+        SharedPhrases.capitalized(String.join("; ", parts)) + ".",
         reason,
         sources.stream().map(DecisionOrigin::words).collect(Collectors.joining(", ")));
   }

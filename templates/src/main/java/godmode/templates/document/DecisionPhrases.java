@@ -1,7 +1,7 @@
 package godmode.templates.document;
 
-import godmode.core.design.Declarations;
-import godmode.core.evidence.GuardKind;
+import godmode.core.design.DeclaredValues;
+import godmode.core.evidence.MutualExclusionKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,9 +9,9 @@ import java.util.Optional;
 
 /** What people decided, as phrases for a document; empty where they decided nothing. */
 final class DecisionPhrases {
-  private final Declarations declared;
+  private final DeclaredValues declared;
 
-  DecisionPhrases(Declarations declared) {
+  DecisionPhrases(DeclaredValues declared) {
     this.declared = declared;
   }
 
@@ -90,7 +90,7 @@ final class DecisionPhrases {
     return joined(parts);
   }
 
-  static String title(GuardKind kind) {
+  static String title(MutualExclusionKind kind) {
     return switch (kind) {
       case LOCK -> "Lock";
       case LEADER -> "Leader election";

@@ -1,15 +1,15 @@
 package godmode.templates.document;
 
 import godmode.core.review.Review;
-import godmode.templates.TemplateFolder;
+import godmode.templates.FreemarkerTemplateLoader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** One page for each decision, in the form of MADR: https://adr.github.io/madr. */
 final class DecisionRecords {
-  private static final TemplateFolder TEMPLATES =
-      new TemplateFolder(Document.class, MarkdownText.FORMAT);
+  private static final FreemarkerTemplateLoader TEMPLATES =
+      new FreemarkerTemplateLoader(Document.class, MarkdownOutputFormat.FORMAT);
   private static final String FOLDER = "decisions/";
 
   private DecisionRecords() {}
@@ -23,7 +23,8 @@ final class DecisionRecords {
      */
     Document render(Optional<String> existing) {
       String fresh = TEMPLATES.fill("decision.ftl", decision);
-      return new Document(path, existing.map(old -> KeptRegions.carry(old, fresh)).orElse(fresh));
+      return new Document(
+          path, existing.map(old -> UserEditedRegions.carry(old, fresh)).orElse(fresh));
     }
   }
 

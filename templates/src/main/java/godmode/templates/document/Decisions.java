@@ -2,10 +2,10 @@ package godmode.templates.document;
 
 import godmode.core.design.Cluster;
 import godmode.core.design.DecisionOrigin;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
-import godmode.core.design.Guard;
-import godmode.core.evidence.GuardKind;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Review;
 import godmode.interview.advice.DecisionContext;
@@ -28,9 +28,9 @@ final class Decisions {
   private static final Set<String> ABOUT_GUARDS = Set.of("locks", "leaders");
 
   private final Review review;
-  private final Declarations declared;
+  private final DeclaredValues declared;
   private final DecisionContext situation;
-  private final DecisionChecks confirmation;
+  private final DecisionRuleResults confirmation;
   private final String up;
   private final List<Recommendation> advice;
 
@@ -38,7 +38,7 @@ final class Decisions {
     this.review = review;
     this.declared = review.declared();
     this.situation = new DecisionContext(review.designs(), review.declared());
-    this.confirmation = new DecisionChecks(review);
+    this.confirmation = new DecisionRuleResults(review);
     this.up = up;
     this.advice = DecisionTable.of(situation);
   }
@@ -76,7 +76,7 @@ final class Decisions {
       plain("store-" + name(store), "Replication of " + store, path, words.replication(path))
           .ifPresent(made::add);
     }
-    for (GuardKind kind : GuardKind.values()) {
+    for (MutualExclusionKind kind : MutualExclusionKind.values()) {
       situation.guards(kind).forEach(guard -> guard(guard, words).ifPresent(made::add));
     }
     for (String service : declared.keys("dual-writes")) {
@@ -196,7 +196,7 @@ final class Decisions {
             it -> advised.map(known -> considering(it, options(known), sources(known))).orElse(it));
   }
 
-  private Optional<Decision> guard(Guard guard, DecisionPhrases words) {
+  private Optional<Decision> guard(MutualExclusionGuard guard, DecisionPhrases words) {
     String path = guard.kind().section() + "." + DesignRecordKey.key(guard.id());
     String kind = guard.kind().name().toLowerCase(Locale.ROOT);
     Optional<Recommendation> advised =

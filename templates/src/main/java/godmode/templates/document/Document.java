@@ -1,9 +1,9 @@
 package godmode.templates.document;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Review;
-import godmode.templates.TemplateFolder;
+import godmode.templates.FreemarkerTemplateLoader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param text whole text, with LF at every line end
  */
 public record Document(String path, String text) {
-  private static final TemplateFolder TEMPLATES =
-      new TemplateFolder(Document.class, MarkdownText.FORMAT);
+  private static final FreemarkerTemplateLoader TEMPLATES =
+      new FreemarkerTemplateLoader(Document.class, MarkdownOutputFormat.FORMAT);
 
   /** The four kinds of document. */
   public enum Kind {
@@ -37,7 +37,7 @@ public record Document(String path, String text) {
     }
 
     /** The document that a part of the design is described in. */
-    static Kind about(DesignPart part) {
+    static Kind about(ReviewSection part) {
       return switch (part) {
         case CAP, CONSISTENCY -> CAP_ANALYSIS;
         case PARTITION -> PARTITION_PLAN;
@@ -77,16 +77,17 @@ public record Document(String path, String text) {
       String path = Documents.path(review.system(), this, folder);
       String up = "../".repeat((int) path.chars().filter(c -> c == '/').count());
       String fresh =
-          TEMPLATES.fill(word + ".ftl", facts(new DocumentSource(review, this, up, led)));
-      return new Document(path, existing.map(old -> KeptRegions.carry(old, fresh)).orElse(fresh));
+          TEMPLATES.fill(word + ".ftl", facts(new DocumentInputs(review, this, up, led)));
+      return new Document(
+          path, existing.map(old -> UserEditedRegions.carry(old, fresh)).orElse(fresh));
     }
 
-    private Object facts(DocumentSource from) {
+    private Object facts(DocumentInputs from) {
       return switch (this) {
-        case ARCHITECTURE -> ArchitectureFacts.of(from);
-        case CAP_ANALYSIS -> CapFacts.of(from);
-        case PARTITION_PLAN -> PartitionFacts.of(from);
-        case SHARDING -> ShardingFacts.of(from);
+        case ARCHITECTURE -> ArchitectureDocumentModel.of(from);
+        case CAP_ANALYSIS -> CapDocumentModel.of(from);
+        case PARTITION_PLAN -> PartitionPlanModel.of(from);
+        case SHARDING -> ShardingDocumentModel.of(from);
       };
     }
   }

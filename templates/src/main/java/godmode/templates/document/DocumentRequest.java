@@ -1,6 +1,6 @@
 package godmode.templates.document;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.templates.document.Document.Kind;
 import java.util.List;
 import java.util.Set;
@@ -14,14 +14,14 @@ import java.util.Set;
  * @param whole whether the documents of the whole design are wanted where no part is named
  */
 public record DocumentRequest(
-    String folder, List<DesignPart> parts, Set<OptionalDocument> extras, boolean whole) {
+    String folder, List<ReviewSection> parts, Set<OptionalDocument> extras, boolean whole) {
   public DocumentRequest {
-    parts = parts.stream().filter(DesignPart::isDesigned).toList();
+    parts = parts.stream().filter(ReviewSection::isDesigned).toList();
     extras = Set.copyOf(extras);
   }
 
   /** What a run of the command line asks for. */
-  public DocumentRequest(String folder, List<DesignPart> parts, Set<OptionalDocument> extras) {
+  public DocumentRequest(String folder, List<ReviewSection> parts, Set<OptionalDocument> extras) {
     this(folder, parts, extras, true);
   }
 

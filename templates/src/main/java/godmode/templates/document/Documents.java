@@ -2,7 +2,7 @@ package godmode.templates.document;
 
 import godmode.core.review.Review;
 import godmode.templates.chaos.ChaosFiles;
-import godmode.templates.chaos.CheckScript;
+import godmode.templates.chaos.HealthCheckScript;
 import godmode.templates.document.Document.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,7 +85,7 @@ public final class Documents {
     String beside = place(request.folder()) + fileName(review.system());
     String check = beside + "-check.sh";
     if (request.wants(OptionalDocument.EXPERIMENTS) || existing.apply(check).isPresent()) {
-      documents.add(new Document(check, CheckScript.of(review)));
+      documents.add(new Document(check, HealthCheckScript.of(review)));
     }
     if (request.wants(OptionalDocument.EXPERIMENTS)
         || existing.apply(beside + "-chaos.sh").isPresent()) {

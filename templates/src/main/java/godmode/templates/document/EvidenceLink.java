@@ -1,12 +1,12 @@
 package godmode.templates.document;
 
-import godmode.core.design.PrimaryLocations;
+import godmode.core.design.CitedLocationChooser;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.DetectionSite;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
-import godmode.templates.UntrustedText;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.SourceLocation;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,7 +21,7 @@ public record EvidenceLink(String text, String href) {
   private static final int MAX = 3;
 
   /** The first few of these places, each once; what is for tests or development comes last. */
-  static List<EvidenceLink> of(List<Place> places, String up) {
+  static List<EvidenceLink> of(List<SourceLocation> places, String up) {
     return ordered(places).limit(MAX).map(place -> of(place, up)).toList();
   }
 
@@ -29,21 +29,21 @@ public record EvidenceLink(String text, String href) {
   static List<EvidenceLink> of(Component component, String up) {
     return component.sightings().stream()
         .map(DetectionSite::at)
-        .sorted(PrimaryLocations.FIRST)
+        .sorted(CitedLocationChooser.FIRST)
         .limit(1)
         .map(place -> of(place, up))
         .toList();
   }
 
   /** The first of these places. */
-  static List<EvidenceLink> first(List<Place> places, String up) {
+  static List<EvidenceLink> first(List<SourceLocation> places, String up) {
     return ordered(places).limit(1).map(place -> of(place, up)).toList();
   }
 
-  private static Stream<Place> ordered(List<Place> places) {
+  private static Stream<SourceLocation> ordered(List<SourceLocation> places) {
     return places.stream()
         .distinct()
-        .sorted(Comparator.comparing(PrimaryLocations::isForDevelopment));
+        .sorted(Comparator.comparing(CitedLocationChooser::isForDevelopment));
   }
 
   /** Where a fact stands. */
@@ -51,12 +51,12 @@ public record EvidenceLink(String text, String href) {
     return of(places(fact.origins()), up);
   }
 
-  static List<Place> places(List<Origin> origins) {
+  static List<SourceLocation> places(List<FactOrigin> origins) {
     return origins.stream().flatMap(origin -> origin.place().stream()).toList();
   }
 
-  private static EvidenceLink of(Place place, String up) {
+  private static EvidenceLink of(SourceLocation place, String up) {
     return new EvidenceLink(
-        place.toString(), up + UntrustedText.link(place.file()) + "#L" + place.line());
+        place.toString(), up + UntrustedTextEscaper.link(place.file()) + "#L" + place.line());
   }
 }

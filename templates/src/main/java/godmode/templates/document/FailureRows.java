@@ -2,11 +2,11 @@ package godmode.templates.document;
 
 import godmode.core.design.Cluster;
 import godmode.core.design.DecisionOrigin;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Review;
 import godmode.templates.document.Table.Cell;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** What happens while a component is down, as people decided; nothing is made up. */
 final class FailureRows {
   private final Review review;
-  private final Declarations declared;
+  private final DeclaredValues declared;
   private final String up;
 
   FailureRows(Review review, String up) {
@@ -28,7 +28,7 @@ final class FailureRows {
 
   /** A row for each component of which something is decided; drafts that nobody read are none. */
   Table table() {
-    CallerRows callers = new CallerRows(review);
+    CallerFallbackRows callers = new CallerFallbackRows(review);
     Table table =
         Table.of(
             "component",
@@ -84,7 +84,7 @@ final class FailureRows {
 
   private List<EvidenceLink> at(Component component) {
     String key = DesignRecordKey.key(component.id());
-    List<Place> places =
+    List<SourceLocation> places =
         Stream.of("failure-modes." + key, "dependencies." + key)
             .flatMap(path -> declared.keys(path).stream().map(field -> path + "." + field))
             .flatMap(path -> declared.at(path).stream())

@@ -1,6 +1,6 @@
 package godmode.templates.document;
 
-import godmode.core.consistency.DataGuarantee;
+import godmode.core.consistency.DataClassGuarantee;
 import godmode.core.design.Pacelc;
 import godmode.templates.DataClass;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.List;
 final class GuaranteePhrases {
   private static final String STALE = "stale-at-most ";
 
-  private final DataGuarantee guarantee;
+  private final DataClassGuarantee guarantee;
 
   GuaranteePhrases(DataClass data) {
     this.guarantee = data.guarantee();

@@ -1,30 +1,30 @@
 package godmode.templates.document;
 
 import com.google.auto.service.AutoService;
-import godmode.core.fact.Place;
-import godmode.core.failure.Direction;
-import godmode.core.report.DesignPart;
+import godmode.core.fact.SourceLocation;
+import godmode.core.failure.ChangeDirection;
+import godmode.core.report.FailureChangesSinceRevision;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReportWriter;
-import godmode.core.report.RevisionChanges;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.AcceptedFinding;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Counterexample;
 import godmode.core.review.Finding;
 import godmode.core.review.MergeGate;
 import godmode.core.review.Review;
-import godmode.templates.CommentLimit;
+import godmode.templates.CounterexampleLine;
 import godmode.templates.FindingGroup;
+import godmode.templates.GithubCommentTruncator;
 import godmode.templates.SuggestedEdit;
-import godmode.templates.TraceLine;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import godmode.templates.failures.ChangeRow;
-import godmode.templates.failures.Conclusion;
 import godmode.templates.failures.FailureTable;
 import godmode.templates.failures.FaultColumn;
 import godmode.templates.failures.OutcomeLabel;
-import godmode.templates.failures.StoreReasons;
+import godmode.templates.failures.OutcomeReasons;
+import godmode.templates.failures.SummaryLines;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class MarkdownReport implements ReportWriter {
 
   @Override
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
-    out.append(CommentLimit.fitting(new Comment(review, request).text()));
+    out.append(GithubCommentTruncator.fitting(new Comment(review, request).text()));
   }
 
   /** One comment, while it is written. */
@@ -80,7 +80,9 @@ public final class MarkdownReport implements ReportWriter {
       List<ChecklistItem> items = request.items();
       List<Finding> wanted =
           review.findings().stream()
-              .filter(f -> items.contains(f.item()) || f.rule().equals(RevisionChanges.RULE))
+              .filter(
+                  f ->
+                      items.contains(f.item()) || f.rule().equals(FailureChangesSinceRevision.RULE))
               .toList();
       this.fresh = gate.fresh(wanted);
       this.known = gate.known(wanted);
@@ -89,10 +91,10 @@ public final class MarkdownReport implements ReportWriter {
     }
 
     String text() {
-      line("<!-- godmode " + UntrustedText.link(review.system()) + " -->");
+      line("<!-- godmode " + UntrustedTextEscaper.link(review.system()) + " -->");
       line("### godmode on " + markdown(review.system()) + ": " + markdown(heading()));
       changes();
-      if (request.asksFor(DesignPart.FAILURES)) {
+      if (request.asksFor(ReviewSection.FAILURES)) {
         failures(FailureTable.of(review.failures(), true));
       }
       if (request.isFailuresOnly()) {
@@ -114,10 +116,10 @@ public final class MarkdownReport implements ReportWriter {
       }
       String findings =
           fresh.isEmpty() ? "no new findings" : ValueFormat.count(fresh.size(), "new finding");
-      if (changes.stream().anyMatch(change -> change.direction() != Direction.NEUTRAL)) {
-        return Conclusion.ofChanges(changes) + (fresh.isEmpty() ? "" : "; " + findings);
+      if (changes.stream().anyMatch(change -> change.direction() != ChangeDirection.NEUTRAL)) {
+        return SummaryLines.ofChanges(changes) + (fresh.isEmpty() ? "" : "; " + findings);
       }
-      return request.isFailuresOnly() ? Conclusion.established(review) : findings;
+      return request.isFailuresOnly() ? SummaryLines.established(review) : findings;
     }
 
     private void changes() {
@@ -173,7 +175,7 @@ public final class MarkdownReport implements ReportWriter {
       rows(
           "Reasons",
           List.of("store", "fault", "reason"),
-          StoreReasons.of(table, true).stream()
+          OutcomeReasons.of(table, true).stream()
               .flatMap(store -> store.reasons().stream().map(it -> cells(store, it)))
               .toList());
     }
@@ -185,7 +187,7 @@ public final class MarkdownReport implements ReportWriter {
           .toList();
     }
 
-    private static List<String> cells(StoreReasons store, StoreReasons.Reason reason) {
+    private static List<String> cells(OutcomeReasons store, OutcomeReasons.Reason reason) {
       return List.of(
           store.store() + (store.environments().isEmpty() ? "" : " in " + store.environments()),
           String.join(", ", reason.faults()),
@@ -208,7 +210,7 @@ public final class MarkdownReport implements ReportWriter {
           + " known, "
           + accepted.size()
           + " accepted."
-          + Conclusion.hidden(review, request).map(it -> " " + it).orElse("");
+          + SummaryLines.hidden(review, request).map(it -> " " + it).orElse("");
     }
 
     private void findings() {
@@ -268,7 +270,7 @@ public final class MarkdownReport implements ReportWriter {
     }
 
     private static String places(Finding finding) {
-      List<Place> places = finding.places();
+      List<SourceLocation> places = finding.places();
       if (places.isEmpty()) {
         return "";
       }
@@ -342,8 +344,8 @@ public final class MarkdownReport implements ReportWriter {
         return;
       }
       line("- counterexample in " + ValueFormat.count(how.steps().size(), "step") + ":");
-      List<TraceLine> beats = TraceLine.of(how);
-      for (TraceLine beat : beats.subList(0, Math.min(beats.size(), BEATS_MAX))) {
+      List<CounterexampleLine> beats = CounterexampleLine.of(how);
+      for (CounterexampleLine beat : beats.subList(0, Math.min(beats.size(), BEATS_MAX))) {
         String change = beat.change().isEmpty() ? "" : " (" + beat.change() + ")";
         line("  " + beat.number() + ". " + markdown(beat.sentence() + change));
       }
@@ -425,16 +427,19 @@ public final class MarkdownReport implements ReportWriter {
     }
 
     private static String markdown(String text) {
-      return unlinked(UntrustedText.markdown(text));
+      return unlinked(UntrustedTextEscaper.markdown(text));
     }
 
     /** Inside a line of HTML, where Markdown has no meaning. */
     private static String html(String text) {
       return unlinked(
-          UntrustedText.line(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
+          UntrustedTextEscaper.line(text)
+              .replace("&", "&amp;")
+              .replace("<", "&lt;")
+              .replace(">", "&gt;"));
     }
 
-    private static String code(Place place) {
+    private static String code(SourceLocation place) {
       return "<code>" + html(place.toString()) + "</code>";
     }
 

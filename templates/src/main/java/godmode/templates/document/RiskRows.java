@@ -1,6 +1,6 @@
 package godmode.templates.document;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.AcceptedFinding;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
@@ -64,7 +64,7 @@ final class RiskRows {
   private Risk risk(FindingGroup group) {
     List<Finding> alike = group.findings();
     boolean few = alike.size() <= ALIKE_MAX && shapes(alike) > 1;
-    List<Place> places = new ArrayList<>();
+    List<SourceLocation> places = new ArrayList<>();
     (few ? alike : alike.subList(0, 1))
         .forEach(finding -> finding.places().stream().limit(1).forEach(places::add));
     String what =
@@ -97,7 +97,7 @@ final class RiskRows {
     return subjects.isEmpty() ? "" : "; the same applies to " + TableCells.some(subjects);
   }
 
-  private List<EvidenceLink> at(List<Place> places) {
+  private List<EvidenceLink> at(List<SourceLocation> places) {
     return EvidenceLink.of(places, up);
   }
 

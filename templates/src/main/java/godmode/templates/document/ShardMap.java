@@ -1,7 +1,7 @@
 package godmode.templates.document;
 
-import godmode.core.design.Channel;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.MessageChannel;
 import godmode.core.fact.Attributes;
 import godmode.core.review.Review;
 import godmode.templates.ValueFormat;
@@ -14,7 +14,7 @@ final class ShardMap {
   private static final int SHARDS_SHOWN = 16;
 
   private final Review review;
-  private final Declarations declared;
+  private final DeclaredValues declared;
   private final String up;
 
   ShardMap(Review review, String up) {
@@ -26,7 +26,7 @@ final class ShardMap {
   Table shares() {
     Table table = Table.of("shard or topic", "content", "replicas");
     count().ifPresent(n -> shards(n, table));
-    for (Channel channel : review.design().channels()) {
+    for (MessageChannel channel : review.design().channels()) {
       channel.fact(Attributes.PARTITIONS).value().ifPresent(n -> topic(channel, n, table));
     }
     return table;
@@ -61,7 +61,7 @@ final class ShardMap {
     }
   }
 
-  private void topic(Channel channel, int partitions, Table table) {
+  private void topic(MessageChannel channel, int partitions, Table table) {
     List<EvidenceLink> at = EvidenceLink.of(channel.fact(Attributes.PARTITIONS), up);
     Optional<Integer> brokers = channel.broker().facts().get(Attributes.MEMBERS).value();
     Optional<Integer> copies = channel.broker().facts().get(Attributes.REPLICATION_FACTOR).value();
@@ -101,7 +101,7 @@ final class ShardMap {
                 default -> {}
               }
             });
-    for (Channel channel : review.design().channels()) {
+    for (MessageChannel channel : review.design().channels()) {
       channel
           .fact(Attributes.PARTITIONS)
           .value()

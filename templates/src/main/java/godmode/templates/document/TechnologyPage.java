@@ -3,13 +3,13 @@ package godmode.templates.document;
 import godmode.core.catalog.CapStance;
 import godmode.core.catalog.ConsensusProfile;
 import godmode.core.catalog.ConsistencyOptions;
-import godmode.core.catalog.DefaultTiming;
+import godmode.core.catalog.DefaultTimeout;
 import godmode.core.catalog.DocumentedSetting;
 import godmode.core.catalog.FaultInjectionStudy;
 import godmode.core.catalog.FencingSupport;
 import godmode.core.catalog.PacelcStance;
-import godmode.core.catalog.Provenance;
 import godmode.core.catalog.QuorumModel;
+import godmode.core.catalog.SourceCitations;
 import godmode.core.catalog.Technology;
 import godmode.core.catalog.TechnologyNote;
 import java.util.ArrayList;
@@ -78,14 +78,14 @@ public final class TechnologyPage {
     }
   }
 
-  private void fact(String text, Provenance provenance) {
+  private void fact(String text, SourceCitations provenance) {
     lines.add("- " + text + mark(provenance));
     if (!provenance.sources().isEmpty()) {
       lines.add("  source: " + String.join("; ", provenance.sources()));
     }
   }
 
-  private static String mark(Provenance provenance) {
+  private static String mark(SourceCitations provenance) {
     if (provenance.unverified()) {
       return " (unverified)";
     }
@@ -117,7 +117,7 @@ public final class TechnologyPage {
     consistency.isolation().ifPresent(of -> levels("isolation", of, consistency.provenance()));
   }
 
-  private void levels(String what, ConsistencyOptions.Levels levels, Provenance provenance) {
+  private void levels(String what, ConsistencyOptions.Levels levels, SourceCitations provenance) {
     fact(
         what
             + ": "
@@ -159,7 +159,7 @@ public final class TechnologyPage {
         setting.provenance());
   }
 
-  private void timing(DefaultTiming timing) {
+  private void timing(DefaultTimeout timing) {
     fact(timing.key() + ": " + timing.value(), timing.provenance());
   }
 

@@ -1,11 +1,11 @@
 package godmode.templates.failures;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Change;
-import godmode.core.failure.Direction;
+import godmode.core.failure.ChangeDirection;
+import godmode.core.report.FailureChangesSinceRevision;
 import godmode.core.report.ReportRequest;
-import godmode.core.report.RevisionChanges;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
 import java.util.ArrayList;
@@ -24,22 +24,23 @@ import java.util.stream.Collectors;
  * @param accepted whether the project has accepted it
  */
 public record ChangeRow(
-    Direction direction,
+    ChangeDirection direction,
     String component,
     String message,
     List<Environment> environments,
-    Optional<Place> at,
+    Optional<SourceLocation> at,
     Optional<Finding> finding,
     boolean accepted) {
 
   /** The comment that accepts the finding about a change. */
   public static final String ACCEPTANCE =
-      "# godmode:accept " + RevisionChanges.RULE + " because REASON";
+      "# godmode:accept " + FailureChangesSinceRevision.RULE + " because REASON";
 
   /** The rows of a report, the worst first; none without {@code --since}. */
   public static List<ChangeRow> of(Review review, ReportRequest request) {
     Map<List<Object>, List<Change>> alike = new LinkedHashMap<>();
-    for (Change change : request.changes().map(RevisionChanges::changes).orElse(List.of())) {
+    for (Change change :
+        request.changes().map(FailureChangesSinceRevision::changes).orElse(List.of())) {
       alike
           .computeIfAbsent(
               List.of(change.direction(), change.component(), change.message()),
@@ -72,18 +73,20 @@ public record ChangeRow(
   }
 
   private static boolean isAbout(Finding finding, Change change) {
-    return finding.rule().equals(RevisionChanges.RULE)
+    return finding.rule().equals(FailureChangesSinceRevision.RULE)
         && finding.component().equals(change.component());
   }
 
   /** The findings that no row stands for. */
   public static List<Finding> otherFindings(List<Finding> findings) {
-    return findings.stream().filter(it -> !it.rule().equals(RevisionChanges.RULE)).toList();
+    return findings.stream()
+        .filter(it -> !it.rule().equals(FailureChangesSinceRevision.RULE))
+        .toList();
   }
 
   /** {@code worse}, {@code better} or {@code changed}. */
   public String label() {
-    return direction == Direction.NEUTRAL ? "changed" : direction.toString();
+    return direction == ChangeDirection.NEUTRAL ? "changed" : direction.toString();
   }
 
   /** The message with the environments, unless it is only the default one. */

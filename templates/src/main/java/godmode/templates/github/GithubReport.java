@@ -1,18 +1,18 @@
 package godmode.templates.github;
 
 import com.google.auto.service.AutoService;
-import godmode.core.fact.Place;
-import godmode.core.failure.Direction;
+import godmode.core.fact.SourceLocation;
+import godmode.core.failure.ChangeDirection;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReportWriter;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
 import godmode.core.review.Severity;
 import godmode.templates.FindingLocation;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import godmode.templates.failures.ChangeRow;
-import godmode.templates.failures.Conclusion;
+import godmode.templates.failures.SummaryLines;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -60,14 +60,14 @@ public final class GithubReport implements ReportWriter {
 
   private static String annotation(ChangeRow change, ReportRequest request) {
     return annotation(
-        change.direction() == Direction.WORSE && !change.accepted() ? "warning" : "notice",
+        change.direction() == ChangeDirection.WORSE && !change.accepted() ? "warning" : "notice",
         change.at().map(request::inRepository),
         change.label() + ": " + change.component(),
         value(change.text()));
   }
 
   private static String annotation(
-      String command, Optional<Place> place, String title, String message) {
+      String command, Optional<SourceLocation> place, String title, String message) {
     String at =
         place
             .map(
@@ -101,10 +101,10 @@ public final class GithubReport implements ReportWriter {
 
   private static String summary(Review review, ReportRequest request, List<ChangeRow> changes) {
     String result =
-        Conclusion.showsVerdict(review, request)
+        SummaryLines.showsVerdict(review, request)
             ? review.verdictWords() + ": "
-            : Conclusion.established(review) + "; ";
-    return (request.changes().isPresent() ? Conclusion.ofChanges(changes) + ": " : result)
+            : SummaryLines.established(review) + "; ";
+    return (request.changes().isPresent() ? SummaryLines.ofChanges(changes) + ": " : result)
         + ValueFormat.count(request.gate().fresh(review.findings()).size(), "new finding")
         + ", "
         + request.gate().known(review.findings()).size()
@@ -115,7 +115,7 @@ public final class GithubReport implements ReportWriter {
         + ", "
         + ValueFormat.count(review.unchecked().size(), "part")
         + " not checked"
-        + Conclusion.hidden(review, request).map(it -> ". " + it).orElse("");
+        + SummaryLines.hidden(review, request).map(it -> ". " + it).orElse("");
   }
 
   /**
@@ -123,7 +123,7 @@ public final class GithubReport implements ReportWriter {
    * command.
    */
   private static String value(String text) {
-    return UntrustedText.line(text).replace("%", "%25");
+    return UntrustedTextEscaper.line(text).replace("%", "%25");
   }
 
   /** Escapes a property value. */

@@ -1,7 +1,7 @@
 package godmode.templates.html;
 
 import godmode.core.design.Design;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.Connection;
 import godmode.core.evidence.DetectionSite;
@@ -11,7 +11,7 @@ import godmode.core.fact.Fact;
 import godmode.core.review.Review;
 import godmode.templates.ComponentGroup;
 import godmode.templates.FactRow;
-import godmode.templates.html.PageFacts.FindingCard;
+import godmode.templates.html.HtmlPageModel.FindingCard;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,7 +104,7 @@ public record ComponentCard(
   private static List<Line> facts(Component component, Review review) {
     Map<Line, List<String>> environments = new LinkedHashMap<>();
     for (Design design : review.designs()) {
-      for (Subject subject : design.subjects()) {
+      for (RuleSubject subject : design.subjects()) {
         if (subject.id().equals(component.id()) && subject.component().equals(component.id())) {
           for (Fact<?> fact : subject.facts().all()) {
             environments
@@ -126,7 +126,7 @@ public record ComponentCard(
     return lines;
   }
 
-  private static Line line(Component component, Attribute<?> attribute, Subject subject) {
+  private static Line line(Component component, Attribute<?> attribute, RuleSubject subject) {
     FactRow row = FactRow.of(component.id(), subject.facts().get(attribute));
     return new Line(row.text(), row.at().map(Object::toString).orElse(""), row.label());
   }

@@ -4,7 +4,7 @@ import com.google.auto.service.AutoService;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReportWriter;
 import godmode.core.review.Review;
-import godmode.templates.TemplateFolder;
+import godmode.templates.FreemarkerTemplateLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,8 +19,8 @@ import java.util.Base64;
  */
 @AutoService(ReportWriter.class)
 public final class HtmlReport implements ReportWriter {
-  private static final TemplateFolder TEMPLATES =
-      new TemplateFolder(HtmlReport.class, HtmlText.FORMAT);
+  private static final FreemarkerTemplateLoader TEMPLATES =
+      new FreemarkerTemplateLoader(HtmlReport.class, HtmlOutputFormat.FORMAT);
 
   @Override
   public String format() {
@@ -38,7 +38,8 @@ public final class HtmlReport implements ReportWriter {
             + hash(script)
             + "'; base-uri 'none'; form-action 'none'";
     out.append(
-        TEMPLATES.fill("page.ftl", new Page(PageFacts.of(review, request), style, script, policy)));
+        TEMPLATES.fill(
+            "page.ftl", new Page(HtmlPageModel.of(review, request), style, script, policy)));
   }
 
   /** What the outermost template reads. */

@@ -2,8 +2,8 @@ package godmode.templates.html;
 
 import godmode.core.review.Counterexample;
 import godmode.core.review.Counterexample.Step;
-import godmode.templates.TraceLine;
-import godmode.templates.UntrustedText;
+import godmode.templates.CounterexampleLine;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,16 +55,16 @@ public record SpaceTimeDiagram(int width, int height, List<Lane> lanes, List<Mar
   }
 
   static SpaceTimeDiagram of(Counterexample how) {
-    List<TraceLine> beats = TraceLine.of(how);
+    List<CounterexampleLine> beats = CounterexampleLine.of(how);
     Map<String, Lane> lanes = new LinkedHashMap<>();
-    for (TraceLine beat : beats) {
+    for (CounterexampleLine beat : beats) {
       meet(beat.first().actor(), lanes);
       if (!beat.first().target().isEmpty()) {
         meet(beat.first().target(), lanes);
       }
     }
     List<Mark> marks = new ArrayList<>();
-    for (TraceLine beat : beats) {
+    for (CounterexampleLine beat : beats) {
       Step step = beat.first();
       int from = x(step.actor(), lanes);
       marks.add(
@@ -72,7 +72,7 @@ public record SpaceTimeDiagram(int width, int height, List<Lane> lanes, List<Mar
               beat.number(),
               beat.sentence(),
               beat.change(),
-              UntrustedText.clipped(step.change(), CHANGE_MAX),
+              UntrustedTextEscaper.clipped(step.change(), CHANGE_MAX),
               beat.isFault(),
               from,
               step.target().isEmpty() ? from : x(step.target(), lanes),
@@ -87,7 +87,9 @@ public record SpaceTimeDiagram(int width, int height, List<Lane> lanes, List<Mar
 
   private static void meet(String name, Map<String, Lane> lanes) {
     lanes.computeIfAbsent(
-        name, n -> new Lane(n, UntrustedText.clipped(n, NAME_MAX), FIRST + BETWEEN * lanes.size()));
+        name,
+        n ->
+            new Lane(n, UntrustedTextEscaper.clipped(n, NAME_MAX), FIRST + BETWEEN * lanes.size()));
   }
 
   private static int x(String name, Map<String, Lane> lanes) {

@@ -5,7 +5,7 @@ import godmode.core.fact.Fact;
 import godmode.templates.TopologyGraph;
 import godmode.templates.TopologyGraph.Arrow;
 import godmode.templates.TopologyGraph.Box;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.html.TopologyDrawing.Line;
 import godmode.templates.html.TopologyDrawing.Owned;
 import godmode.templates.html.TopologyDrawing.Shape;
@@ -172,7 +172,7 @@ final class TopologyLayout {
   }
 
   private static String title(Component component) {
-    return UntrustedText.clipped(component.id(), NAME_MAX);
+    return UntrustedTextEscaper.clipped(component.id(), NAME_MAX);
   }
 
   /** Its technology or type, and how many run where that is more than one. */

@@ -1,16 +1,16 @@
 package godmode.templates.json;
 
-import godmode.core.consistency.ConsistencyModel;
-import godmode.core.consistency.DataGuarantee;
+import godmode.core.consistency.DataClassGuarantee;
+import godmode.core.consistency.SystemConsistency;
 import godmode.core.design.Cluster;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.Design;
 import godmode.core.design.Pacelc;
-import godmode.core.design.Subject;
+import godmode.core.design.RuleSubject;
 import godmode.core.fact.Fact;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.review.Review;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,8 +34,8 @@ final class DesignJson {
         });
   }
 
-  private static void declared(JsonWriter json, Declarations declared) throws IOException {
-    for (Map.Entry<String, Declarations.Declared> entry : declared.all().entrySet()) {
+  private static void declared(JsonWriter json, DeclaredValues declared) throws IOException {
+    for (Map.Entry<String, DeclaredValues.Declared> entry : declared.all().entrySet()) {
       json.text(entry.getKey(), entry.getValue().text());
     }
   }
@@ -43,7 +43,7 @@ final class DesignJson {
   private static void design(JsonWriter json, Design design) throws IOException {
     json.text("environment", design.environment().name());
     facts(json, design.facts());
-    ConsistencyModel model = ConsistencyModel.of(design);
+    SystemConsistency model = SystemConsistency.of(design);
     json.list(
         "clusters",
         () -> {
@@ -58,7 +58,7 @@ final class DesignJson {
     subjects(json, "links", design.links());
   }
 
-  private static void cluster(JsonWriter json, Cluster cluster, ConsistencyModel model)
+  private static void cluster(JsonWriter json, Cluster cluster, SystemConsistency model)
       throws IOException {
     json.text("id", cluster.id());
     json.text("type", cluster.type().word());
@@ -67,19 +67,19 @@ final class DesignJson {
     }
     json.texts("members", cluster.members());
     json.text("data", cluster.dataClass());
-    Optional<Pacelc> pacelc = model.data(cluster.dataClass()).flatMap(DataGuarantee::pacelc);
+    Optional<Pacelc> pacelc = model.data(cluster.dataClass()).flatMap(DataClassGuarantee::pacelc);
     if (pacelc.isPresent()) {
       json.text("pacelc", pacelc.get().word());
     }
     facts(json, cluster.facts());
   }
 
-  private static void subjects(JsonWriter json, String name, List<? extends Subject> subjects)
+  private static void subjects(JsonWriter json, String name, List<? extends RuleSubject> subjects)
       throws IOException {
     json.list(
         name,
         () -> {
-          for (Subject subject : subjects) {
+          for (RuleSubject subject : subjects) {
             json.item(
                 () -> {
                   json.text("id", subject.id());
@@ -114,16 +114,16 @@ final class DesignJson {
     json.list(
         "reasons",
         () -> {
-          for (Origin origin : fact.origins()) {
+          for (FactOrigin origin : fact.origins()) {
             json.item(() -> origin(json, origin));
           }
         });
   }
 
-  private static void origin(JsonWriter json, Origin origin) throws IOException {
+  private static void origin(JsonWriter json, FactOrigin origin) throws IOException {
     json.text("by", origin.label());
     json.text("confidence", origin.confidence().word());
-    Optional<Place> at = origin.place();
+    Optional<SourceLocation> at = origin.place();
     if (at.isPresent()) {
       json.place(at.get());
     }

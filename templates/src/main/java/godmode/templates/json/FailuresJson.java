@@ -1,6 +1,6 @@
 package godmode.templates.json;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Change;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.StoreAnalysis;
@@ -65,11 +65,11 @@ final class FailuresJson {
     evidence(json, change.evidence());
   }
 
-  static void evidence(JsonWriter json, List<Place> places) throws IOException {
+  static void evidence(JsonWriter json, List<SourceLocation> places) throws IOException {
     json.list(
         "evidence",
         () -> {
-          for (Place at : places) {
+          for (SourceLocation at : places) {
             json.item(() -> json.place(at));
           }
         });

@@ -1,14 +1,14 @@
 package godmode.templates.json;
 
 import com.google.auto.service.AutoService;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReportWriter;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
 import godmode.core.review.Severity;
 import godmode.templates.FindingLocation;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.io.IOException;
 import java.util.List;
 
@@ -36,8 +36,8 @@ public final class GitlabReport implements ReportWriter {
 
   private static void issue(JsonWriter json, Finding finding, Review review, ReportRequest request)
       throws IOException {
-    Place at = request.inRepository(FindingLocation.of(finding, review));
-    json.text("description", UntrustedText.line(finding.what()));
+    SourceLocation at = request.inRepository(FindingLocation.of(finding, review));
+    json.text("description", UntrustedTextEscaper.line(finding.what()));
     json.text("check_name", finding.rule());
     json.text("fingerprint", finding.fingerprint());
     json.text("severity", severity(finding.severity()));
@@ -48,9 +48,9 @@ public final class GitlabReport implements ReportWriter {
         () ->
             json.text(
                 "body",
-                UntrustedText.line(finding.because())
+                UntrustedTextEscaper.line(finding.because())
                     + "\n\n"
-                    + UntrustedText.line(finding.fix())));
+                    + UntrustedTextEscaper.line(finding.fix())));
     json.object(
         "location",
         () -> {

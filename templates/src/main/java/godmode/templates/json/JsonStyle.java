@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,7 @@ public final class JsonStyle {
     @Override
     public @Nullable SerializableString getEscapeSequence(int c) {
       boolean half = Character.isSurrogate((char) c);
-      return half || !UntrustedText.isInvisible(c)
+      return half || !UntrustedTextEscaper.isInvisible(c)
           ? null
           : new SerializedString(String.format(Locale.ROOT, "\\u%04X", c));
     }

@@ -3,7 +3,7 @@ package godmode.templates.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
@@ -120,7 +120,7 @@ final class JsonWriter {
     out.writeEndObject();
   }
 
-  void place(Place at) throws IOException {
+  void place(SourceLocation at) throws IOException {
     text("file", at.file());
     number("line", at.line());
     number("column", at.column());

@@ -1,11 +1,11 @@
 package godmode.templates.json;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ReportRequest;
 import godmode.core.review.Edit;
 import godmode.core.review.Finding;
 import godmode.core.review.Patch;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ final class PatchJson {
           for (String file : patch.files()) {
             List<Edit> edits =
                 patch.edits().stream().filter(it -> it.start().file().equals(file)).toList();
-            String path = request.inRepository(Place.startOf(file)).file();
+            String path = request.inRepository(SourceLocation.startOf(file)).file();
             json.item(() -> artifactChange(json, path, edits));
           }
         });
@@ -74,7 +74,7 @@ final class PatchJson {
     json.object(
         "artifactLocation",
         () -> {
-          json.text("uri", UntrustedText.link(path));
+          json.text("uri", UntrustedTextEscaper.link(path));
           json.text("uriBaseId", SarifReport.ROOT);
         });
     json.list(

@@ -1,23 +1,23 @@
 package godmode.templates.json;
 
-import godmode.core.evidence.FlowStep;
-import godmode.core.fact.Place;
-import godmode.core.report.AllowedValues;
-import godmode.core.report.DesignPart;
+import godmode.core.evidence.CodeFlowStep;
+import godmode.core.fact.SourceLocation;
+import godmode.core.report.AllowedDecisionValues;
 import godmode.core.report.ReportRequest;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.Acceptance;
 import godmode.core.review.AcceptedFinding;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.ChecklistRow;
 import godmode.core.review.Finding;
 import godmode.core.review.MissingFact;
-import godmode.core.review.Notice;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
 import godmode.core.review.Rules;
+import godmode.core.review.RunNotice;
 import godmode.core.review.SupportingFact;
 import godmode.core.review.UncheckedPart;
-import godmode.core.review.UndecidedRow;
+import godmode.core.review.UndecidedRuleResult;
 import godmode.templates.Recommendations;
 import godmode.templates.ValueFormat;
 import java.io.IOException;
@@ -66,7 +66,7 @@ public final class ReviewJson {
     json.list(
         "undecided",
         () -> {
-          for (UndecidedRow row : review.undecided()) {
+          for (UndecidedRuleResult row : review.undecided()) {
             json.item(() -> undecided(json, row));
           }
         });
@@ -95,7 +95,7 @@ public final class ReviewJson {
           }
         });
     notices(json, review.notices());
-    if (request.isWhole() || request.asksFor(DesignPart.TOPOLOGY)) {
+    if (request.isWhole() || request.asksFor(ReviewSection.TOPOLOGY)) {
       json.object("topology", () -> TopologyJson.fields(json, review.system(), review.topology()));
     }
     if (asksForDesign(request)) {
@@ -118,7 +118,7 @@ public final class ReviewJson {
   }
 
   private static boolean asksForDesign(ReportRequest request) {
-    return request.isWhole() || request.parts().stream().anyMatch(DesignPart::isDesigned);
+    return request.isWhole() || request.parts().stream().anyMatch(ReviewSection::isDesigned);
   }
 
   private static void row(JsonWriter json, ChecklistRow row) throws IOException {
@@ -147,7 +147,7 @@ public final class ReviewJson {
     json.list(
         "locations",
         () -> {
-          for (Place at : finding.places()) {
+          for (SourceLocation at : finding.places()) {
             json.item(() -> json.place(at));
           }
         });
@@ -156,7 +156,7 @@ public final class ReviewJson {
       json.list(
           "path",
           () -> {
-            for (FlowStep step : finding.path()) {
+            for (CodeFlowStep step : finding.path()) {
               json.item(
                   () -> {
                     json.text("step", step.text());
@@ -196,7 +196,7 @@ public final class ReviewJson {
     }
   }
 
-  private static void undecided(JsonWriter json, UndecidedRow row) throws IOException {
+  private static void undecided(JsonWriter json, UndecidedRuleResult row) throws IOException {
     json.text("rule", row.rule());
     json.text("subject", row.subject());
     json.environments(row.environments());
@@ -215,7 +215,8 @@ public final class ReviewJson {
         });
   }
 
-  private static void open(JsonWriter json, OpenDecision decision, AllowedValues legalValues)
+  private static void open(
+      JsonWriter json, OpenDecision decision, AllowedDecisionValues legalValues)
       throws IOException {
     json.text("path", decision.path());
     json.text("question", decision.question());
@@ -229,11 +230,11 @@ public final class ReviewJson {
     }
   }
 
-  private static void notices(JsonWriter json, List<Notice> notices) throws IOException {
+  private static void notices(JsonWriter json, List<RunNotice> notices) throws IOException {
     json.list(
         "notices",
         () -> {
-          for (Notice notice : notices) {
+          for (RunNotice notice : notices) {
             json.item(
                 () -> {
                   json.text("text", notice.text());

@@ -2,9 +2,9 @@ package godmode.templates.json;
 
 import godmode.core.fact.Attribute;
 import godmode.core.review.Rule;
-import godmode.core.review.RuleIndex;
 import godmode.core.review.RuleInputs;
 import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleStabilityTable;
 import godmode.core.review.Rules;
 import java.io.IOException;
 import java.util.Arrays;
@@ -49,7 +49,7 @@ public final class RulesJson {
           }
         });
     json.text("stability", Rules.stability(Rules.name(rule)).word());
-    json.texts("keywords", RuleIndex.of(Rules.name(rule)).keywords());
+    json.texts("keywords", RuleStabilityTable.of(Rules.name(rule)).keywords());
     json.text("since", card.since());
     json.texts("sources", Arrays.asList(card.sources()));
     json.texts("formerly", Arrays.asList(card.formerly()));

@@ -1,24 +1,24 @@
 package godmode.templates.json;
 
 import com.google.auto.service.AutoService;
-import godmode.core.evidence.FlowStep;
+import godmode.core.evidence.CodeFlowStep;
 import godmode.core.evidence.UnreadInput;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReportWriter;
 import godmode.core.review.Counterexample;
 import godmode.core.review.Finding;
 import godmode.core.review.MergeGate;
-import godmode.core.review.Notice;
 import godmode.core.review.Patch;
 import godmode.core.review.Review;
 import godmode.core.review.Rule;
 import godmode.core.review.Rules;
+import godmode.core.review.RunNotice;
 import godmode.core.review.Severity;
 import godmode.core.review.SupportingFact;
 import godmode.templates.FindingLocation;
-import godmode.templates.SourceFrame;
-import godmode.templates.UntrustedText;
+import godmode.templates.HighlightedSourceLine;
+import godmode.templates.UntrustedTextEscaper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +78,7 @@ public final class SarifReport implements ReportWriter {
                 }));
     json.object(
         "automationDetails",
-        () -> json.text("id", "godmode/" + UntrustedText.line(review.system()) + "/"));
+        () -> json.text("id", "godmode/" + UntrustedTextEscaper.line(review.system()) + "/"));
     json.object(
         "originalUriBaseIds",
         () ->
@@ -108,11 +108,11 @@ public final class SarifReport implements ReportWriter {
 
   private static void invocation(JsonWriter json, Review review, ReportRequest request)
       throws IOException {
-    json.flag("executionSuccessful", review.notices().stream().noneMatch(Notice::defect));
+    json.flag("executionSuccessful", review.notices().stream().noneMatch(RunNotice::defect));
     json.list(
         "toolExecutionNotifications",
         () -> {
-          for (Notice notice : review.notices()) {
+          for (RunNotice notice : review.notices()) {
             json.item(
                 () -> {
                   json.object("message", () -> json.text("text", plain(notice.text())));
@@ -139,9 +139,10 @@ public final class SarifReport implements ReportWriter {
     json.number("ruleIndex", named.indexOf(finding.rule()));
     json.text("level", level(finding.severity()));
     json.object("message", () -> json.text("text", message(finding)));
-    Place anchor = request.inRepository(FindingLocation.of(finding, review));
+    SourceLocation anchor = request.inRepository(FindingLocation.of(finding, review));
     MergeGate gate = request.gate();
-    int end = SourceFrame.endColumn(FindingLocation.of(finding, review), request.sources());
+    int end =
+        HighlightedSourceLine.endColumn(FindingLocation.of(finding, review), request.sources());
     json.list("locations", () -> json.item(() -> location(json, anchor, end)));
     json.list("relatedLocations", () -> related(json, finding, request));
     Optional<Counterexample> how = finding.counterexample();
@@ -162,8 +163,8 @@ public final class SarifReport implements ReportWriter {
       String text = plain(patch.get().fix().action() + " " + patch.get().fix().safety()).strip();
       json.list("fixes", () -> json.item(() -> PatchJson.sarif(json, patch.get(), text, request)));
     }
-    Place shown = FindingLocation.of(finding, review);
-    Optional<String> hash = LineHash.of(request.sources().of(shown.file()), shown.line());
+    SourceLocation shown = FindingLocation.of(finding, review);
+    Optional<String> hash = SarifLineHash.of(request.sources().of(shown.file()), shown.line());
     json.object(
         "partialFingerprints",
         () -> {
@@ -199,7 +200,7 @@ public final class SarifReport implements ReportWriter {
       throws IOException {
     int id = 0;
     for (SupportingFact ground : finding.grounds()) {
-      Optional<Place> place = ground.origin().place();
+      Optional<SourceLocation> place = ground.origin().place();
       if (place.isPresent()) {
         int number = ++id;
         json.item(
@@ -227,7 +228,7 @@ public final class SarifReport implements ReportWriter {
                     json.list(
                         "locations",
                         () -> {
-                          for (FlowStep step : finding.path()) {
+                          for (CodeFlowStep step : finding.path()) {
                             json.item(
                                 () -> step(json, step.text(), request.inRepository(step.at())));
                           }
@@ -235,7 +236,8 @@ public final class SarifReport implements ReportWriter {
   }
 
   /** The schedule in which it goes wrong; every step is shown at the finding's own place. */
-  private static void flow(JsonWriter json, Counterexample how, Place at) throws IOException {
+  private static void flow(JsonWriter json, Counterexample how, SourceLocation at)
+      throws IOException {
     json.object(
         "message", () -> json.text("text", plain(how.claim()) + "\n" + plain(how.boundsLine())));
     json.list(
@@ -257,7 +259,7 @@ public final class SarifReport implements ReportWriter {
     return step.sentence() + (step.change().isEmpty() ? "" : " [" + step.change() + "]");
   }
 
-  private static void step(JsonWriter json, String text, Place at) throws IOException {
+  private static void step(JsonWriter json, String text, SourceLocation at) throws IOException {
     json.object(
         "location",
         () -> {
@@ -266,7 +268,7 @@ public final class SarifReport implements ReportWriter {
         });
   }
 
-  private static void location(JsonWriter json, Place at) throws IOException {
+  private static void location(JsonWriter json, SourceLocation at) throws IOException {
     location(json, at, at.column());
   }
 
@@ -275,14 +277,14 @@ public final class SarifReport implements ReportWriter {
    *
    * @param end the column after its last character; its own column where that is not known
    */
-  private static void location(JsonWriter json, Place at, int end) throws IOException {
+  private static void location(JsonWriter json, SourceLocation at, int end) throws IOException {
     json.object(
         "physicalLocation",
         () -> {
           json.object(
               "artifactLocation",
               () -> {
-                json.text("uri", UntrustedText.link(at.file()));
+                json.text("uri", UntrustedTextEscaper.link(at.file()));
                 json.text("uriBaseId", ROOT);
               });
           json.object(
@@ -306,6 +308,6 @@ public final class SarifReport implements ReportWriter {
 
   /** One line of a message; a name must not make a link or a placeholder of one. */
   private static String plain(String text) {
-    return UntrustedText.line(text).replace("](", "] (").replaceAll("\\{(\\d+)}", "{{$1}}");
+    return UntrustedTextEscaper.line(text).replace("](", "] (").replaceAll("\\{(\\d+)}", "{{$1}}");
   }
 }

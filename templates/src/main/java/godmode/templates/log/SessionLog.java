@@ -1,8 +1,8 @@
 package godmode.templates.log;
 
 import godmode.core.review.Review;
-import godmode.templates.Headline;
-import godmode.templates.UntrustedText;
+import godmode.templates.ReviewHeadline;
+import godmode.templates.UntrustedTextEscaper;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class SessionLog {
    * @param at when the session ended; written in UTC, to the second
    */
   public static String row(Review review, Instant at) {
-    Headline head = Headline.of(review);
+    ReviewHeadline head = ReviewHeadline.of(review);
     return List.of(
                 at.truncatedTo(ChronoUnit.SECONDS).toString(),
                 head.system(),
@@ -37,7 +37,7 @@ public final class SessionLog {
                 head.conflicts(),
                 head.verdict())
             .stream()
-            .map(UntrustedText::tsv)
+            .map(UntrustedTextEscaper::tsv)
             .collect(Collectors.joining("\t"))
         + "\n";
   }

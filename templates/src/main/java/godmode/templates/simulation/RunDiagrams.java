@@ -7,8 +7,8 @@ import godmode.core.simulation.EventTimeline;
 import godmode.core.simulation.EventTimeline.Event;
 import godmode.core.simulation.EventTimeline.Kind;
 import godmode.core.simulation.SimulationReport;
-import godmode.templates.TemplateFolder;
-import godmode.templates.UntrustedText;
+import godmode.templates.FreemarkerTemplateLoader;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -31,10 +31,10 @@ public final class RunDiagrams {
   private static final int BAR_HEIGHT = 60;
   private static final int CHART = 110;
 
-  private static final TemplateFolder SVG =
-      new TemplateFolder(RunDiagrams.class, XMLOutputFormat.INSTANCE);
-  private static final TemplateFolder PLAIN =
-      new TemplateFolder(RunDiagrams.class, UndefinedOutputFormat.INSTANCE);
+  private static final FreemarkerTemplateLoader SVG =
+      new FreemarkerTemplateLoader(RunDiagrams.class, XMLOutputFormat.INSTANCE);
+  private static final FreemarkerTemplateLoader PLAIN =
+      new FreemarkerTemplateLoader(RunDiagrams.class, UndefinedOutputFormat.INSTANCE);
 
   private RunDiagrams() {}
 
@@ -68,13 +68,15 @@ public final class RunDiagrams {
       step.put("from", "p" + one.node());
       step.put("to", "p" + one.to());
       step.put(
-          "text", UntrustedText.mermaid(DurationFormat.moment(one.at()) + " ms: " + one.text()));
+          "text",
+          UntrustedTextEscaper.mermaid(DurationFormat.moment(one.at()) + " ms: " + one.text()));
       steps.add(step);
     }
     List<Map<String, Object>> people = new ArrayList<>();
     for (int node : nodes) {
       people.add(
-          Map.of("id", "p" + node, "name", UntrustedText.mermaid(timeline.nodes().get(node))));
+          Map.of(
+              "id", "p" + node, "name", UntrustedTextEscaper.mermaid(timeline.nodes().get(node))));
     }
     return PLAIN.fill("sequence.ftl", Map.of("nodes", people, "steps", steps));
   }
@@ -93,7 +95,7 @@ public final class RunDiagrams {
     List<Map<String, Object>> columns = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       columns.add(
-          Map.of("x", x(i), "name", UntrustedText.line(timeline.nodes().get(nodes.get(i)))));
+          Map.of("x", x(i), "name", UntrustedTextEscaper.line(timeline.nodes().get(nodes.get(i)))));
     }
     List<Map<String, Object>> marks = new ArrayList<>();
     for (Event one : shown) {
@@ -106,13 +108,13 @@ public final class RunDiagrams {
     }
     int bottom = TOP + (rows.size() + 1) * ROW;
     Map<String, Object> facts = new LinkedHashMap<>();
-    facts.put("title", UntrustedText.line(report.protocol() + ": " + report.about()));
-    facts.put("given", UntrustedText.line(String.join(", ", report.given())));
+    facts.put("title", UntrustedTextEscaper.line(report.protocol() + ": " + report.about()));
+    facts.put("given", UntrustedTextEscaper.line(String.join(", ", report.given())));
     facts.put(
         "violations",
         shown.stream()
             .filter(one -> one.kind() == Kind.VIOLATION)
-            .map(one -> UntrustedText.line(one.text()))
+            .map(one -> UntrustedTextEscaper.line(one.text()))
             .limit(VIOLATIONS_MAX)
             .toList());
     facts.put("columns", columns);
@@ -172,8 +174,8 @@ public final class RunDiagrams {
     mark.put("x2", one.kind() == Kind.LOST ? (from + to) / 2 : to);
     mark.put("y2", one.kind() == Kind.LOST ? y(one.at(), rows) + ROW / 2 : y(one.arrives(), rows));
     boolean isTold = one.kind() == Kind.CHANGE || one.kind() == Kind.FAULT;
-    mark.put("text", isTold ? UntrustedText.clipped(one.text(), WORDS_MAX) : "");
-    mark.put("whole", UntrustedText.line(one.text()));
+    mark.put("text", isTold ? UntrustedTextEscaper.clipped(one.text(), WORDS_MAX) : "");
+    mark.put("whole", UntrustedTextEscaper.line(one.text()));
     return mark;
   }
 

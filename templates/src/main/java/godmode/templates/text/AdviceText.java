@@ -7,7 +7,7 @@ import java.util.List;
 final class AdviceText {
   private AdviceText() {}
 
-  static void print(List<Recommendation> all, TextPage page) {
+  static void print(List<Recommendation> all, WrappingTextBuilder page) {
     if (all.isEmpty()) {
       return;
     }

@@ -3,7 +3,7 @@ package godmode.templates.text;
 import godmode.core.report.ReportRequest;
 import godmode.core.review.Review;
 import godmode.templates.failures.ChangeRow;
-import godmode.templates.failures.Conclusion;
+import godmode.templates.failures.SummaryLines;
 import java.util.List;
 
 /** What got worse or better since a revision, each at the line that was changed. */
@@ -15,7 +15,7 @@ final class ChangesText {
 
   private ChangesText() {}
 
-  static void print(Review review, ReportRequest request, TextPage page) {
+  static void print(Review review, ReportRequest request, WrappingTextBuilder page) {
     if (request.changes().isEmpty()) {
       return;
     }
@@ -23,7 +23,7 @@ final class ChangesText {
     page.paragraph(
         page.ink()::strong,
         0,
-        "Since " + request.changes().get().revision() + ": " + Conclusion.ofChanges(rows));
+        "Since " + request.changes().get().revision() + ": " + SummaryLines.ofChanges(rows));
     long findings = rows.stream().filter(row -> row.finding().isPresent()).count();
     int shown =
         request.explained() ? rows.size() : (int) Math.min(rows.size(), findings + ROWS_MAX);
@@ -38,22 +38,22 @@ final class ChangesText {
     page.blank();
   }
 
-  private static void row(ChangeRow row, TextPage page) {
+  private static void row(ChangeRow row, WrappingTextBuilder page) {
     TextColors ink = page.ink();
-    TextPage.Paint paint =
+    WrappingTextBuilder.Paint paint =
         switch (row.direction()) {
           case WORSE -> ink::warn;
           case BETTER -> ink::good;
           case NEUTRAL -> ink::faint;
         };
     String word = row.finding().map(it -> it.severity().word()).orElse(row.label()) + ":";
-    TextPage.Paint colored =
+    WrappingTextBuilder.Paint colored =
         row.finding().map(it -> FindingText.paint(it.severity(), page)).orElse(paint);
     page.item(
         label -> ink.strong(label.substring(0, label.length() - word.length())) + colored.on(word),
         row.at().map(at -> at + ": ").orElse("") + word,
         INDENT,
-        TextPage.Paint.NONE,
+        WrappingTextBuilder.Paint.NONE,
         row.text() + row.finding().map(it -> " [" + it.rule() + "]").orElse(""));
   }
 }

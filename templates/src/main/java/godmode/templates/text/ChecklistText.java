@@ -9,17 +9,17 @@ final class ChecklistText {
 
   private ChecklistText() {}
 
-  static void print(List<ChecklistRow> rows, TextPage page) {
+  static void print(List<ChecklistRow> rows, WrappingTextBuilder page) {
     int item = rows.stream().mapToInt(row -> row.item().id().length()).max().orElse(0);
     for (ChecklistRow row : rows) {
-      String status = TextPage.cell(word(row.status()), STATUS);
+      String status = WrappingTextBuilder.cell(word(row.status()), STATUS);
       page.item(
           label -> paint(row.status(), page).on(status) + label.substring(status.length()),
-          status + TextPage.cell(row.item().id(), item),
+          status + WrappingTextBuilder.cell(row.item().id(), item),
           STATUS + item + 2,
           row.status() == ChecklistRow.Status.NOT_APPLICABLE
               ? page.ink()::faint
-              : TextPage.Paint.NONE,
+              : WrappingTextBuilder.Paint.NONE,
           row.because());
     }
   }
@@ -28,7 +28,8 @@ final class ChecklistText {
     return status == ChecklistRow.Status.NOT_APPLICABLE ? "n/a" : status.word();
   }
 
-  private static TextPage.Paint paint(ChecklistRow.Status status, TextPage page) {
+  private static WrappingTextBuilder.Paint paint(
+      ChecklistRow.Status status, WrappingTextBuilder page) {
     TextColors ink = page.ink();
     return switch (status) {
       case PASS -> ink::good;

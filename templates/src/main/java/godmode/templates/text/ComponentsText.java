@@ -4,10 +4,10 @@ import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.DetectionSite;
 import godmode.core.evidence.Environment;
-import godmode.core.evidence.Presence;
+import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.Topology;
 import godmode.templates.ComponentGroup;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,14 +26,14 @@ final class ComponentsText {
   private static final int LINES_MAX = 16;
 
   private final Topology topology;
-  private final TextPage page;
+  private final WrappingTextBuilder page;
 
-  private ComponentsText(Topology topology, TextPage page) {
+  private ComponentsText(Topology topology, WrappingTextBuilder page) {
     this.topology = topology;
     this.page = page;
   }
 
-  static void print(Topology topology, TextPage page) {
+  static void print(Topology topology, WrappingTextBuilder page) {
     new ComponentsText(topology, page).components();
   }
 
@@ -74,7 +74,7 @@ final class ComponentsText {
     int name =
         widest(
             topology.components().stream()
-                .filter(one -> one.presence() != Presence.ADDRESSED)
+                .filter(one -> one.presence() != ExistenceEvidenceKind.ADDRESSED)
                 .map(Component::id)
                 .toList(),
             NAME_MAX);
@@ -86,23 +86,24 @@ final class ComponentsText {
         widest(topology.components().stream().map(ComponentsText::replicas).toList(), REPLICAS_MAX);
     String lead =
         "  "
-            + TextPage.cell(component.id(), name)
+            + WrappingTextBuilder.cell(component.id(), name)
             + "  "
-            + TextPage.cell(technology(component), technology)
+            + WrappingTextBuilder.cell(technology(component), technology)
             + "  "
-            + TextPage.cell(replicas(component), count)
+            + WrappingTextBuilder.cell(replicas(component), count)
             + "  ";
     String elsewhere =
         component.environments().contains(Environment.DEFAULT)
             ? ""
-            : "  in " + UntrustedText.line(FindingText.words(component.environments()));
-    int room = page.columns() - TextPage.width(lead) - TextPage.width(elsewhere);
-    String at = TextPage.tail(place(component), Math.max(room, 20));
+            : "  in " + UntrustedTextEscaper.line(FindingText.words(component.environments()));
+    int room =
+        page.columns() - WrappingTextBuilder.width(lead) - WrappingTextBuilder.width(elsewhere);
+    String at = WrappingTextBuilder.tail(place(component), Math.max(room, 20));
     page.raw((lead + page.ink().faint(at + elsewhere)).stripTrailing());
   }
 
   private static int widest(List<String> texts, int max) {
-    return Math.min(max, texts.stream().mapToInt(TextPage::width).max().orElse(0));
+    return Math.min(max, texts.stream().mapToInt(WrappingTextBuilder::width).max().orElse(0));
   }
 
   /** What it is; a service of which nothing more is known has its role for a title already. */

@@ -29,7 +29,7 @@ final class ConnectionsText {
     }
   }
 
-  static void print(List<Connection> connections, TextPage page) {
+  static void print(List<Connection> connections, WrappingTextBuilder page) {
     if (connections.isEmpty()) {
       return;
     }
@@ -52,11 +52,12 @@ final class ConnectionsText {
     int column =
         4
             + Math.min(
-                NAME_MAX, bySource.keySet().stream().mapToInt(TextPage::width).max().orElse(0));
+                NAME_MAX,
+                bySource.keySet().stream().mapToInt(WrappingTextBuilder::width).max().orElse(0));
     bySource.forEach(
         (source, targets) ->
             page.item(
-                "  " + TextPage.cell(source, column - 4),
+                "  " + WrappingTextBuilder.cell(source, column - 4),
                 column,
                 "-> " + String.join(", ", targets)));
     byTarget.forEach(

@@ -1,7 +1,7 @@
 package godmode.templates.text;
 
 import godmode.core.review.Counterexample;
-import godmode.templates.TraceLine;
+import godmode.templates.CounterexampleLine;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,11 +20,11 @@ final class CounterexampleText {
    *
    * @param column where it begins
    */
-  static void print(Counterexample how, String label, int column, TextPage page) {
+  static void print(Counterexample how, String label, int column, WrappingTextBuilder page) {
     List<String> told = fitting(how, page.columns() - column);
     String first = label;
     for (String line : told) {
-      page.item(page.ink()::faint, first, column, TextPage.Paint.NONE, line);
+      page.item(page.ink()::faint, first, column, WrappingTextBuilder.Paint.NONE, line);
       first = "";
     }
     page.item(page.ink()::faint, "", column, page.ink()::strong, "So: " + how.ending());
@@ -32,7 +32,7 @@ final class CounterexampleText {
 
   /** With what changes, else without, else without the middle. */
   private static List<String> fitting(Counterexample how, int columns) {
-    List<TraceLine> beats = TraceLine.of(how);
+    List<CounterexampleLine> beats = CounterexampleLine.of(how);
     int room = LINES_MAX - lines("So: " + how.ending(), columns);
     List<String> told = beats.stream().map(beat -> line(beat, true)).toList();
     if (total(told, columns) <= room) {
@@ -61,7 +61,7 @@ final class CounterexampleText {
     return kept;
   }
 
-  private static String line(TraceLine beat, boolean changes) {
+  private static String line(CounterexampleLine beat, boolean changes) {
     String change = changes ? beat.change() : "";
     return beat.number() + ". " + beat.sentence() + (change.isEmpty() ? "" : " [" + change + "]");
   }
@@ -71,6 +71,6 @@ final class CounterexampleText {
   }
 
   private static int lines(String text, int columns) {
-    return TextPage.lines(text, columns);
+    return WrappingTextBuilder.lines(text, columns);
   }
 }

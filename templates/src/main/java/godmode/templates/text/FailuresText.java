@@ -1,16 +1,16 @@
 package godmode.templates.text;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.report.ReportRequest;
 import godmode.core.review.Review;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import godmode.templates.failures.FailureTable;
 import godmode.templates.failures.FaultColumn;
 import godmode.templates.failures.OutcomeLabel;
-import godmode.templates.failures.StoreReasons;
+import godmode.templates.failures.OutcomeReasons;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,12 +36,12 @@ final class FailuresText {
   private static final int REASONS_MAX = 5;
 
   private final FailureTable table;
-  private final TextPage page;
+  private final WrappingTextBuilder page;
   private final boolean complete;
   private final List<Integer> widths;
   private final int nameWidth;
 
-  private FailuresText(FailureTable table, TextPage page, boolean complete) {
+  private FailuresText(FailureTable table, WrappingTextBuilder page, boolean complete) {
     this.table = table;
     this.page = page;
     this.complete = complete;
@@ -51,15 +51,15 @@ final class FailuresText {
         rows()
             .mapToInt(
                 row ->
-                    TextPage.width(
-                        UntrustedText.line(label(row, Math.min(room, FOLDED_WIDTH_MAX)))))
+                    WrappingTextBuilder.width(
+                        UntrustedTextEscaper.line(label(row, Math.min(room, FOLDED_WIDTH_MAX)))))
             .filter(width -> width <= room)
             .max()
             .orElse(0);
     this.nameWidth = Math.max(0, Math.min(room, Math.max(CORNER.length(), longest)));
   }
 
-  static void print(Review review, ReportRequest request, TextPage page) {
+  static void print(Review review, ReportRequest request, WrappingTextBuilder page) {
     FailureTable table = FailureTable.of(review.failures(), request.explained());
     if (!table.sections().isEmpty()) {
       new FailuresText(table, page, request.explained()).print();
@@ -81,7 +81,7 @@ final class FailuresText {
     page.blank();
     legend();
     page.blank();
-    reasons(StoreReasons.of(table, complete));
+    reasons(OutcomeReasons.of(table, complete));
     table.notes().forEach(note -> page.paragraph(0, note));
     leftOut(
         "Environments with other outcomes, shown with --explain: %s.",
@@ -114,7 +114,8 @@ final class FailuresText {
         Math.max(SIZE.length(), labels.stream().mapToInt(it -> it.text().length()).max().orElse(0))
             + GAP;
     if (rows().anyMatch(row -> row.members().isPresent())) {
-      page.item(TextPage.Paint.NONE, SIZE, column, page.ink()::faint, "number of members");
+      page.item(
+          WrappingTextBuilder.Paint.NONE, SIZE, column, page.ink()::faint, "number of members");
     }
     labels.forEach(it -> page.item(paint(it), it.text(), column, page.ink()::faint, it.meaning()));
   }
@@ -142,10 +143,10 @@ final class FailuresText {
   }
 
   private void headerLine(String corner, Function<FaultColumn, String> text) {
-    StringBuilder line = new StringBuilder(TextPage.cell(corner, nameWidth));
+    StringBuilder line = new StringBuilder(WrappingTextBuilder.cell(corner, nameWidth));
     for (int i = 0; i < widths.size(); i++) {
       line.append(" ".repeat(GAP))
-          .append(TextPage.cell(text.apply(table.columns().get(i)), widths.get(i)));
+          .append(WrappingTextBuilder.cell(text.apply(table.columns().get(i)), widths.get(i)));
     }
     page.heading(line.toString().stripTrailing());
   }
@@ -170,7 +171,7 @@ final class FailuresText {
   /** Whether a row shows the number of its stores, and their names below it. */
   private static boolean isCounted(FailureTable.Row row, int room) {
     return row.names().size() > 1
-        && TextPage.width(String.join(", ", row.names()) + row.size()) > room;
+        && WrappingTextBuilder.width(String.join(", ", row.names()) + row.size()) > room;
   }
 
   private static String label(FailureTable.Row row, int room) {
@@ -179,13 +180,13 @@ final class FailuresText {
   }
 
   private void row(FailureTable.Row row) {
-    String label = UntrustedText.line(label(row, nameWidth));
-    if (TextPage.width(label) > nameWidth) {
+    String label = UntrustedTextEscaper.line(label(row, nameWidth));
+    if (WrappingTextBuilder.width(label) > nameWidth) {
       page.line(label);
       label = "";
     }
     StringBuilder line = new StringBuilder(label);
-    int padding = nameWidth - TextPage.width(label);
+    int padding = nameWidth - WrappingTextBuilder.width(label);
     for (int i = 0; i < widths.size(); i++) {
       OutcomeLabel cell = row.cells().get(i);
       line.append(" ".repeat(padding + GAP)).append(paint(cell).on(cell.text()));
@@ -197,16 +198,16 @@ final class FailuresText {
     }
   }
 
-  private void reasons(List<StoreReasons> all) {
+  private void reasons(List<OutcomeReasons> all) {
     int shown = complete || all.size() <= REASONS_MAX + 1 ? all.size() : REASONS_MAX;
-    for (StoreReasons store : all.subList(0, shown)) {
+    for (OutcomeReasons store : all.subList(0, shown)) {
       page.item(
           page.ink()::strong,
           store.store(),
           2,
           page.ink()::faint,
           store.environments().isEmpty() ? "" : "in " + store.environments());
-      Set<Place> cited = new HashSet<>();
+      Set<SourceLocation> cited = new HashSet<>();
       store.reasons().forEach(reason -> reason(reason, cited));
       list("affects", store.affects());
       list("same for", store.alike());
@@ -220,18 +221,23 @@ final class FailuresText {
     }
   }
 
-  private void reason(StoreReasons.Reason reason, Set<Place> cited) {
+  private void reason(OutcomeReasons.Reason reason, Set<SourceLocation> cited) {
     page.item(
         page.ink()::faint,
         "  " + String.join(", ", reason.faults()) + ":",
         INDENT,
-        TextPage.Paint.NONE,
+        WrappingTextBuilder.Paint.NONE,
         reason.because() + reason.at().filter(cited::add).map(at -> " (" + at + ")").orElse(""));
   }
 
   private void list(String label, List<String> names) {
     if (!names.isEmpty()) {
-      page.item(page.ink()::faint, "  " + label + ":", INDENT, TextPage.Paint.NONE, names(names));
+      page.item(
+          page.ink()::faint,
+          "  " + label + ":",
+          INDENT,
+          WrappingTextBuilder.Paint.NONE,
+          names(names));
     }
   }
 
@@ -244,7 +250,7 @@ final class FailuresText {
             + " more";
   }
 
-  private TextPage.Paint paint(OutcomeLabel label) {
+  private WrappingTextBuilder.Paint paint(OutcomeLabel label) {
     TextColors ink = page.ink();
     return switch (label.mood()) {
       case "bad" -> ink::bad;

@@ -1,7 +1,7 @@
 package godmode.templates.text;
 
 import godmode.core.evidence.Environment;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.SourceLines;
 import godmode.core.review.Finding;
@@ -9,7 +9,7 @@ import godmode.core.review.Severity;
 import godmode.core.review.SupportingFact;
 import godmode.templates.FindingGroup;
 import godmode.templates.ReplayCommands;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -36,19 +36,19 @@ final class FindingText {
   private static final int SHOWN = 6;
 
   private final SourceLines sources;
-  private final TextPage page;
+  private final WrappingTextBuilder page;
 
-  private FindingText(SourceLines sources, TextPage page) {
+  private FindingText(SourceLines sources, WrappingTextBuilder page) {
     this.sources = sources;
     this.page = page;
   }
 
   /** Headlines, or every finding with its evidence and reason where the request asks for that. */
-  static void print(List<Finding> findings, ReportRequest request, TextPage page) {
+  static void print(List<Finding> findings, ReportRequest request, WrappingTextBuilder page) {
     if (request.explained()) {
       print(findings, request.sources(), page);
     } else {
-      BriefText.print(findings, request.sources(), page);
+      CompilerStyleFindingsText.print(findings, request.sources(), page);
     }
   }
 
@@ -56,7 +56,7 @@ final class FindingText {
    * All findings, those that say the same about several subjects as one. Each rule explains its
    * counterexample once.
    */
-  static void print(List<Finding> findings, SourceLines sources, TextPage page) {
+  static void print(List<Finding> findings, SourceLines sources, WrappingTextBuilder page) {
     String gap = "";
     FindingText text = new FindingText(sources, page);
     Set<String> stories = new HashSet<>();
@@ -165,7 +165,7 @@ final class FindingText {
   }
 
   private static String places(Finding finding) {
-    List<Place> places = finding.places();
+    List<SourceLocation> places = finding.places();
     if (places.isEmpty()) {
       return "at no place in a file";
     }
@@ -182,7 +182,7 @@ final class FindingText {
   private void see(Finding finding) {
     String simulate =
         finding.counterexample().map(how -> ReplayCommands.search(finding)).orElse("");
-    TextPage.Paint faint = page.ink()::faint;
+    WrappingTextBuilder.Paint faint = page.ink()::faint;
     page.item(faint, "  see", COLUMN, faint, "godmode explain " + finding.rule());
     if (!simulate.isEmpty()) {
       page.item(faint, "", COLUMN, faint, simulate);
@@ -190,16 +190,21 @@ final class FindingText {
   }
 
   private void item(String label, String text) {
-    page.item(page.ink()::faint, "  " + label, COLUMN, TextPage.Paint.NONE, text);
+    page.item(page.ink()::faint, "  " + label, COLUMN, WrappingTextBuilder.Paint.NONE, text);
   }
 
   private void head(Finding finding, String subject) {
     TextColors ink = page.ink();
     String severity = finding.severity().word();
-    String rule = UntrustedText.line(finding.rule());
-    String about = UntrustedText.line(subject);
+    String rule = UntrustedTextEscaper.line(finding.rule());
+    String about = UntrustedTextEscaper.line(subject);
     String right = "confidence: " + finding.confidence().word();
-    int used = severity.length() + 2 + TextPage.width(rule) + 2 + TextPage.width(about);
+    int used =
+        severity.length()
+            + 2
+            + WrappingTextBuilder.width(rule)
+            + 2
+            + WrappingTextBuilder.width(about);
     int gap = Math.max(2, page.columns() - used - right.length());
     page.raw(
         paint(finding.severity(), page).on(severity)
@@ -211,7 +216,7 @@ final class FindingText {
             + ink.faint(right));
   }
 
-  static TextPage.Paint paint(Severity severity, TextPage page) {
+  static WrappingTextBuilder.Paint paint(Severity severity, WrappingTextBuilder page) {
     TextColors ink = page.ink();
     return switch (severity) {
       case ERROR -> ink::bad;
@@ -221,9 +226,9 @@ final class FindingText {
   }
 
   /** A place and what it says. */
-  private record Row(Optional<Place> at, String text) {
+  private record Row(Optional<SourceLocation> at, String text) {
     String where() {
-      return at.map(Place::toString).orElse("");
+      return at.map(SourceLocation::toString).orElse("");
     }
   }
 
@@ -237,14 +242,16 @@ final class FindingText {
     }
     List<Row> all = List.copyOf(rows.keySet());
     List<Row> shown = all.subList(0, all.size() > SHOWN + 1 ? SHOWN : all.size());
-    int places = shown.stream().mapToInt(row -> TextPage.width(row.where())).max().orElse(0);
-    int facts = shown.stream().mapToInt(row -> TextPage.width(row.text())).max().orElse(0);
-    Map<Row, Place> frames = frames(shown);
+    int places =
+        shown.stream().mapToInt(row -> WrappingTextBuilder.width(row.where())).max().orElse(0);
+    int facts =
+        shown.stream().mapToInt(row -> WrappingTextBuilder.width(row.text())).max().orElse(0);
+    Map<Row, SourceLocation> frames = frames(shown);
     String label = "  where";
     for (Row row : shown) {
       ground(label, column, row, "(" + String.join(", ", rows.get(row)) + ")", places, facts);
       label = "";
-      Place at = frames.get(row);
+      SourceLocation at = frames.get(row);
       if (at != null) {
         frame(finding, at);
       }
@@ -259,8 +266,8 @@ final class FindingText {
    * The rows below which the line is shown: the first of each fact, and no line twice. A fact that
    * stands in five files looks much the same in each.
    */
-  private static Map<Row, Place> frames(List<Row> rows) {
-    Map<Row, Place> frames = new LinkedHashMap<>();
+  private static Map<Row, SourceLocation> frames(List<Row> rows) {
+    Map<Row, SourceLocation> frames = new LinkedHashMap<>();
     Set<String> facts = new HashSet<>();
     Set<String> lines = new HashSet<>();
     for (Row row : rows) {
@@ -274,30 +281,33 @@ final class FindingText {
     return frames;
   }
 
-  private void frame(Finding finding, Place at) {
-    FrameText.print(at, sources, COLUMN, paint(finding.severity(), page), page);
+  private void frame(Finding finding, SourceLocation at) {
+    SourceExcerptText.print(at, sources, COLUMN, paint(finding.severity(), page), page);
   }
 
   /** On one line where it fits; else the place stands alone, with what it says below it. */
   private void ground(String label, int column, Row row, String who, int places, int facts) {
-    TextPage.Paint faint = page.ink()::faint;
+    WrappingTextBuilder.Paint faint = page.ink()::faint;
     if (row.where().isEmpty()) {
-      page.item(faint, label, column, TextPage.Paint.NONE, row.text() + "  " + who);
+      page.item(faint, label, column, WrappingTextBuilder.Paint.NONE, row.text() + "  " + who);
       return;
     }
     String fact =
-        row.text() + " ".repeat(Math.max(0, facts - TextPage.width(row.text()))) + "  " + who;
-    if (column + places + 2 + facts + 2 + TextPage.width(who) <= page.columns()) {
-      String gap = " ".repeat(Math.max(0, places - TextPage.width(row.where())) + 2);
-      page.item(faint, label, column, TextPage.Paint.NONE, row.where() + gap + fact);
+        row.text()
+            + " ".repeat(Math.max(0, facts - WrappingTextBuilder.width(row.text())))
+            + "  "
+            + who;
+    if (column + places + 2 + facts + 2 + WrappingTextBuilder.width(who) <= page.columns()) {
+      String gap = " ".repeat(Math.max(0, places - WrappingTextBuilder.width(row.where())) + 2);
+      page.item(faint, label, column, WrappingTextBuilder.Paint.NONE, row.where() + gap + fact);
       return;
     }
-    page.item(faint, label, column, TextPage.Paint.NONE, row.where());
+    page.item(faint, label, column, WrappingTextBuilder.Paint.NONE, row.where());
     page.paragraph(column + 2, row.text() + "  " + who);
   }
 
   /** The first place that a finding points at. */
-  static Optional<Place> firstPlace(Finding finding) {
+  static Optional<SourceLocation> firstPlace(Finding finding) {
     return finding.grounds().stream().flatMap(g -> g.origin().place().stream()).findFirst();
   }
 

@@ -5,7 +5,7 @@ import godmode.core.review.Finding;
 import godmode.core.review.Fix;
 import godmode.core.review.Patch;
 import godmode.core.review.Review;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.List;
 
 /** What 'godmode fix' prints, and the line that leads to it. */
@@ -13,7 +13,7 @@ public final class FixText {
   private FixText() {}
 
   /** How many of the findings that a report shows have an edit. */
-  static void count(Review review, ReportRequest request, TextPage page) {
+  static void count(Review review, ReportRequest request, WrappingTextBuilder page) {
     long count =
         request.gate().fresh(review.findings()).stream().filter(request.fixes()::hasEdit).count();
     if (count > 0) {
@@ -30,7 +30,8 @@ public final class FixText {
     out.append(
         wrap(finding.severity().word() + " [" + finding.rule() + "] ", finding.what(), request));
     out.append(wrap("  Fix: ", fix.action(), request));
-    diff.lines().forEach(line -> out.append("    ").append(UntrustedText.line(line)).append('\n'));
+    diff.lines()
+        .forEach(line -> out.append("    ").append(UntrustedTextEscaper.line(line)).append('\n'));
     patch.effectTexts().forEach(it -> out.append(wrap("  Effect: ", it + ".", request)));
     List<String> others = patch.alsoResolved().stream().map(Finding::rule).distinct().toList();
     if (!others.isEmpty()) {
@@ -67,7 +68,7 @@ public final class FixText {
     StringBuilder out = new StringBuilder(label);
     int lineStart = 0;
     String gap = "";
-    for (String word : UntrustedText.line(text).split(" ", -1)) {
+    for (String word : UntrustedTextEscaper.line(text).split(" ", -1)) {
       if (!gap.isEmpty() && out.length() - lineStart + 1 + word.length() > request.columns()) {
         lineStart = out.append('\n').length();
         gap = " ".repeat(indent);

@@ -1,6 +1,6 @@
 package godmode.templates.text;
 
-import godmode.core.report.AllowedValues;
+import godmode.core.report.AllowedDecisionValues;
 import godmode.core.review.OpenDecision;
 import godmode.interview.AnswerChoices;
 import java.util.List;
@@ -19,7 +19,8 @@ public final class OpenDecisionsText {
   }
 
   /** The first of them, and where the rest is listed. */
-  static void brief(List<OpenDecision> open, AllowedValues legalValues, TextPage page) {
+  static void brief(
+      List<OpenDecision> open, AllowedDecisionValues legalValues, WrappingTextBuilder page) {
     List<OpenDecision> first = first(open);
     if (first.size() == open.size()) {
       print(open, legalValues, page);
@@ -36,12 +37,13 @@ public final class OpenDecisionsText {
             + " theirs, and --format json has them all under 'open'.");
   }
 
-  static void print(List<OpenDecision> open, AllowedValues legalValues, TextPage page) {
+  static void print(
+      List<OpenDecision> open, AllowedDecisionValues legalValues, WrappingTextBuilder page) {
     heading(open, page);
     each(open, legalValues, page);
   }
 
-  private static void heading(List<OpenDecision> open, TextPage page) {
+  private static void heading(List<OpenDecision> open, WrappingTextBuilder page) {
     page.heading("Open questions (" + open.size() + ")");
     page.paragraph(
         page.ink()::faint,
@@ -49,7 +51,8 @@ public final class OpenDecisionsText {
         "answer at a terminal with 'godmode distributed', or with --set, or with --answers FILE");
   }
 
-  private static void each(List<OpenDecision> open, AllowedValues legalValues, TextPage page) {
+  private static void each(
+      List<OpenDecision> open, AllowedDecisionValues legalValues, WrappingTextBuilder page) {
     for (OpenDecision decision : open) {
       page.item("  ?", 4, decision.question());
       List<String> values = legalValues.of(decision);

@@ -1,12 +1,12 @@
 package godmode.templates.text;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ReportRequest;
 import godmode.core.review.SupportingFact;
 import godmode.interview.AnswerChoice;
 import godmode.interview.AnswerSource.Progress;
-import godmode.interview.DesignAspects;
-import godmode.interview.DesignAspects.Aspect;
+import godmode.interview.DesignAspectStatuses;
+import godmode.interview.DesignAspectStatuses.Aspect;
 import godmode.interview.Question;
 import godmode.interview.QuestionField;
 import godmode.interview.QuestionTopic;
@@ -39,7 +39,7 @@ public final class QuestionText {
 
   /** What is asked, why now, and what was seen about it. */
   public static String head(Question question, Progress progress, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     TextColors ink = page.ink();
     String label =
         "["
@@ -70,23 +70,29 @@ public final class QuestionText {
   }
 
   /** What was seen, each fact once, with the first place that says it. */
-  private static void seen(List<SupportingFact> grounds, TextPage page) {
-    Map<String, List<Place>> places = new LinkedHashMap<>();
+  private static void seen(List<SupportingFact> grounds, WrappingTextBuilder page) {
+    Map<String, List<SourceLocation>> places = new LinkedHashMap<>();
     for (SupportingFact ground : grounds) {
-      List<Place> at = places.computeIfAbsent(ground.text(), text -> new ArrayList<>());
+      List<SourceLocation> at = places.computeIfAbsent(ground.text(), text -> new ArrayList<>());
       ground.origin().place().filter(place -> !at.contains(place)).ifPresent(at::add);
     }
     int shown = places.size() == FACTS_SHOWN + 1 ? places.size() : FACTS_SHOWN;
     int room = page.columns() - INDENT - PLACE - 2;
     int widest =
         Math.min(
-            room, places.keySet().stream().limit(shown).mapToInt(TextPage::width).max().orElse(0));
+            room,
+            places.keySet().stream()
+                .limit(shown)
+                .mapToInt(WrappingTextBuilder::width)
+                .max()
+                .orElse(0));
     places.entrySet().stream()
         .limit(shown)
         .forEach(
             fact -> {
-              String text = " ".repeat(INDENT) + TextPage.cell(fact.getKey(), widest) + "  ";
-              int rest = page.columns() - TextPage.width(text);
+              String text =
+                  " ".repeat(INDENT) + WrappingTextBuilder.cell(fact.getKey(), widest) + "  ";
+              int rest = page.columns() - WrappingTextBuilder.width(text);
               page.painted(page.ink()::faint, text + first(fact.getValue(), rest));
             });
     if (places.size() > shown) {
@@ -94,21 +100,25 @@ public final class QuestionText {
     }
   }
 
-  private static String first(List<Place> places, int room) {
+  private static String first(List<SourceLocation> places, int room) {
     if (places.isEmpty()) {
       return "";
     }
     String more = places.size() > 1 ? " and " + (places.size() - 1) + " more" : "";
-    return TextPage.tail(places.get(0).toString(), Math.max(12, room - more.length())) + more;
+    return WrappingTextBuilder.tail(places.get(0).toString(), Math.max(12, room - more.length()))
+        + more;
   }
 
   /** A question within a screen that asks several. */
   public static String sentence(QuestionField field, ReportRequest request) {
-    return TextPage.of(request).blank().append(indented(field.sentence(), request)).toString();
+    return WrappingTextBuilder.of(request)
+        .blank()
+        .append(indented(field.sentence(), request))
+        .toString();
   }
 
   private static String indented(String text, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     page.paragraph(page.ink()::strong, INDENT, text);
     return page.toString();
   }
@@ -121,7 +131,10 @@ public final class QuestionText {
   public static List<String> choices(
       QuestionField field, boolean mayNotKnow, boolean numbered, ReportRequest request) {
     int widest =
-        field.choices().stream().mapToInt(it -> TextPage.width(it.value())).max().orElse(0);
+        field.choices().stream()
+            .mapToInt(it -> WrappingTextBuilder.width(it.value()))
+            .max()
+            .orElse(0);
     if (mayNotKnow) {
       widest = Math.max(widest, NOT_KNOWN.length());
     }
@@ -140,7 +153,7 @@ public final class QuestionText {
 
   private static String choice(
       int number, String value, String label, int widest, boolean numbered, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     String count = numbered ? (number > 9 ? "" : " ") + number + " " : "";
     String before = " ".repeat(numbered ? INDENT - 1 : INDENT) + count + value;
     page.item(before, INDENT + count.length() + widest + 1, label);
@@ -149,7 +162,7 @@ public final class QuestionText {
 
   /** What Enter takes, or what an answer may look like. */
   public static String hint(QuestionField field, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     if (field.choices().isEmpty() && !field.example().isEmpty()) {
       page.paragraph(INDENT, "for example: " + field.example());
     }
@@ -170,8 +183,8 @@ public final class QuestionText {
    */
   public record Row(String label, String value, int column) {
     private String item(String before, ReportRequest request) {
-      TextPage page = TextPage.of(request);
-      String name = before + TextPage.cell(label, column);
+      WrappingTextBuilder page = WrappingTextBuilder.of(request);
+      String name = before + WrappingTextBuilder.cell(label, column);
       page.item(name, before.length() + column + 2, value);
       return page.toString();
     }
@@ -180,7 +193,8 @@ public final class QuestionText {
   /** The lines of a form: what each field says now. */
   public static List<Row> rows(
       List<QuestionField> fields, Map<String, String> said, ReportRequest request) {
-    int widest = fields.stream().mapToInt(field -> TextPage.width(field.label())).max().orElse(0);
+    int widest =
+        fields.stream().mapToInt(field -> WrappingTextBuilder.width(field.label())).max().orElse(0);
     int column = Math.min(widest, request.columns() / 3);
     List<Row> rows = new ArrayList<>();
     for (QuestionField field : fields) {
@@ -219,10 +233,11 @@ public final class QuestionText {
    */
   public static List<String> checklist(
       QuestionField field, List<String> values, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     int widest =
         Math.min(
-            NAME_MAX, values.stream().mapToInt(it -> TextPage.width(name(it))).max().orElse(0));
+            NAME_MAX,
+            values.stream().mapToInt(it -> WrappingTextBuilder.width(name(it))).max().orElse(0));
     List<String> lines = new ArrayList<>();
     for (String value : values) {
       String label =
@@ -231,8 +246,9 @@ public final class QuestionText {
               .map(AnswerChoice::label)
               .findFirst()
               .orElse("");
-      String name = " ".repeat(INDENT) + "[ ] " + TextPage.cell(name(value), widest) + "  ";
-      lines.add(name + withPlace(label, page.columns() - TextPage.width(name)));
+      String name =
+          " ".repeat(INDENT) + "[ ] " + WrappingTextBuilder.cell(name(value), widest) + "  ";
+      lines.add(name + withPlace(label, page.columns() - WrappingTextBuilder.width(name)));
     }
     return lines;
   }
@@ -246,16 +262,16 @@ public final class QuestionText {
   private static String withPlace(String label, int room) {
     int comma = label.lastIndexOf(", ");
     if (comma < 0 || label.indexOf(':', comma) < 0) {
-      return TextPage.cell(label, room).stripTrailing();
+      return WrappingTextBuilder.cell(label, room).stripTrailing();
     }
     int place = Math.min(PLACE, room / 2);
-    String at = TextPage.tail(label.substring(comma + 2), place);
-    return TextPage.cell(label.substring(0, comma), room - place - 2) + "  " + at;
+    String at = WrappingTextBuilder.tail(label.substring(comma + 2), place);
+    return WrappingTextBuilder.cell(label.substring(0, comma), room - place - 2) + "  " + at;
   }
 
   /** Why a question is asked, what the answers mean, and where they go. */
   public static String why(Question question, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     page.paragraph(INDENT, question.topic().explanation());
     if (question.fields().size() > 1) {
       question.fields().stream()
@@ -281,8 +297,9 @@ public final class QuestionText {
     return page.toString();
   }
 
-  private static void meaning(List<AnswerChoice> choices, TextPage page) {
-    int widest = choices.stream().mapToInt(it -> TextPage.width(it.value())).max().orElse(0);
+  private static void meaning(List<AnswerChoice> choices, WrappingTextBuilder page) {
+    int widest =
+        choices.stream().mapToInt(it -> WrappingTextBuilder.width(it.value())).max().orElse(0);
     for (AnswerChoice choice : choices) {
       page.item(" ".repeat(INDENT + 2) + choice.value(), INDENT + widest + 4, choice.label());
     }
@@ -290,7 +307,7 @@ public final class QuestionText {
 
   /** A recommendation with everything behind it. */
   public static String advice(Recommendation it, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     page.paragraph(page.ink()::strong, INDENT, it.choice());
     page.paragraph(INDENT, it.because());
     it.rejected()
@@ -301,7 +318,7 @@ public final class QuestionText {
 
   /** What follows from an answer: what to do, and the first thing that was rejected. */
   public static String follows(List<Recommendation> all, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     int shown = 0;
     for (Recommendation it : all) {
       if (shown < 3) {
@@ -327,12 +344,12 @@ public final class QuestionText {
 
   /** How each aspect of the design stands, and what to revise. */
   public static String aspects(List<Aspect> aspects, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     page.blank();
     page.paragraph(page.ink()::strong, INDENT, "Design status");
     int widest = aspects.stream().mapToInt(it -> it.name().length()).max().orElse(0);
     for (Aspect it : aspects) {
-      TextPage.Paint ink =
+      WrappingTextBuilder.Paint ink =
           switch (it.state()) {
             case KEEP -> page.ink()::good;
             case OPEN -> page.ink()::faint;
@@ -344,13 +361,13 @@ public final class QuestionText {
           ink,
           (state + name).stripTrailing(),
           state.length() + name.length(),
-          TextPage.Paint.NONE,
+          WrappingTextBuilder.Paint.NONE,
           it.because());
     }
     return page.toString();
   }
 
-  private static String word(DesignAspects.State state) {
+  private static String word(DesignAspectStatuses.State state) {
     return switch (state) {
       case KEEP -> "OK";
       case DISCARD -> "REVISE";
@@ -368,13 +385,13 @@ public final class QuestionText {
 
   /** A remark between questions, such as why an answer was refused. */
   public static String remark(String text, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     page.paragraph(page.ink()::warn, INDENT, text);
     return page.toString();
   }
 
   /** A line of the conversation outside a question. */
   public static String plain(String text, ReportRequest request) {
-    return TextPage.of(request).paragraph(2, text).toString();
+    return WrappingTextBuilder.of(request).paragraph(2, text).toString();
   }
 }

@@ -1,7 +1,7 @@
 package godmode.templates.text;
 
 import godmode.core.evidence.Topology;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ReportRequest;
 import godmode.core.review.Review;
 import godmode.templates.ValueFormat;
@@ -12,8 +12,8 @@ final class ReadFilesText {
   private ReadFilesText() {}
 
   /** How many files were read, and what was not checked. */
-  static void print(Review review, ReportRequest request, TextPage page) {
-    long files = places(review.topology()).map(Place::file).distinct().count();
+  static void print(Review review, ReportRequest request, WrappingTextBuilder page) {
+    long files = places(review.topology()).map(SourceLocation::file).distinct().count();
     String shown =
         ValueFormat.count(files, "file")
             + (files == 1 ? " describes" : " describe")
@@ -27,7 +27,7 @@ final class ReadFilesText {
   }
 
   /** In one line, such as {@code shop: 12 components, 15 connections, 34 files}. */
-  static void brief(Review review, ReportRequest request, TextPage page) {
+  static void brief(Review review, ReportRequest request, WrappingTextBuilder page) {
     Topology topology = review.topology();
     String files =
         request.filesRead().isPresent()
@@ -37,14 +37,14 @@ final class ReadFilesText {
         page.ink()::strong,
         review.system() + ":",
         2,
-        TextPage.Paint.NONE,
+        WrappingTextBuilder.Paint.NONE,
         ValueFormat.count(topology.components().size(), "component")
             + ", "
             + ValueFormat.count(topology.connections().size(), "connection")
             + files);
   }
 
-  private static Stream<Place> places(Topology topology) {
+  private static Stream<SourceLocation> places(Topology topology) {
     return Stream.of(
             topology.components().stream().flatMap(c -> c.sightings().stream()),
             topology.connections().stream().flatMap(c -> c.sightings().stream()),

@@ -1,8 +1,8 @@
 package godmode.templates.text;
 
-import godmode.core.requirement.Phrases;
 import godmode.core.requirement.Requirement;
 import godmode.core.requirement.ReviewedStore;
+import godmode.core.requirement.SharedPhrases;
 import godmode.core.review.Review;
 import godmode.templates.RequirementRow;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ final class RequirementText {
   private RequirementText() {}
 
   /** Prints nothing if the design record has no requirements. */
-  static void print(List<RequirementRow> rows, TextPage page) {
+  static void print(List<RequirementRow> rows, WrappingTextBuilder page) {
     if (rows.isEmpty()) {
       return;
     }
@@ -30,7 +30,7 @@ final class RequirementText {
           paint(status, page),
           label,
           COLUMN,
-          TextPage.Paint.NONE,
+          WrappingTextBuilder.Paint.NONE,
           row.need() + " [" + row.source().words() + "]");
       String place = row.evidence().stream().findFirst().map(at -> " (" + at + ")").orElse("");
       page.item(" ".repeat(COLUMN) + "have", DETAIL, row.have() + place);
@@ -41,7 +41,8 @@ final class RequirementText {
     page.blank();
   }
 
-  private static TextPage.Paint paint(Requirement.Status status, TextPage page) {
+  private static WrappingTextBuilder.Paint paint(
+      Requirement.Status status, WrappingTextBuilder page) {
     return switch (status) {
       case BROKEN -> page.ink()::bad;
       case AT_RISK, UNKNOWN -> page.ink()::warn;
@@ -51,7 +52,7 @@ final class RequirementText {
   }
 
   /** The failures of each store, one sentence each. */
-  static void failures(Review review, TextPage page) {
+  static void failures(Review review, WrappingTextBuilder page) {
     List<ReviewedStore> stores =
         ReviewedStore.all(review.designs()).stream()
             .filter(it -> it.isInScope() && it.holdsApplicationData())
@@ -71,7 +72,8 @@ final class RequirementText {
                       .computeIfAbsent(it.effect(), unused -> new ArrayList<>())
                       .add(it.condition()));
       conditions.forEach(
-          (effect, all) -> page.item("    If", 7, Phrases.alternatives(all) + ", " + effect + "."));
+          (effect, all) ->
+              page.item("    If", 7, SharedPhrases.alternatives(all) + ", " + effect + "."));
     }
     page.blank();
   }

@@ -1,13 +1,13 @@
 package godmode.templates.text;
 
-import godmode.core.design.Channel;
-import godmode.core.design.Link;
-import godmode.core.design.Subject;
-import godmode.core.review.Outcome;
+import godmode.core.design.DependencyLink;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.RuleSubject;
 import godmode.core.review.Review;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.RuleResult;
 import godmode.core.review.SupportingFact;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.List;
 import java.util.Locale;
 
@@ -19,7 +19,7 @@ public final class RuleTraceText {
   public static List<String> subjects(Review review, String rule) {
     return review.judgements().stream()
         .filter(judgement -> judgement.rule().equals(rule))
-        .map(judgement -> UntrustedText.line(judgement.subject().id()))
+        .map(judgement -> UntrustedTextEscaper.line(judgement.subject().id()))
         .distinct()
         .sorted()
         .toList();
@@ -40,32 +40,34 @@ public final class RuleTraceText {
                 Locale.ROOT,
                 "%s on %s, in %s: ",
                 rule,
-                UntrustedText.line(judgement.subject().id()),
-                UntrustedText.line(judgement.environment().name())));
+                UntrustedTextEscaper.line(judgement.subject().id()),
+                UntrustedTextEscaper.line(judgement.environment().name())));
         outcome(judgement.outcome(), out);
       }
     }
     return out.toString();
   }
 
-  private static boolean isAbout(Subject subject, String id) {
+  private static boolean isAbout(RuleSubject subject, String id) {
     return subject.id().equals(id)
-        || (subject instanceof Link link && (link.source().equals(id) || link.target().equals(id)))
-        || (subject instanceof Channel channel && channel.broker().id().equals(id));
+        || (subject instanceof DependencyLink link
+            && (link.source().equals(id) || link.target().equals(id)))
+        || (subject instanceof MessageChannel channel && channel.broker().id().equals(id));
   }
 
-  private static void outcome(Outcome outcome, StringBuilder out) {
+  private static void outcome(RuleOutcome outcome, StringBuilder out) {
     String said =
         outcome.match(
-            holds -> "did not fire, because " + UntrustedText.line(holds.because()),
+            holds -> "did not fire, because " + UntrustedTextEscaper.line(holds.because()),
             violated ->
                 violated.severity().word()
                     + "\n  "
-                    + UntrustedText.line(violated.what())
+                    + UntrustedTextEscaper.line(violated.what())
                     + "\n  "
-                    + UntrustedText.line(violated.because()),
+                    + UntrustedTextEscaper.line(violated.because()),
             undecided -> "could not be judged",
-            notApplicable -> "does not apply: " + UntrustedText.line(notApplicable.because()));
+            notApplicable ->
+                "does not apply: " + UntrustedTextEscaper.line(notApplicable.because()));
     out.append(said).append('\n');
     List<SupportingFact> grounds =
         outcome.match(
@@ -75,17 +77,18 @@ public final class RuleTraceText {
             notApplicable -> List.<SupportingFact>of());
     for (SupportingFact ground : grounds) {
       String at = ground.origin().place().map(place -> place + "  ").orElse("");
-      out.append("  " + UntrustedText.line(at + ground.text()))
-          .append("  (" + UntrustedText.line(ground.origin().label()) + ")\n");
+      out.append("  " + UntrustedTextEscaper.line(at + ground.text()))
+          .append("  (" + UntrustedTextEscaper.line(ground.origin().label()) + ")\n");
     }
-    if (outcome instanceof Outcome.Undecided undecided) {
+    if (outcome instanceof RuleOutcome.Undecided undecided) {
       undecided
           .missing()
           .forEach(
               gap ->
                   out.append("  not known: ")
-                      .append(gap.attribute().name() + " of " + UntrustedText.line(gap.owner()))
-                      .append(" (" + UntrustedText.line(gap.why()) + ")\n"));
+                      .append(
+                          gap.attribute().name() + " of " + UntrustedTextEscaper.line(gap.owner()))
+                      .append(" (" + UntrustedTextEscaper.line(gap.why()) + ")\n"));
     }
   }
 }

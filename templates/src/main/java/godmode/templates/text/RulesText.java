@@ -19,7 +19,7 @@ public final class RulesText {
 
   /** The text: of each rule its name and checklist item, what it flags, and what it reads. */
   public static String of(List<Rule> rules, ReportRequest request) throws IOException {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     for (Rule rule : rules) {
       RuleMetadata card = Rules.metadata(rule);
       page.labelled(page.ink()::strong, Rules.name(rule), ITEM, card.item().id());

@@ -1,14 +1,14 @@
 package godmode.templates.text;
 
 import godmode.core.design.DecisionOrigin;
-import godmode.core.design.Declarations;
+import godmode.core.design.DeclaredValues;
 import godmode.core.report.ReportRequest;
-import godmode.core.requirement.ConsistencyClaim;
+import godmode.core.requirement.ConsistencyRequirement;
 import godmode.core.requirement.Requirement;
 import godmode.core.review.Review;
 import godmode.core.review.Verdict;
-import godmode.templates.Headline;
-import godmode.templates.UntrustedText;
+import godmode.templates.ReviewHeadline;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,20 +33,20 @@ public final class SessionSummary {
 
   /** The block. */
   public static String of(Review review, ReportRequest request) {
-    Headline head = Headline.of(review);
+    ReviewHeadline head = ReviewHeadline.of(review);
     String operations =
         head.operations() == 0
             ? ""
             : " (" + ValueFormat.count(head.operations(), "operation") + " documented)";
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     page.paragraph(0, "DISTRIBUTED SYSTEM: " + head.system());
     line(page, "Topology", head.topology(), "Nodes", head.nodes());
     String pacelc = isSaid(head.pacelc()) ? " | PACELC: " + head.pacelc() : "";
     page.paragraph(0, "CAP choice: " + choice(head.cap()) + pacelc);
     String level =
-        ConsistencyClaim.of(review)
-            .filter(unused -> !head.consistency().equals(Headline.CONTRADICTION))
-            .map(ConsistencyClaim::phrase)
+        ConsistencyRequirement.of(review)
+            .filter(unused -> !head.consistency().equals(ReviewHeadline.CONTRADICTION))
+            .map(ConsistencyRequirement::phrase)
             .orElse(head.consistency());
     page.paragraph(0, "Consistency: " + level + operations);
     line(page, "Consensus", head.consensus(), "Quorum", head.quorum());
@@ -76,7 +76,7 @@ public final class SessionSummary {
   }
 
   /** The fields of the summary that rest on a proposal which was accepted as it was. */
-  private static List<String> proposals(Declarations declared) {
+  private static List<String> proposals(DeclaredValues declared) {
     return FIELDS.stream()
         .filter(
             field ->
@@ -89,7 +89,7 @@ public final class SessionSummary {
         .toList();
   }
 
-  private static void line(TextPage page, String label, String value, String after) {
+  private static void line(WrappingTextBuilder page, String label, String value, String after) {
     if (isSaid(value)) {
       page.paragraph(0, label + ": " + value + after);
     }
@@ -97,7 +97,7 @@ public final class SessionSummary {
 
   /** Two values on one line; what nobody decided, or what does not apply, is left out. */
   private static void line(
-      TextPage page, String first, String value, String second, String otherValue) {
+      WrappingTextBuilder page, String first, String value, String second, String otherValue) {
     List<String> said = new ArrayList<>();
     if (isSaid(value)) {
       said.add(first + ": " + value);
@@ -111,7 +111,7 @@ public final class SessionSummary {
   }
 
   private static boolean isSaid(String value) {
-    return !value.equals(Headline.NOT_DECIDED) && !value.equals(Headline.NONE);
+    return !value.equals(ReviewHeadline.NOT_DECIDED) && !value.equals(ReviewHeadline.NONE);
   }
 
   /**
@@ -121,9 +121,9 @@ public final class SessionSummary {
    * @param dry whether the files would be written, and are not
    */
   public static String next(Review review, ReportRequest request, boolean dry) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     page.paragraph(0, dry ? "Files that would be written:" : "Files written:");
-    request.artifacts().forEach(path -> page.line("  " + UntrustedText.line(path)));
+    request.artifacts().forEach(path -> page.line("  " + UntrustedTextEscaper.line(path)));
     if (!dry) {
       List<String> folders =
           request.artifacts().stream()
@@ -149,7 +149,7 @@ public final class SessionSummary {
   }
 
   private static String choice(String cap) {
-    return cap.equals(Headline.NONE) ? "not applicable (no replicas)" : cap;
+    return cap.equals(ReviewHeadline.NONE) ? "not applicable (no replicas)" : cap;
   }
 
   /** Each folder once, with the number of its files. */
@@ -165,7 +165,7 @@ public final class SessionSummary {
 
   /** The words of the verdict in its color. */
   static String painted(Review review, TextColors ink) {
-    String words = UntrustedText.line(review.verdictWords());
+    String words = UntrustedTextEscaper.line(review.verdictWords());
     if (review.isDefective()) {
       return ink.bad(words);
     }
@@ -181,25 +181,25 @@ public final class SessionSummary {
    * decided or does not apply is left out, and so is a verdict that is not final.
    */
   public static String commitMessage(Review review) {
-    Headline head = Headline.of(review);
+    ReviewHeadline head = ReviewHeadline.of(review);
     String decided =
         Stream.of(
-                ConsistencyClaim.of(review)
+                ConsistencyRequirement.of(review)
                         .filter(it -> it.status() == Requirement.Status.MET)
                         .isPresent()
                     ? head.consistency()
-                    : Headline.NONE,
+                    : ReviewHeadline.NONE,
                 head.consensus(),
                 shards(head.shards()),
-                review.verdict() == Verdict.SOUND ? head.verdict() : Headline.NONE)
+                review.verdict() == Verdict.SOUND ? head.verdict() : ReviewHeadline.NONE)
             .filter(SessionSummary::isSaid)
             .collect(Collectors.joining(", "));
-    return UntrustedText.line(
+    return UntrustedTextEscaper.line(
         "distributed: " + head.system() + (decided.isEmpty() ? "" : " -- " + decided));
   }
 
   private static String shards(String n) {
-    if (n.equals(Headline.NONE)) {
+    if (n.equals(ReviewHeadline.NONE)) {
       return n;
     }
     return n + (n.equals("1") ? " shard" : " shards");

@@ -18,15 +18,15 @@ public final class SimulationReportText {
   private static final String BARS = " ▁▂▃▄▅▆▇█";
   private static final int NAME_COLUMNS = 32;
 
-  private final TextPage page;
+  private final WrappingTextBuilder page;
 
-  private SimulationReportText(TextPage page) {
+  private SimulationReportText(WrappingTextBuilder page) {
     this.page = page;
   }
 
   /** The summary of all runs. */
   public static String summary(SimulationReport report, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     SimulationReportText text = new SimulationReportText(page);
     text.heading(report);
     report.first().ifPresent(text::failure);
@@ -36,7 +36,7 @@ public final class SimulationReportText {
 
   /** What happened in one run, line by line. */
   public static String timeline(SimulationReport report, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     SimulationReportText text = new SimulationReportText(page);
     text.heading(report);
     text.lines(report.timeline());
@@ -128,11 +128,11 @@ public final class SimulationReportText {
       return;
     }
     page.line(
-        TextPage.cell("", NAME_COLUMNS)
+        WrappingTextBuilder.cell("", NAME_COLUMNS)
             + String.format(Locale.ROOT, "%10s %10s %10s %10s", "p10", "p50", "p90", "most"));
     for (Distribution one : report.distributions()) {
       page.line(
-          TextPage.cell(one.name(), NAME_COLUMNS)
+          WrappingTextBuilder.cell(one.name(), NAME_COLUMNS)
               + right(one.p10(), one)
               + " "
               + right(one.p50(), one)
@@ -175,12 +175,12 @@ public final class SimulationReportText {
     page.line(String.format(Locale.ROOT, "%12s", "ms"));
     for (Event one : timeline.happenings()) {
       page.item(
-          TextPage.Paint.NONE,
+          WrappingTextBuilder.Paint.NONE,
           String.format(Locale.ROOT, "%12s", DurationFormat.moment(one.at())),
           14,
           one.kind() == Kind.VIOLATION
               ? page.ink()::bad
-              : one.kind() == Kind.FAULT ? page.ink()::warn : TextPage.Paint.NONE,
+              : one.kind() == Kind.FAULT ? page.ink()::warn : WrappingTextBuilder.Paint.NONE,
           told(timeline, one));
     }
   }

@@ -2,8 +2,8 @@ package godmode.templates.text;
 
 import godmode.core.evidence.UnreadInput;
 import godmode.core.report.ReportRequest;
-import godmode.core.requirement.Phrases;
 import godmode.core.requirement.ReviewedStore;
+import godmode.core.requirement.SharedPhrases;
 import godmode.core.review.Review;
 import godmode.templates.StoreDescription;
 import godmode.templates.ValueFormat;
@@ -20,7 +20,7 @@ public final class StoreOverviewText {
   private StoreOverviewText() {}
 
   public static String of(Review review, ReportRequest request) {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     List<ReviewedStore> stores =
         ReviewedStore.all(review.designs()).stream()
             .sorted(Comparator.comparing(it -> !it.isInScope()))
@@ -32,11 +32,11 @@ public final class StoreOverviewText {
       StoreDescription it = new StoreDescription(review, store);
       String members = store.analysis().members().value().map(Object::toString).orElse("?");
       String start = line(name, product, store.id(), it.shortProduct(), members, "");
-      page.line(start + users(store, it, page.columns() - TextPage.width(start)));
+      page.line(start + users(store, it, page.columns() - WrappingTextBuilder.width(start)));
     }
     if (stores.size() > STORES_SHOWN) {
       List<String> rest = stores.stream().skip(STORES_SHOWN).map(ReviewedStore::id).toList();
-      page.paragraph(2, "and " + Phrases.some(rest, 8));
+      page.paragraph(2, "and " + SharedPhrases.some(rest, 8));
     }
     if (stores.isEmpty()) {
       page.paragraph(2, "No store was found.");
@@ -48,16 +48,18 @@ public final class StoreOverviewText {
   private static int width(
       List<ReviewedStore> stores, Function<ReviewedStore, String> text, int max) {
     return Math.min(
-        max, Math.max(7, stores.stream().map(text).mapToInt(TextPage::width).max().orElse(0)));
+        max,
+        Math.max(
+            7, stores.stream().map(text).mapToInt(WrappingTextBuilder::width).max().orElse(0)));
   }
 
   private static String line(int name, int product, String... cells) {
     return "  "
-        + TextPage.cell(cells[0], name)
+        + WrappingTextBuilder.cell(cells[0], name)
         + "  "
-        + TextPage.cell(cells[1], product)
+        + WrappingTextBuilder.cell(cells[1], product)
         + "  "
-        + TextPage.cell(cells[2], 7)
+        + WrappingTextBuilder.cell(cells[2], 7)
         + "  "
         + cells[3];
   }
@@ -70,16 +72,16 @@ public final class StoreOverviewText {
     for (int shown = users.size(); shown > 0; shown--) {
       String more = shown == users.size() ? "" : " +" + (users.size() - shown);
       String text = note + String.join(", ", users.subList(0, shown)) + more;
-      if (TextPage.width(text) <= room) {
+      if (WrappingTextBuilder.width(text) <= room) {
         return text;
       }
     }
-    return TextPage.cell(
+    return WrappingTextBuilder.cell(
         note + (users.isEmpty() ? "-" : ValueFormat.count(users.size(), "service")),
         Math.max(1, room));
   }
 
-  private static void unread(List<UnreadInput> unread, TextPage page) {
+  private static void unread(List<UnreadInput> unread, WrappingTextBuilder page) {
     if (unread.isEmpty()) {
       return;
     }
@@ -89,8 +91,11 @@ public final class StoreOverviewText {
             : "";
     page.blank().painted(page.ink()::warn, "  Could not be read" + more + ":");
     for (UnreadInput it : unread.subList(0, Math.min(UNREAD_SHOWN, unread.size()))) {
-      String place = "  " + TextPage.tail(it.at().toString(), page.columns() / 3) + "  ";
-      page.line(place + TextPage.cell(it.why(), page.columns() - TextPage.width(place)));
+      String place = "  " + WrappingTextBuilder.tail(it.at().toString(), page.columns() / 3) + "  ";
+      page.line(
+          place
+              + WrappingTextBuilder.cell(
+                  it.why(), page.columns() - WrappingTextBuilder.width(place)));
     }
   }
 }

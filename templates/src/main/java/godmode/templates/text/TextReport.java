@@ -1,18 +1,18 @@
 package godmode.templates.text;
 
 import com.google.auto.service.AutoService;
-import godmode.core.report.DesignPart;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReportWriter;
-import godmode.core.review.Notice;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.Review;
+import godmode.core.review.RunNotice;
 import godmode.core.review.Verdict;
-import godmode.templates.PartView;
 import godmode.templates.Recommendations;
 import godmode.templates.RequirementRow;
+import godmode.templates.SectionView;
 import godmode.templates.ValueFormat;
 import godmode.templates.failures.ChangeRow;
-import godmode.templates.failures.Conclusion;
+import godmode.templates.failures.SummaryLines;
 import java.io.IOException;
 import java.util.List;
 
@@ -26,7 +26,7 @@ public final class TextReport implements ReportWriter {
 
   @Override
   public void write(Review all, ReportRequest request, Appendable out) throws IOException {
-    TextPage page = TextPage.of(request);
+    WrappingTextBuilder page = WrappingTextBuilder.of(request);
     ChangesText.print(all, request, page);
     // Known and hidden findings are only counted; those about changes were just printed.
     Review review =
@@ -41,7 +41,7 @@ public final class TextReport implements ReportWriter {
       whole(review, request, page);
     }
     String gap = "";
-    for (DesignPart part : request.parts()) {
+    for (ReviewSection part : request.parts()) {
       page.append(gap);
       part(part, review, request, page);
       gap = "\n";
@@ -50,16 +50,16 @@ public final class TextReport implements ReportWriter {
       page.blank().append(SessionSummary.of(review, request)).blank();
     }
     hidden(all, request, page);
-    boolean validated = request.asksFor(DesignPart.VALIDATE);
+    boolean validated = request.asksFor(ReviewSection.VALIDATE);
     if (validated || request.isWhole()) {
       FixText.count(review, request, page);
     }
     if (request.isWhole() || (validated && request.explained())) {
-      ClosingLine.afterSummary(all, request, page);
+      VerdictLine.afterSummary(all, request, page);
     } else if (validated) {
-      ClosingLine.print(all, request, page);
+      VerdictLine.print(all, request, page);
     } else if (request.isFailuresOnly()) {
-      ClosingLine.afterFailures(all, request, page);
+      VerdictLine.afterFailures(all, request, page);
     } else if (!request.isTopologyOnly()) {
       request
           .exit()
@@ -70,31 +70,34 @@ public final class TextReport implements ReportWriter {
   }
 
   /** After an interview: the worst findings and the summary. */
-  private static void afterInterview(Review review, ReportRequest request, TextPage page) {
-    if (request.asksFor(DesignPart.TOPOLOGY)) {
+  private static void afterInterview(
+      Review review, ReportRequest request, WrappingTextBuilder page) {
+    if (request.asksFor(ReviewSection.TOPOLOGY)) {
       TopologyText.print(review, request, page);
       page.blank();
     }
-    SessionResult.print(review, request, page);
+    InterviewResultText.print(review, request, page);
   }
 
-  private static void part(DesignPart part, Review review, ReportRequest request, TextPage page) {
+  private static void part(
+      ReviewSection part, Review review, ReportRequest request, WrappingTextBuilder page) {
     switch (part) {
       case TOPOLOGY -> TopologyText.print(review, request, page);
       case FAILURES -> failures(review, request, page);
       case VALIDATE -> validated(review, request, page);
       case CAP, CONSENSUS, LOCK, SHARD, CONSISTENCY, LEADER, PARTITION ->
-          PartText.print(PartView.of(part, review), review, request, page);
+          SectionText.print(SectionView.of(part, review), review, request, page);
     }
   }
 
-  private static void hidden(Review review, ReportRequest request, TextPage page) {
+  private static void hidden(Review review, ReportRequest request, WrappingTextBuilder page) {
     if (!request.isTopologyOnly()) {
-      Conclusion.hidden(review, request).ifPresent(it -> page.paragraph(page.ink()::faint, 0, it));
+      SummaryLines.hidden(review, request)
+          .ifPresent(it -> page.paragraph(page.ink()::faint, 0, it));
     }
   }
 
-  private static void failures(Review review, ReportRequest request, TextPage page) {
+  private static void failures(Review review, ReportRequest request, WrappingTextBuilder page) {
     FailuresText.print(review, request, page);
     if (request.isFailuresOnly() && !review.topology().unread().isEmpty()) {
       page.paragraph(
@@ -104,7 +107,7 @@ public final class TextReport implements ReportWriter {
     }
   }
 
-  private static void whole(Review review, ReportRequest request, TextPage page) {
+  private static void whole(Review review, ReportRequest request, WrappingTextBuilder page) {
     RequirementText.print(RequirementRow.of(review), page);
     TopologyText.print(review, request, page);
     page.blank();
@@ -117,7 +120,7 @@ public final class TextReport implements ReportWriter {
     page.blank().append(SessionSummary.of(review, request)).blank();
   }
 
-  private static void validated(Review review, ReportRequest request, TextPage page) {
+  private static void validated(Review review, ReportRequest request, WrappingTextBuilder page) {
     ReadFilesText.brief(review, request, page);
     if (request.explained()) {
       page.blank();
@@ -132,7 +135,7 @@ public final class TextReport implements ReportWriter {
   }
 
   /** Findings; with their reasons also the checklist, open decisions, and what was undecided. */
-  private static void judged(Review review, ReportRequest request, TextPage page) {
+  private static void judged(Review review, ReportRequest request, WrappingTextBuilder page) {
     FindingText.print(review.findings(), request, page);
     if (request.explained()) {
       page.append(review.findings().isEmpty() ? "" : "\n");
@@ -151,7 +154,7 @@ public final class TextReport implements ReportWriter {
     }
   }
 
-  private static void notice(Notice notice, TextPage page) {
+  private static void notice(RunNotice notice, WrappingTextBuilder page) {
     page.blank().item(notice.defect() ? "defect" : "note", 8, notice.text());
   }
 }

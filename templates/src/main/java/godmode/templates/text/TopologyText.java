@@ -9,7 +9,7 @@ import godmode.templates.ValueFormat;
 final class TopologyText {
   private TopologyText() {}
 
-  static void print(Review review, ReportRequest request, TextPage page) {
+  static void print(Review review, ReportRequest request, WrappingTextBuilder page) {
     Topology topology = review.topology();
     page.heading(
         review.system() + ": " + ValueFormat.count(topology.components().size(), "component"));

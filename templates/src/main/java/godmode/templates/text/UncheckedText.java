@@ -20,7 +20,7 @@ final class UncheckedText {
   private UncheckedText() {}
 
   /** The first of them. */
-  static void brief(List<UncheckedPart> gaps, TextPage page) {
+  static void brief(List<UncheckedPart> gaps, WrappingTextBuilder page) {
     List<List<UncheckedPart>> groups = groups(gaps);
     List<List<UncheckedPart>> shown =
         groups.subList(0, groups.size() > SHOWN + 1 ? SHOWN : groups.size());
@@ -32,11 +32,11 @@ final class UncheckedText {
   }
 
   /** All of them. */
-  static void print(List<UncheckedPart> gaps, TextPage page) {
+  static void print(List<UncheckedPart> gaps, WrappingTextBuilder page) {
     print(gaps.size(), groups(gaps), page);
   }
 
-  private static void print(int count, List<List<UncheckedPart>> groups, TextPage page) {
+  private static void print(int count, List<List<UncheckedPart>> groups, WrappingTextBuilder page) {
     if (!groups.isEmpty()) {
       page.heading("Not checked (" + count + ")");
       groups.forEach(alike -> page.item("", 4, parts(alike) + ": " + alike.get(0).reason()));

@@ -1,7 +1,7 @@
 package godmode.templates.text;
 
 import godmode.core.review.MissingFact;
-import godmode.core.review.UndecidedRow;
+import godmode.core.review.UndecidedRuleResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,9 +21,9 @@ final class UndecidedText {
 
   private UndecidedText() {}
 
-  static void print(List<UndecidedRow> undecided, TextPage page) {
+  static void print(List<UndecidedRuleResult> undecided, WrappingTextBuilder page) {
     Map<String, Map<String, List<String>>> rules = new LinkedHashMap<>();
-    for (UndecidedRow row : undecided) {
+    for (UndecidedRuleResult row : undecided) {
       String gaps =
           row.missing().stream()
               .filter(missing -> !missing.attribute().isDecision())

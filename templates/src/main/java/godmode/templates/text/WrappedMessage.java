@@ -18,6 +18,6 @@ public final class WrappedMessage {
    * @param columns of the terminal
    */
   public static String beside(String label, int column, String text, int columns) {
-    return new TextPage(TextStyle.PLAIN, columns).item(label, column, text).toString();
+    return new WrappingTextBuilder(TextStyle.PLAIN, columns).item(label, column, text).toString();
   }
 }

@@ -1,13 +1,13 @@
 package godmode.templates.xml;
 
 import com.google.auto.service.AutoService;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReportWriter;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
 import godmode.templates.FindingLocation;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /** The new findings as Checkstyle writes its own: by file, then by line. */
 @AutoService(ReportWriter.class)
 public final class CheckstyleReport implements ReportWriter {
-  private record Located(Place at, Finding finding) {}
+  private record Located(SourceLocation at, Finding finding) {}
 
   @Override
   public String format() {
@@ -28,14 +28,14 @@ public final class CheckstyleReport implements ReportWriter {
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
     SortedMap<String, List<Located>> files = new TreeMap<>();
     for (Finding finding : request.gate().fresh(review.findings())) {
-      Place at = FindingLocation.of(finding, review);
+      SourceLocation at = FindingLocation.of(finding, review);
       files.computeIfAbsent(at.file(), unused -> new ArrayList<>()).add(new Located(at, finding));
     }
     XmlWriter xml = new XmlWriter();
     xml.open("checkstyle", "version", "4.3");
     files.forEach(
         (file, located) -> {
-          xml.open("file", "name", UntrustedText.line(file));
+          xml.open("file", "name", UntrustedTextEscaper.line(file));
           located.sort((a, b) -> a.at().compareTo(b.at()));
           located.forEach(one -> error(xml, one));
           xml.close();
@@ -55,7 +55,9 @@ public final class CheckstyleReport implements ReportWriter {
         "severity",
         finding.severity().word(),
         "message",
-        UntrustedText.line(finding.what()) + ". Fix: " + UntrustedText.line(finding.fix()),
+        UntrustedTextEscaper.line(finding.what())
+            + ". Fix: "
+            + UntrustedTextEscaper.line(finding.fix()),
         "source",
         "godmode." + finding.rule());
   }

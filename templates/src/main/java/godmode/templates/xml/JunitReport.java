@@ -8,7 +8,7 @@ import godmode.core.review.ChecklistRow;
 import godmode.core.review.Finding;
 import godmode.core.review.MergeGate;
 import godmode.core.review.Review;
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,7 +35,7 @@ public final class JunitReport implements ReportWriter {
     xml.open(
         "testsuites",
         "name",
-        "godmode " + UntrustedText.line(review.system()),
+        "godmode " + UntrustedTextEscaper.line(review.system()),
         "tests",
         sum(suites.stream().mapToLong(Suite::cases).sum()),
         "failures",
@@ -103,7 +103,7 @@ public final class JunitReport implements ReportWriter {
       skipped(
           xml,
           accepted.finding(),
-          "accepted: " + UntrustedText.line(accepted.acceptance().because()));
+          "accepted: " + UntrustedTextEscaper.line(accepted.acceptance().because()));
     }
     xml.close();
   }
@@ -115,7 +115,10 @@ public final class JunitReport implements ReportWriter {
       return;
     }
     xml.open("testcase", attributes);
-    xml.empty("skipped", "message", row.status().word() + ": " + UntrustedText.line(row.because()));
+    xml.empty(
+        "skipped",
+        "message",
+        row.status().word() + ": " + UntrustedTextEscaper.line(row.because()));
     xml.close();
   }
 
@@ -167,6 +170,6 @@ public final class JunitReport implements ReportWriter {
   }
 
   private static String line(String text) {
-    return UntrustedText.line(text);
+    return UntrustedTextEscaper.line(text);
   }
 }

@@ -1,6 +1,6 @@
 package godmode.templates.xml;
 
-import godmode.templates.UntrustedText;
+import godmode.templates.UntrustedTextEscaper;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
@@ -56,7 +56,7 @@ final class XmlWriter {
   private static String escaped(String text) {
     StringBuilder escaped = new StringBuilder(text.length() + 16);
     for (String line : text.split("\n", -1)) {
-      UntrustedText.line(line).codePoints().forEach(c -> append(escaped, c));
+      UntrustedTextEscaper.line(line).codePoints().forEach(c -> append(escaped, c));
       escaped.append('\n');
     }
     escaped.setLength(escaped.length() - 1);

@@ -2,7 +2,7 @@ package godmode.templates.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Finding;
 import godmode.core.review.OpenDecision;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Risks and open points: each stands in one document. */
 class ConcernsTest {
-  private static String written(Review review, DesignPart... parts) {
+  private static String written(Review review, ReviewSection... parts) {
     return Documents.of(
             review, new DocumentRequest("docs", List.of(parts), Set.of()), path -> Optional.empty())
         .stream()
@@ -48,7 +48,7 @@ class ConcernsTest {
 
   @Test
   void a_document_that_stands_alone_lists_its_own() {
-    String text = written(Shop.review(), DesignPart.CAP);
+    String text = written(Shop.review(), ReviewSection.CAP);
 
     assertThat(text).contains("Raise R to 2, or W to 3.").doesNotContain("even-membership");
     assertThat(text).doesNotContain("partition-plan.detection");

@@ -2,7 +2,7 @@ package godmode.templates.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.report.DesignPart;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.Review;
 import godmode.templates.Golden;
 import godmode.templates.Hostile;
@@ -19,7 +19,11 @@ class DocumentsTest {
   private static final DocumentRequest EVERYTHING =
       new DocumentRequest(
           Documents.FOLDER,
-          List.of(DesignPart.LEADER, DesignPart.CAP, DesignPart.PARTITION, DesignPart.SHARD),
+          List.of(
+              ReviewSection.LEADER,
+              ReviewSection.CAP,
+              ReviewSection.PARTITION,
+              ReviewSection.SHARD),
           Set.of(OptionalDocument.values()));
 
   private static List<Document> all(Review review) {
@@ -32,7 +36,7 @@ class DocumentsTest {
         .toList();
   }
 
-  private static List<String> written(List<DesignPart> parts, OptionalDocument... extras) {
+  private static List<String> written(List<ReviewSection> parts, OptionalDocument... extras) {
     return paths(
         Documents.of(
             Shop.review(),
@@ -56,17 +60,17 @@ class DocumentsTest {
 
   @Test
   void a_part_is_its_own_document() {
-    assertThat(written(List.of(DesignPart.CAP))).containsExactly("shop-cap-analysis.md");
-    assertThat(written(List.of(DesignPart.PARTITION, DesignPart.SHARD)))
+    assertThat(written(List.of(ReviewSection.CAP))).containsExactly("shop-cap-analysis.md");
+    assertThat(written(List.of(ReviewSection.PARTITION, ReviewSection.SHARD)))
         .containsExactly("shop-partition-plan.md", "shop-sharding.md");
   }
 
   @Test
   void decisions_and_experiments_are_written_on_request() {
-    assertThat(written(List.of(DesignPart.CAP), OptionalDocument.DECISIONS))
+    assertThat(written(List.of(ReviewSection.CAP), OptionalDocument.DECISIONS))
         .containsExactly(
             "shop-cap-analysis.md", "decisions/shop-cap-orders.md", "decisions/shop-sharding.md");
-    assertThat(written(List.of(DesignPart.CAP), OptionalDocument.EXPERIMENTS))
+    assertThat(written(List.of(ReviewSection.CAP), OptionalDocument.EXPERIMENTS))
         .containsExactly("shop-cap-analysis.md", "shop-check.sh", "shop-chaos.sh");
   }
 
@@ -98,7 +102,7 @@ class DocumentsTest {
     List<Document> written =
         Documents.of(
             Shop.review(),
-            new DocumentRequest(Documents.FOLDER, List.of(DesignPart.CAP), Set.of()),
+            new DocumentRequest(Documents.FOLDER, List.of(ReviewSection.CAP), Set.of()),
             path -> Optional.ofNullable(present.get(path)));
 
     assertThat(paths(written))

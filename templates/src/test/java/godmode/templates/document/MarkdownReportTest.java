@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.evidence.Environment;
 import godmode.core.fact.Confidence;
-import godmode.core.report.DesignPart;
 import godmode.core.report.ReportRequest;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
@@ -37,7 +37,7 @@ class MarkdownReportTest {
 
   @Test
   void of_a_part_it_holds_its_items_only() throws IOException {
-    ReportRequest request = ReportRequest.WHOLE.forParts(List.of(DesignPart.CONSENSUS));
+    ReportRequest request = ReportRequest.WHOLE.forParts(List.of(ReviewSection.CONSENSUS));
     assertThat(print(Shop.review(), request))
         .contains("<b>warning</b> kafka has 4 members")
         .doesNotContain("disjoint-quorums", "Checklist", "open decision");

@@ -8,8 +8,8 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import godmode.core.report.DesignPart;
 import godmode.core.report.ReportRequest;
+import godmode.core.report.ReviewSection;
 import godmode.core.review.Review;
 import godmode.templates.Golden;
 import godmode.templates.Hostile;
@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 
 class JsonReportTest {
   private static final ReportRequest TOPOLOGY =
-      ReportRequest.WHOLE.forParts(List.of(DesignPart.TOPOLOGY));
+      ReportRequest.WHOLE.forParts(List.of(ReviewSection.TOPOLOGY));
   private static final ReportRequest VALIDATE =
-      ReportRequest.WHOLE.forParts(List.of(DesignPart.VALIDATE));
+      ReportRequest.WHOLE.forParts(List.of(ReviewSection.VALIDATE));
 
   @Test
   void topology_alone_is_the_topology_document() throws IOException {
@@ -44,15 +44,15 @@ class JsonReportTest {
 
   @Test
   void several_parts_hold_what_was_asked_for() throws IOException {
-    assertThat(topFields(List.of(DesignPart.TOPOLOGY, DesignPart.VALIDATE)))
+    assertThat(topFields(List.of(ReviewSection.TOPOLOGY, ReviewSection.VALIDATE)))
         .contains("  \"topology\": {")
         .doesNotContain("  \"design\": {");
-    assertThat(topFields(List.of(DesignPart.CAP)))
+    assertThat(topFields(List.of(ReviewSection.CAP)))
         .contains("  \"design\": {")
         .doesNotContain("  \"topology\": {");
   }
 
-  private static List<String> topFields(List<DesignPart> parts) throws IOException {
+  private static List<String> topFields(List<ReviewSection> parts) throws IOException {
     return print(Shop.review(), ReportRequest.WHOLE.forParts(parts)).lines().toList();
   }
 

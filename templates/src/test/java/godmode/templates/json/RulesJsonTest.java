@@ -8,13 +8,13 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import godmode.core.design.Design;
-import godmode.core.design.Guard;
+import godmode.core.design.MutualExclusionGuard;
 import godmode.core.fact.Attributes;
 import godmode.core.review.ChecklistItem;
-import godmode.core.review.Outcome;
-import godmode.core.review.Premises;
+import godmode.core.review.ConsultedFacts;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +33,10 @@ class RulesJsonTest {
       formerly = "idle-lock")
   static final class AimlessLock implements Rule.OfGuard {
     @Override
-    public Outcome judge(Guard lock, Design design) {
-      return Premises.judge(
+    public RuleOutcome judge(MutualExclusionGuard lock, Design design) {
+      return ConsultedFacts.judge(
           given ->
-              Outcome.holds(
+              RuleOutcome.holds(
                   "%s is a %s",
                   given.require(lock.fact(Attributes.PURPOSE)),
                   given.require(lock.fact(Attributes.MECHANISM))));

@@ -13,11 +13,11 @@ import godmode.core.review.ChecklistItem;
 import godmode.core.review.Counterexample;
 import godmode.core.review.Finding;
 import godmode.core.review.MergeGate;
-import godmode.core.review.Outcome;
 import godmode.core.review.PreviousFindings;
 import godmode.core.review.Review;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
 import godmode.templates.Golden;
 import godmode.templates.Hostile;
@@ -44,8 +44,8 @@ class SarifReportTest {
       sources = {"a book", "https://etcd.io/docs/v3.6/faq/"})
   static final class EvenMembership implements Rule.OfDesign {
     @Override
-    public Outcome judge(Design design) {
-      return Outcome.holds("never asked");
+    public RuleOutcome judge(Design design) {
+      return RuleOutcome.holds("never asked");
     }
   }
 

@@ -12,11 +12,11 @@ import godmode.core.report.ReportRequest;
 import godmode.core.review.Counterexample;
 import godmode.core.review.Counterexample.Step;
 import godmode.core.review.CounterexampleFinder.Limit;
-import godmode.core.review.ModelRun;
-import godmode.core.review.SearchResult;
+import godmode.core.review.CounterexampleSearchResult;
+import godmode.core.review.ModelCheckRun;
 import godmode.templates.Hostile;
 import godmode.templates.ReplayCommands;
-import godmode.templates.text.SimulationText;
+import godmode.templates.text.ModelCheckText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /** What one model showed, as text and as JSON. */
 class SimulationReportsTest {
-  private static final SearchResult FOUND =
-      new SearchResult.Found(
+  private static final CounterexampleSearchResult FOUND =
+      new CounterexampleSearchResult.Found(
           new Counterexample(
               "No write is lost.",
               List.of(
@@ -38,13 +38,13 @@ class SimulationReportsTest {
               1234,
               "0.1"));
 
-  private static ModelRun of(SearchResult end, String subject, Environment in) {
-    return new ModelRun("shop", "lost-write", subject, in, end);
+  private static ModelCheckRun of(CounterexampleSearchResult end, String subject, Environment in) {
+    return new ModelCheckRun("shop", "lost-write", subject, in, end);
   }
 
-  private static String text(SearchResult end) {
-    ModelRun simulation = of(end, "db", Environment.DEFAULT);
-    return SimulationText.of(
+  private static String text(CounterexampleSearchResult end) {
+    ModelCheckRun simulation = of(end, "db", Environment.DEFAULT);
+    return ModelCheckText.of(
         simulation, ReplayCommands.command(simulation, Map.of(), Map.of()), ReportRequest.WHOLE);
   }
 
@@ -70,7 +70,7 @@ class SimulationReportsTest {
   void what_holds_says_within_which_bounds() {
     assertThat(
             text(
-                new SearchResult.Exhausted(
+                new CounterexampleSearchResult.Exhausted(
                     "No write is lost.", List.of("1 write"), 7, List.of("a disk was lost"))))
         .isEqualTo(
             """
@@ -99,20 +99,23 @@ class SimulationReportsTest {
         .contains("Not decided: the limit of memory was reached, after 100 states;");
   }
 
-  private static SearchResult spent(Limit limit) {
-    return new SearchResult.BudgetSpent("No write is lost.", List.of("1 write"), 100, 9, limit);
+  private static CounterexampleSearchResult spent(Limit limit) {
+    return new CounterexampleSearchResult.BudgetSpent(
+        "No write is lost.", List.of("1 write"), 100, 9, limit);
   }
 
   @Test
   void a_claim_about_what_never_happens_is_called_empty() {
     assertThat(
-            text(new SearchResult.Exhausted("No write is lost.", List.of("1 write"), 7, List.of())))
+            text(
+                new CounterexampleSearchResult.Exhausted(
+                    "No write is lost.", List.of("1 write"), 7, List.of())))
         .contains("nothing of what the claim is about happens in any of them");
   }
 
   @Test
   void the_command_names_what_was_tried_and_is_safe_to_paste() {
-    ModelRun odd = of(FOUND, "o'db; rm", Environment.PRODUCTION);
+    ModelCheckRun odd = of(FOUND, "o'db; rm", Environment.PRODUCTION);
 
     assertThat(ReplayCommands.command(odd, Map.of("members", "3"), Map.of("a.b", "c d")))
         .isEqualTo(
@@ -122,17 +125,17 @@ class SimulationReportsTest {
 
   @Test
   void the_document_is_valid_by_the_published_schema() throws IOException {
-    for (SearchResult end :
+    for (CounterexampleSearchResult end :
         List.of(
             FOUND,
-            new SearchResult.Exhausted("c", List.of("b"), 7, List.of("r")),
-            new SearchResult.BudgetSpent("c", List.of("b"), 7, 3, Limit.MEMORY),
-            new SearchResult.NotModelled("no number"))) {
+            new CounterexampleSearchResult.Exhausted("c", List.of("b"), 7, List.of("r")),
+            new CounterexampleSearchResult.BudgetSpent("c", List.of("b"), 7, 3, Limit.MEMORY),
+            new CounterexampleSearchResult.NotModelled("no number"))) {
       for (String name : Hostile.NAMES) {
-        assertThat(errors(SimulationJson.of(of(end, name, Environment.DEFAULT)))).isEmpty();
+        assertThat(errors(ModelCheckJson.of(of(end, name, Environment.DEFAULT)))).isEmpty();
       }
     }
-    assertThat(errors(SimulationJson.of(of(FOUND, "db", Environment.DEFAULT)).replace("0.1", "x")))
+    assertThat(errors(ModelCheckJson.of(of(FOUND, "db", Environment.DEFAULT)).replace("0.1", "x")))
         .isNotEmpty();
   }
 

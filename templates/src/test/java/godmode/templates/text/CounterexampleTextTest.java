@@ -15,7 +15,7 @@ class CounterexampleTextTest {
     for (int i = 1; i <= steps; i++) {
       all.add(new Step("node-" + i, "does thing " + i, "", change, false));
     }
-    TextPage page = new TextPage(TextStyle.PLAIN, columns);
+    WrappingTextBuilder page = new WrappingTextBuilder(TextStyle.PLAIN, columns);
     CounterexampleText.print(
         new Counterexample("claim", all, "it is gone.", List.of(), 9, "0"), "  how", 9, page);
     return page.toString();

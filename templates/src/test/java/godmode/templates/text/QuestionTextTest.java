@@ -2,9 +2,9 @@ package godmode.templates.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.fact.Directness;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ReportRequest;
 import godmode.core.review.SupportingFact;
 import godmode.interview.AnswerChoices;
@@ -121,6 +121,7 @@ class QuestionTextTest {
   private static SupportingFact seen(String text, int line) {
     return new SupportingFact(
         text,
-        new Origin.Detected(new Place("compose.yaml", line, 3), "compose", Directness.STATED));
+        new FactOrigin.Detected(
+            new SourceLocation("compose.yaml", line, 3), "compose", InferenceLevel.STATED));
   }
 }

@@ -6,14 +6,14 @@ import godmode.core.evidence.Environment;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Confidence;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Origin;
-import godmode.core.fact.Place;
-import godmode.core.report.DesignPart;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.core.report.ExitReason;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReportWriter;
 import godmode.core.report.ReportWriters;
+import godmode.core.report.ReviewSection;
 import godmode.core.report.SourceLines;
 import godmode.core.report.TextStyle;
 import godmode.core.review.ChecklistItem;
@@ -22,7 +22,7 @@ import godmode.core.review.MissingFact;
 import godmode.core.review.Review;
 import godmode.core.review.Severity;
 import godmode.core.review.SupportingFact;
-import godmode.core.review.UndecidedRow;
+import godmode.core.review.UndecidedRuleResult;
 import godmode.templates.Golden;
 import godmode.templates.Hostile;
 import godmode.templates.Shop;
@@ -61,7 +61,7 @@ class TextReportTest {
         print(
             Shop.review(),
             REQUEST
-                .forParts(List.of(DesignPart.VALIDATE))
+                .forParts(List.of(ReviewSection.VALIDATE))
                 .ending(new ExitReason(1, "there are findings", true))));
   }
 
@@ -70,15 +70,15 @@ class TextReportTest {
     Golden.matches("shop.parts.txt", print(Shop.review(), REQUEST.forParts(parts())));
   }
 
-  private static List<DesignPart> parts() {
+  private static List<ReviewSection> parts() {
     return List.of(
-        DesignPart.CAP,
-        DesignPart.CONSENSUS,
-        DesignPart.LOCK,
-        DesignPart.SHARD,
-        DesignPart.CONSISTENCY,
-        DesignPart.LEADER,
-        DesignPart.PARTITION);
+        ReviewSection.CAP,
+        ReviewSection.CONSENSUS,
+        ReviewSection.LOCK,
+        ReviewSection.SHARD,
+        ReviewSection.CONSISTENCY,
+        ReviewSection.LEADER,
+        ReviewSection.PARTITION);
   }
 
   @Test
@@ -101,7 +101,7 @@ class TextReportTest {
                       + print(Shop.review(), REQUEST.explaining(true).wide(columns)))
                   .lines()
                   .filter(line -> !line.startsWith("  distributed: "))
-                  .filter(line -> TextPage.width(line) > columns))
+                  .filter(line -> WrappingTextBuilder.width(line) > columns))
           .as("%d columns", columns)
           .isEmpty();
     }
@@ -109,8 +109,8 @@ class TextReportTest {
 
   @Test
   void headlines_of_one_rule_stand_together() {
-    TextPage page = new TextPage(TextStyle.PLAIN, 80);
-    BriefText.print(
+    WrappingTextBuilder page = new WrappingTextBuilder(TextStyle.PLAIN, 80);
+    CompilerStyleFindingsText.print(
         List.of(
             alone("carts-db", Severity.WARNING, 4),
             alone("orders-db", Severity.WARNING, 9),
@@ -136,8 +136,8 @@ class TextReportTest {
 
   private static String fix(String fix) {
     Finding db = alone("db", Severity.WARNING, 4);
-    TextPage page = new TextPage(TextStyle.PLAIN, 80);
-    BriefText.print(
+    WrappingTextBuilder page = new WrappingTextBuilder(TextStyle.PLAIN, 80);
+    CompilerStyleFindingsText.print(
         List.of(
             new Finding(
                 db.rule(),
@@ -159,7 +159,7 @@ class TextReportTest {
 
   @Test
   void findings_that_say_the_same_of_several_subjects_are_read_once() {
-    TextPage page = new TextPage(TextStyle.PLAIN, 80);
+    WrappingTextBuilder page = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     FindingText.print(
         List.of(
             alone("carts-db", Severity.WARNING, 4),
@@ -196,7 +196,7 @@ class TextReportTest {
 
   @Test
   void why_is_told_once() {
-    TextPage page = new TextPage(TextStyle.PLAIN, 80);
+    WrappingTextBuilder page = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     FindingText.print(
         List.of(alone("db", Severity.WARNING, 4), alone("cache", Severity.INFO, 9)),
         SourceLines.NONE,
@@ -209,7 +209,7 @@ class TextReportTest {
 
   @Test
   void a_large_group_shows_six_and_names_the_others() {
-    TextPage page = new TextPage(TextStyle.PLAIN, 80);
+    WrappingTextBuilder page = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     List<Finding> stores =
         IntStream.rangeClosed(1, 22)
             .mapToObj(n -> alone("ts-store-" + n + "-db", Severity.WARNING, n))
@@ -230,18 +230,18 @@ class TextReportTest {
       assertThat(page.toString()).contains(store.subject());
     }
 
-    TextPage seven = new TextPage(TextStyle.PLAIN, 80);
+    WrappingTextBuilder seven = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     FindingText.print(stores.subList(0, 7), SourceLines.NONE, seven);
     assertThat(seven.toString()).contains("ts-store-7-db has 1 member").doesNotContain("more");
   }
 
   @Test
   void a_finding_with_many_places_shows_six_and_counts_the_others() {
-    TextPage page = new TextPage(TextStyle.PLAIN, 80);
+    WrappingTextBuilder page = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     List<SupportingFact> grounds =
         IntStream.rangeClosed(1, 9)
-            .mapToObj(n -> new Place("k8s/" + n + ".yaml", n, 3))
-            .map(at -> new Origin.Detected(at, "kubernetes", Directness.STATED))
+            .mapToObj(n -> new SourceLocation("k8s/" + n + ".yaml", n, 3))
+            .map(at -> new FactOrigin.Detected(at, "kubernetes", InferenceLevel.STATED))
             .map(origin -> new SupportingFact("members = 1", origin))
             .toList();
     Finding one =
@@ -274,7 +274,7 @@ class TextReportTest {
 
   @Test
   void what_many_subjects_lack_is_told_once() {
-    List<UndecidedRow> rows = new ArrayList<>();
+    List<UndecidedRuleResult> rows = new ArrayList<>();
     for (int n = 1; n <= 9; n++) {
       rows.add(lacking("db-" + n, Attributes.PERSISTENT, "no file shows a volume"));
     }
@@ -282,7 +282,7 @@ class TextReportTest {
       rows.add(lacking("db", Attributes.MEMBERS, "reason " + n));
     }
     rows.add(lacking("db", Attributes.READS, "nobody said"));
-    TextPage page = new TextPage(TextStyle.PLAIN, 80);
+    WrappingTextBuilder page = new WrappingTextBuilder(TextStyle.PLAIN, 80);
 
     UndecidedText.print(rows, page);
 
@@ -297,8 +297,8 @@ class TextReportTest {
             """);
   }
 
-  private static UndecidedRow lacking(String subject, Attribute<?> attribute, String why) {
-    return new UndecidedRow(
+  private static UndecidedRuleResult lacking(String subject, Attribute<?> attribute, String why) {
+    return new UndecidedRuleResult(
         "volatile-store",
         subject,
         List.of(Environment.DEFAULT),
@@ -319,8 +319,9 @@ class TextReportTest {
   }
 
   private static Finding alone(String store, Severity severity, int line) {
-    Origin origin =
-        new Origin.Detected(new Place("compose.yaml", line, 3), "compose", Directness.STATED);
+    FactOrigin origin =
+        new FactOrigin.Detected(
+            new SourceLocation("compose.yaml", line, 3), "compose", InferenceLevel.STATED);
     return new Finding(
         "single-copy",
         ChecklistItem.REPLICATION_TOPOLOGY,
@@ -338,8 +339,8 @@ class TextReportTest {
 
   @Test
   void two_detectors_that_say_the_same_of_one_place_share_a_line() {
-    TextPage page = new TextPage(TextStyle.PLAIN, 80);
-    Place at = new Place("compose.yaml", 56, 3);
+    WrappingTextBuilder page = new WrappingTextBuilder(TextStyle.PLAIN, 80);
+    SourceLocation at = new SourceLocation("compose.yaml", 56, 3);
     Finding twice =
         new Finding(
             "shared-database",
@@ -354,9 +355,9 @@ class TextReportTest {
             List.of(Environment.DEFAULT),
             List.of(
                 new SupportingFact(
-                    "database = shop", new Origin.Detected(at, "a", Directness.STATED)),
+                    "database = shop", new FactOrigin.Detected(at, "a", InferenceLevel.STATED)),
                 new SupportingFact(
-                    "database = shop", new Origin.Detected(at, "b", Directness.STATED))),
+                    "database = shop", new FactOrigin.Detected(at, "b", InferenceLevel.STATED))),
             "f");
 
     FindingText.print(List.of(twice), SourceLines.NONE, page);

@@ -2,11 +2,11 @@ package godmode.detectors.app.clients;
 
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
-import godmode.core.evidence.Platform;
 import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.detectors.app.modules.ContainersBuiltFromModule;
+import godmode.detectors.app.modules.DeployedModuleSettings;
 import godmode.detectors.app.modules.Module;
-import godmode.detectors.app.modules.ModuleDeployments;
-import godmode.detectors.app.modules.ModulePrograms;
 import godmode.detectors.app.modules.Modules;
 import godmode.formats.ParsedRepository;
 import godmode.formats.RepositoryPath;
@@ -27,7 +27,7 @@ final class ApplicationFolders {
 
   private final Set<String> folders = new TreeSet<>();
   private final Modules modules;
-  private final ModulePrograms programs;
+  private final ContainersBuiltFromModule programs;
 
   /**
    * An application as the subject of claims.
@@ -38,8 +38,8 @@ final class ApplicationFolders {
 
   ApplicationFolders(ParsedRepository units, Modules modules) {
     this.modules = modules;
-    this.programs = ModulePrograms.of(units);
-    folders.addAll(ModuleDeployments.of(units, modules).folders());
+    this.programs = ContainersBuiltFromModule.of(units);
+    folders.addAll(DeployedModuleSettings.of(units, modules).folders());
     modules.startable().forEach(module -> folders.add(module.folder()));
   }
 
@@ -53,14 +53,14 @@ final class ApplicationFolders {
       return referring.get().stream().map(Module::id).map(ApplicationFolders::module).toList();
     }
     Optional<String> folder = around(file);
-    List<ModulePrograms.Program> built = programs.running(file, folder);
+    List<ContainersBuiltFromModule.Program> built = programs.running(file, folder);
     return built.isEmpty()
         ? folder.map(Module::id).map(ApplicationFolders::module).stream().toList()
         : built.stream().map(this::owner).distinct().toList();
   }
 
   /** A container that is a module is identified by the module in every Compose file. */
-  private Owner owner(ModulePrograms.Program program) {
+  private Owner owner(ContainersBuiltFromModule.Program program) {
     return program
         .folder()
         .filter(modules::isStartable)
@@ -75,7 +75,7 @@ final class ApplicationFolders {
 
   /** The owner for a module id. */
   static Owner module(String id) {
-    return new Owner(id, new Evidence.Source(id, Platform.APPLICATION, Environment.DEFAULT));
+    return new Owner(id, new Evidence.Source(id, SourceFileKind.APPLICATION, Environment.DEFAULT));
   }
 
   /** Whether a file runs in production, judged by its path. */

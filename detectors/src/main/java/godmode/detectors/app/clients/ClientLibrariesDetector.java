@@ -2,16 +2,16 @@ package godmode.detectors.app.clients;
 
 import com.google.auto.service.AutoService;
 import godmode.core.catalog.ConnectionSide;
-import godmode.core.catalog.Ecosystem;
 import godmode.core.catalog.FingerprintMatch;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.PackageEcosystem;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.detectors.app.modules.Modules;
 import godmode.formats.ParsedRepository;
@@ -66,7 +66,7 @@ public final class ClientLibrariesDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     Modules modules = Modules.of(units);
     ApplicationFolders folders = new ApplicationFolders(units, modules);
     Map<ApplicationFolders.Owner, Application> applications = new LinkedHashMap<>();
@@ -104,8 +104,8 @@ public final class ClientLibrariesDetector implements Detector {
 
   /** A file that imports the client of a technology. */
   private record Use(Technology technology, SourceFile file, int line) {
-    Place at() {
-      return new Place(file.path(), line, 1);
+    SourceLocation at() {
+      return new SourceLocation(file.path(), line, 1);
     }
 
     String text() {
@@ -139,7 +139,10 @@ public final class ClientLibrariesDetector implements Detector {
             for (ConnectionKind kind : kinds(use.technology(), clients)) {
               Use shown =
                   clients.stream()
-                      .filter(it -> BrokerUse.kinds(it.technology(), it.text()).contains(kind))
+                      .filter(
+                          it ->
+                              PublishOrConsumeClassifier.kinds(it.technology(), it.text())
+                                  .contains(kind))
                       .findFirst()
                       .orElse(use);
               out.inferred(
@@ -156,13 +159,13 @@ public final class ClientLibrariesDetector implements Detector {
           first.values().stream()
               .filter(it -> it.technology().type() == ComponentType.BROKER)
               .count();
-      return BrokerUse.directions(
+      return PublishOrConsumeClassifier.directions(
           clients.stream().map(Use::text).toList(),
           brokers > 1 ? List.of() : sources.stream().flatMap(it -> it.text().stream()).toList());
     }
   }
 
-  private static List<Use> uses(SourceFile file, Set<String> dependencies, Technologies known) {
+  private static List<Use> uses(SourceFile file, Set<String> dependencies, TechnologyLookup known) {
     List<Use> found = new ArrayList<>();
     for (ImportScanner.Import one : ImportScanner.of(file, dependencies)) {
       technology(one, dependencies, known)
@@ -172,7 +175,7 @@ public final class ClientLibrariesDetector implements Detector {
   }
 
   /** Prisma bundles its drivers; its schema names the database. */
-  private static Optional<Use> prisma(SourceFile schema, Technologies known) {
+  private static Optional<Use> prisma(SourceFile schema, TechnologyLookup known) {
     List<String> lines = schema.text().orElse("").lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       Matcher provider = PROVIDER.matcher(lines.get(i));
@@ -219,7 +222,7 @@ public final class ClientLibrariesDetector implements Detector {
   }
 
   private static Optional<Technology> technology(
-      ImportScanner.Import written, Set<String> dependencies, Technologies known) {
+      ImportScanner.Import written, Set<String> dependencies, TechnologyLookup known) {
     if (RELATIONAL.matcher(written.name()).matches()) {
       return driver(written.ecosystem(), dependencies, known);
     }
@@ -230,7 +233,7 @@ public final class ClientLibrariesDetector implements Detector {
     return matches.stream()
         .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
         .map(FingerprintMatch::technology)
-        .filter(found -> BrokerUse.isShared(found) || isServer(found, written))
+        .filter(found -> PublishOrConsumeClassifier.isShared(found) || isServer(found, written))
         .filter(found -> !EMBEDDED.contains(found.id()))
         .findFirst();
   }
@@ -246,7 +249,7 @@ public final class ClientLibrariesDetector implements Detector {
 
   /** The only relational database with a driver; empty if an embedded one may be used. */
   private static Optional<Technology> driver(
-      Ecosystem ecosystem, Set<String> dependencies, Technologies known) {
+      PackageEcosystem ecosystem, Set<String> dependencies, TechnologyLookup known) {
     Map<String, Technology> found = new TreeMap<>();
     for (String coordinate : dependencies) {
       known.byDependency(ecosystem, coordinate).stream()

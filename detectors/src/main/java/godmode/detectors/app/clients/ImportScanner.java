@@ -1,6 +1,6 @@
 package godmode.detectors.app.clients;
 
-import godmode.core.catalog.Ecosystem;
+import godmode.core.catalog.PackageEcosystem;
 import godmode.core.evidence.SourceFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,32 +22,34 @@ final class ImportScanner {
    *
    * @param hint a file without this text has no imports
    */
-  private record Language(Ecosystem ecosystem, Pattern pattern, String hint) {
-    Language(Ecosystem ecosystem, String pattern, String hint) {
+  private record Language(PackageEcosystem ecosystem, Pattern pattern, String hint) {
+    Language(PackageEcosystem ecosystem, String pattern, String hint) {
       this(ecosystem, Pattern.compile(pattern), hint);
     }
   }
 
   private static final Language JAVA =
-      new Language(Ecosystem.MAVEN, "^import\\s+(?:static\\s+)?([\\w.]+).*", "import");
+      new Language(PackageEcosystem.MAVEN, "^import\\s+(?:static\\s+)?([\\w.]+).*", "import");
   private static final Language SCRIPT =
       new Language(
-          Ecosystem.NPM,
+          PackageEcosystem.NPM,
           "^[^/*]*(?:\\brequire\\(|\\bfrom\\s|\\bimport[\\s(])\\s*[\"'`]((?:@[\\w.-]+/)?[\\w.-]+)[^\"'`]*[\"'`].*",
           "");
   private static final Language PYTHON =
-      new Language(Ecosystem.PYPI, "^\\s*(?:import|from)\\s+(\\w+(?:\\s*,\\s*\\w+)*).*", "import");
+      new Language(
+          PackageEcosystem.PYPI, "^\\s*(?:import|from)\\s+(\\w+(?:\\s*,\\s*\\w+)*).*", "import");
   private static final Language GO =
       new Language(
-          Ecosystem.GO,
+          PackageEcosystem.GO,
           "^\\s*(?:import\\s+)?(?:[\\w.]+\\s+)?\"([\\w.-]+\\.[\\w./-]+)\"$",
           "import");
   private static final Language RUBY =
-      new Language(Ecosystem.GEM, "^\\s*require\\s+[\"']([\\w-]+)[\"'/].*", "require");
+      new Language(PackageEcosystem.GEM, "^\\s*require\\s+[\"']([\\w-]+)[\"'/].*", "require");
   private static final Language RUST =
-      new Language(Ecosystem.CARGO, "^\\s*(?:pub\\s+)?use\\s+(?:::)?(\\w+).*", "use");
+      new Language(PackageEcosystem.CARGO, "^\\s*(?:pub\\s+)?use\\s+(?:::)?(\\w+).*", "use");
   private static final Language SHARP =
-      new Language(Ecosystem.NUGET, "^\\s*(?:global\\s+)?using\\s+([\\w.]+)\\s*;.*", "using");
+      new Language(
+          PackageEcosystem.NUGET, "^\\s*(?:global\\s+)?using\\s+([\\w.]+)\\s*;.*", "using");
 
   private static final Map<String, Language> BY_EXTENSION =
       Map.ofEntries(
@@ -68,8 +70,12 @@ final class ImportScanner {
   static final List<String> EXTENSIONS = List.copyOf(BY_EXTENSION.keySet());
 
   /** Ecosystems whose import names differ from package names: {@code psycopg2-binary}. */
-  private static final Set<Ecosystem> RENAMED =
-      Set.of(Ecosystem.PYPI, Ecosystem.CARGO, Ecosystem.NUGET, Ecosystem.GEM);
+  private static final Set<PackageEcosystem> RENAMED =
+      Set.of(
+          PackageEcosystem.PYPI,
+          PackageEcosystem.CARGO,
+          PackageEcosystem.NUGET,
+          PackageEcosystem.GEM);
 
   /** NestJS loads the client library of a transport by itself. */
   private static final Pattern TRANSPORT =
@@ -85,9 +91,9 @@ final class ImportScanner {
    *
    * @param name the package name; on the JVM, the import as written
    */
-  record Import(Ecosystem ecosystem, String name, int line) {
+  record Import(PackageEcosystem ecosystem, String name, int line) {
     boolean isJava() {
-      return ecosystem == Ecosystem.MAVEN;
+      return ecosystem == PackageEcosystem.MAVEN;
     }
   }
 
@@ -112,7 +118,8 @@ final class ImportScanner {
       number++;
       Matcher transport = TRANSPORT.matcher(line);
       if (language.equals(SCRIPT) && line.length() <= LINE_MAX && transport.find()) {
-        found.add(new Import(Ecosystem.NPM, CLIENTS.getOrDefault(transport.group(1), ""), number));
+        found.add(
+            new Import(PackageEcosystem.NPM, CLIENTS.getOrDefault(transport.group(1), ""), number));
       }
       Matcher written = language.pattern().matcher(line);
       if (line.length() <= LINE_MAX && written.matches()) {
@@ -136,7 +143,8 @@ final class ImportScanner {
     return file.name().endsWith(".go") || file.name().endsWith(".cs");
   }
 
-  private static List<String> names(Ecosystem ecosystem, String written, Set<String> declared) {
+  private static List<String> names(
+      PackageEcosystem ecosystem, String written, Set<String> declared) {
     if (!RENAMED.contains(ecosystem)) {
       return List.of(written);
     }
@@ -148,7 +156,7 @@ final class ImportScanner {
         .filter(name -> isNamed(name, folded))
         .map(
             name ->
-                ecosystem == Ecosystem.PYPI
+                ecosystem == PackageEcosystem.PYPI
                     ? name.replace('_', '-').toLowerCase(Locale.ROOT)
                     : name)
         .toList();

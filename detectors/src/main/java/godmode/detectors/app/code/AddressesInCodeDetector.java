@@ -3,24 +3,24 @@ package godmode.detectors.app.code;
 import com.google.auto.service.AutoService;
 import godmode.core.catalog.ConnectionSide;
 import godmode.core.catalog.FingerprintMatch;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.EvidenceSink;
-import godmode.core.evidence.Platform;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.detectors.app.address.Address;
 import godmode.detectors.app.address.AddressParser;
 import godmode.detectors.app.address.ConnectionKinds;
-import godmode.detectors.app.modules.KnownNames;
+import godmode.detectors.app.modules.ContainersBuiltFromModule;
+import godmode.detectors.app.modules.DeployedModuleSettings;
 import godmode.detectors.app.modules.Module;
-import godmode.detectors.app.modules.ModuleDeployments;
-import godmode.detectors.app.modules.ModulePrograms;
+import godmode.detectors.app.modules.ModuleAndServiceNames;
 import godmode.detectors.app.modules.Modules;
 import godmode.formats.ParsedRepository;
 import java.util.ArrayList;
@@ -108,20 +108,20 @@ public final class AddressesInCodeDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     Modules modules = Modules.of(units);
-    KnownNames names = KnownNames.of(units, modules);
-    ModuleDeployments deployments = ModuleDeployments.of(units, modules);
+    ModuleAndServiceNames names = ModuleAndServiceNames.of(units, modules);
+    DeployedModuleSettings deployments = DeployedModuleSettings.of(units, modules);
     Set<String> folders = new TreeSet<>(deployments.folders());
     modules.startable().forEach(module -> folders.add(module.folder()));
     Map<String, Reader> readers = new TreeMap<>();
     for (String folder : folders) {
       String id = Module.id(folder);
       EvidenceSink.Scoped out =
-          sink.of(id(), new Evidence.Source(id, Platform.APPLICATION, Environment.DEFAULT));
+          sink.of(id(), new Evidence.Source(id, SourceFileKind.APPLICATION, Environment.DEFAULT));
       readers.put(folder, new Reader(id, names, deployments.variables(id), known, out));
     }
-    ModulePrograms programs = ModulePrograms.of(units);
+    ContainersBuiltFromModule programs = ContainersBuiltFromModule.of(units);
     for (SourceFile file : units.files().ending(SOURCES)) {
       Optional<String> folder = around(file.folder(), folders);
       boolean runs = !NOT_RUN.matcher(inside(file.path(), folder.orElse(""))).matches();
@@ -134,8 +134,8 @@ public final class AddressesInCodeDetector implements Detector {
             .flatMap(module -> Stream.ofNullable(readers.get(module.folder())))
             .forEach(reader -> reader.files.add(file));
       } else {
-        List<ModulePrograms.Program> built = programs.running(file, folder);
-        for (ModulePrograms.Program program : built) {
+        List<ContainersBuiltFromModule.Program> built = programs.running(file, folder);
+        for (ContainersBuiltFromModule.Program program : built) {
           readers
               .computeIfAbsent(
                   "service " + program.name(),
@@ -180,19 +180,19 @@ public final class AddressesInCodeDetector implements Detector {
   /** Reads the sources of one application. */
   private static final class Reader {
     private final String owner;
-    private final KnownNames names;
+    private final ModuleAndServiceNames names;
     private final Set<String> variables;
-    private final Technologies known;
+    private final TechnologyLookup known;
     private final EvidenceSink.Scoped out;
     private final Set<String> once = new HashSet<>();
     private final List<SourceFile> files = new ArrayList<>();
-    private final AddressConstants constants = new AddressConstants(files);
+    private final UnusedAddressConstants constants = new UnusedAddressConstants(files);
 
     Reader(
         String owner,
-        KnownNames names,
+        ModuleAndServiceNames names,
         Set<String> variables,
-        Technologies known,
+        TechnologyLookup known,
         EvidenceSink.Scoped out) {
       this.owner = owner;
       this.names = names;
@@ -303,7 +303,7 @@ public final class AddressesInCodeDetector implements Detector {
             technology
                 .map(Technology::id)
                 .orElse(address.scheme().startsWith("http") ? "http" : "");
-        Place at = line.at(start);
+        SourceLocation at = line.at(start);
         boolean isCalled =
             kind == ConnectionKind.CALL && !once.contains("call of " + host) && line.calls(start);
         if (!once.contains(host) && constants.isUnused(line, start)) {

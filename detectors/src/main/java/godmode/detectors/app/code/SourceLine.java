@@ -1,6 +1,6 @@
 package godmode.detectors.app.code;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,8 +33,8 @@ record SourceLine(String path, int number, String source, List<String> lines) {
   }
 
   /** The place of a column that is counted from 0. */
-  Place at(int start) {
-    return new Place(path, number, start + 1);
+  SourceLocation at(int start) {
+    return new SourceLocation(path, number, start + 1);
   }
 
   /** Whether an HTTP client gets the address at this column, directly or through a variable. */

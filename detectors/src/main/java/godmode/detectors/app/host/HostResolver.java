@@ -8,9 +8,9 @@ import godmode.formats.ParsedRepository;
  * @param ports the ports that Compose publishes on the developer's machine
  * @param hosts the public host names that the repository serves
  */
-public record HostResolver(PublishedPorts ports, ServedHosts hosts) {
+public record HostResolver(PublishedPorts ports, IngressHostNames hosts) {
   /** The resolver for all Compose files and manifests. */
   public static HostResolver of(ParsedRepository units) {
-    return new HostResolver(PublishedPorts.of(units), ServedHosts.of(units));
+    return new HostResolver(PublishedPorts.of(units), IngressHostNames.of(units));
   }
 }

@@ -1,7 +1,7 @@
 package godmode.detectors.app.host;
 
 import godmode.core.evidence.Environment;
-import godmode.detectors.app.modules.KnownNames;
+import godmode.detectors.app.modules.ModuleAndServiceNames;
 import godmode.detectors.app.modules.Modules;
 import godmode.formats.ParsedRepository;
 import godmode.formats.compose.ComposePort;
@@ -56,7 +56,7 @@ public final class PublishedPorts {
 
   private static PublishedPorts find(ParsedRepository units) {
     Modules modules = Modules.of(units);
-    KnownNames names = KnownNames.of(units, modules);
+    ModuleAndServiceNames names = ModuleAndServiceNames.of(units, modules);
     PublishedPorts ports = new PublishedPorts();
     for (ComposeProject project : units.of(ComposeProject.class)) {
       Environment environment = Environment.named(project.environment());

@@ -5,7 +5,7 @@ import godmode.code.program.JavaSource;
 import godmode.code.program.SourceLoader;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.FormatReader;
 import godmode.formats.ParallelExecutor;
 import godmode.formats.ProblemSink;
@@ -49,7 +49,7 @@ public final class JavaSourceReader implements FormatReader<JavaSource> {
         path ->
             problems.accept(
                 new ReadProblem(
-                    Place.startOf(path),
+                    SourceLocation.startOf(path),
                     "invalid Java, file skipped; its connections are unknown")));
   }
 

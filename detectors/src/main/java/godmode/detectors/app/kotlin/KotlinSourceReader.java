@@ -3,7 +3,7 @@ package godmode.detectors.app.kotlin;
 import com.google.auto.service.AutoService;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.app.java.JavaSourceReader;
 import godmode.formats.FormatReader;
 import godmode.formats.ProblemSink;
@@ -46,7 +46,7 @@ public final class KotlinSourceReader implements FormatReader<KotlinSource> {
       String folder = Optional.ofNullable(path.group(1)).orElse("");
       String text = JavaSourceReader.isModule(folder) ? file.text().orElse("") : "";
       if (!text.isEmpty() && text.length() <= LENGTH_MAX) {
-        found.add(new KotlinSource(KotlinScan.of(folder, file.path(), text)));
+        found.add(new KotlinSource(KotlinScanner.of(folder, file.path(), text)));
         modules.computeIfAbsent(folder, unused -> new ArrayList<>()).add(file.path());
       }
     }
@@ -54,7 +54,7 @@ public final class KotlinSourceReader implements FormatReader<KotlinSource> {
         (folder, files) ->
             problems.accept(
                 new ReadProblem(
-                    Place.startOf(files.get(0)),
+                    SourceLocation.startOf(files.get(0)),
                     String.format(
                         Locale.ROOT,
                         "%d Kotlin file%s of %s scanned only, for annotations, calls and"

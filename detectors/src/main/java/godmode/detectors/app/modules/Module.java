@@ -1,7 +1,7 @@
 package godmode.detectors.app.modules;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.build.ApplicationAnnotation;
 import godmode.formats.build.BuildModule;
 import godmode.formats.build.Dependency;
@@ -95,7 +95,7 @@ public record Module(
   }
 
   /** Where the repository shows that it can be started; empty for libraries, parents and tests. */
-  Optional<Place> startable() {
+  Optional<SourceLocation> startable() {
     if (isForTests()) {
       return Optional.empty();
     }
@@ -131,7 +131,7 @@ public record Module(
                                             || IMAGE_PLUGINS.contains(plugin.coordinate()))));
   }
 
-  private Optional<Place> startable(BuildModule build) {
+  private Optional<SourceLocation> startable(BuildModule build) {
     return switch (build.tool()) {
       case MAVEN, GRADLE -> startableOnJvm(build);
       case NPM ->
@@ -144,11 +144,11 @@ public record Module(
     };
   }
 
-  private Optional<Place> startableOnJvm(BuildModule build) {
+  private Optional<SourceLocation> startableOnJvm(BuildModule build) {
     if (build.packaging().equals("pom")) {
       return Optional.empty();
     }
-    List<Place> signs = new ArrayList<>();
+    List<SourceLocation> signs = new ArrayList<>();
     annotations.stream()
         .filter(annotation -> MAIN.contains(annotation.name()))
         .findFirst()
@@ -170,9 +170,9 @@ public record Module(
     return signs.stream().findFirst();
   }
 
-  private Optional<Place> image(BuildModule build) {
+  private Optional<SourceLocation> image(BuildModule build) {
     return dockerfile.isPresent() && build.modules().isEmpty()
-        ? Optional.of(Place.startOf(dockerfile.get().path()))
+        ? Optional.of(SourceLocation.startOf(dockerfile.get().path()))
         : Optional.empty();
   }
 }

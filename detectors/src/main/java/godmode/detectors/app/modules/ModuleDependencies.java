@@ -20,7 +20,7 @@ final class ModuleDependencies {
   record Reached(List<Dependency> dependencies, Set<String> folders) {}
 
   private final Map<String, List<BuildModule>> builds;
-  private final BuiltArtifacts<BuildModule> artifacts = new BuiltArtifacts<>();
+  private final RepositoryArtifactIndex<BuildModule> artifacts = new RepositoryArtifactIndex<>();
 
   ModuleDependencies(Map<String, List<BuildModule>> builds) {
     this.builds = builds;

@@ -1,6 +1,6 @@
 package godmode.detectors.app.modules;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ParsedRepository;
 import godmode.formats.build.BuildModule;
 import godmode.formats.build.BuildTool;
@@ -26,7 +26,7 @@ public final class ModuleNames {
    *
    * @param unique whether no other module has it
    */
-  record Name(String text, Place at, boolean unique) {}
+  record Name(String text, SourceLocation at, boolean unique) {}
 
   /** Folder names that do not identify a module. */
   private static final Set<String> STRUCTURE = Set.of("src", "source", "sources", "code", "main");
@@ -39,7 +39,7 @@ public final class ModuleNames {
 
   private static final Pattern SEPARATOR = Pattern.compile("[-_.]");
 
-  private record Written(String text, Place at) {}
+  private record Written(String text, SourceLocation at) {}
 
   private final TreeMap<String, List<Written>> byModule = new TreeMap<>();
   private final TreeMap<String, Set<String>> owners = new TreeMap<>();
@@ -145,7 +145,7 @@ public final class ModuleNames {
         : build.name().substring(build.name().lastIndexOf('/') + 1);
   }
 
-  private void add(Module module, String text, Place at) {
+  private void add(Module module, String text, SourceLocation at) {
     String name = text.strip();
     if (name.isEmpty() || name.contains("$") || name.contains("@")) {
       return;

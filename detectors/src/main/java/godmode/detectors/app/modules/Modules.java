@@ -2,7 +2,7 @@ package godmode.detectors.app.modules;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ParsedRepository;
 import godmode.formats.RepositoryPath;
 import godmode.formats.build.ApplicationAnnotation;
@@ -25,10 +25,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The modules of a repository by folder, and which of them can be started. */
 public final class Modules {
   private final TreeMap<String, Module> byFolder = new TreeMap<>();
-  private final TreeMap<String, Place> startable = new TreeMap<>();
+  private final TreeMap<String, SourceLocation> startable = new TreeMap<>();
 
   /** The folders of modules that cannot be started. */
-  private final BuiltArtifacts<String> libraries = new BuiltArtifacts<>();
+  private final RepositoryArtifactIndex<String> libraries = new RepositoryArtifactIndex<>();
 
   private final Map<String, List<Module>> librariesOf = new ConcurrentHashMap<>();
 
@@ -39,9 +39,9 @@ public final class Modules {
   private final Map<String, Set<String>> parts = new HashMap<>();
 
   private final RepositorySnapshot snapshot;
-  private final CopiedArchives archives;
+  private final ModuleByCopiedArchive archives;
 
-  private Modules(RepositorySnapshot snapshot, CopiedArchives archives) {
+  private Modules(RepositorySnapshot snapshot, ModuleByCopiedArchive archives) {
     this.snapshot = snapshot;
     this.archives = archives;
   }
@@ -61,7 +61,7 @@ public final class Modules {
       annotations.computeIfAbsent(annotation.folder(), unused -> new ArrayList<>()).add(annotation);
     }
     RepositorySnapshot snapshot = units.snapshot();
-    CopiedArchives archives = new CopiedArchives(builds);
+    ModuleByCopiedArchive archives = new ModuleByCopiedArchive(builds);
     Map<String, SourceFile> elsewhere = archives.dockerfiles(snapshot.files());
     Modules modules = new Modules(snapshot, archives);
     ModuleDependencies reactor = new ModuleDependencies(builds);
@@ -80,17 +80,17 @@ public final class Modules {
                       .file(RepositoryPath.join(folder, "Dockerfile"))
                       .or(() -> Optional.ofNullable(elsewhere.get(folder)))));
         });
-    modules.findStartable(new ServerModules(units.files(), builds.keySet()));
+    modules.findStartable(new ModulesThatStartServers(units.files(), builds.keySet()));
     modules.findUsers();
     return modules;
   }
 
-  private void findStartable(ServerModules servers) {
+  private void findStartable(ModulesThatStartServers servers) {
     byFolder.forEach(
         (folder, module) ->
             module
                 .startable()
-                .or(() -> NamedApplications.at(module, snapshot))
+                .or(() -> NamedSpringApplications.at(module, snapshot))
                 .or(() -> servers.at(module))
                 .ifPresent(at -> startable.put(folder, at)));
     Map<String, Set<String>> builtWith = builtWith();
@@ -126,7 +126,7 @@ public final class Modules {
 
   /** The folders of the applications that depend on another application, by its folder. */
   private Map<String, Set<String>> builtWith() {
-    BuiltArtifacts<String> applications = new BuiltArtifacts<>();
+    RepositoryArtifactIndex<String> applications = new RepositoryArtifactIndex<>();
     for (Module module : startable()) {
       module.builds().forEach(build -> applications.add(build, module.folder()));
     }
@@ -255,7 +255,7 @@ public final class Modules {
   }
 
   /** Where the repository shows that a startable module can be started. */
-  Place startOf(Module module) {
+  SourceLocation startOf(Module module) {
     return Optional.ofNullable(startable.get(module.folder())).orElseThrow();
   }
 }

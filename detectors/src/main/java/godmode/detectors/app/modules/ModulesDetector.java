@@ -2,10 +2,10 @@ package godmode.detectors.app.modules;
 
 import com.google.auto.service.AutoService;
 import godmode.core.catalog.ConnectionSide;
-import godmode.core.catalog.Ecosystem;
 import godmode.core.catalog.FingerprintMatch;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.PackageEcosystem;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.CalledAlso;
 import godmode.core.evidence.Claim.ComponentSeen;
 import godmode.core.evidence.Claim.SameAs;
@@ -13,9 +13,9 @@ import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.EvidenceSink;
-import godmode.core.evidence.Platform;
-import godmode.core.evidence.Presence;
-import godmode.core.fact.Place;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.build.ApplicationAnnotation;
@@ -70,19 +70,20 @@ public final class ModulesDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     Modules modules = Modules.of(units);
     ModuleNames names = ModuleNames.of(modules, units);
     Set<String> routing = routing(units);
-    MountedModules.report(units, id(), sink);
+    ModulesMountedIntoContainers.report(units, id(), sink);
     for (Module module : modules.startable()) {
-      if (ModulePrograms.of(units).isSplit(module)) {
+      if (ContainersBuiltFromModule.of(units).isSplit(module)) {
         continue;
       }
       EvidenceSink.Scoped of =
           sink.of(
-              id(), new Evidence.Source(module.id(), Platform.APPLICATION, Environment.DEFAULT));
-      Place at = modules.startOf(module);
+              id(),
+              new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
+      SourceLocation at = modules.startOf(module);
       boolean routes =
           routing.contains(module.folder())
               || names.of(module).stream().anyMatch(name -> EDGE.matcher(name.text()).find());
@@ -99,7 +100,7 @@ public final class ModulesDetector implements Detector {
               module.id(),
               server.isPresent() ? Optional.empty() : Optional.of(ComponentType.SERVICE),
               server.isPresent() ? Optional.empty() : framework,
-              Presence.BUILT),
+              ExistenceEvidenceKind.BUILT),
           at);
       server.ifPresent(found -> found.report(module, of));
       for (ModuleNames.Name name : names.of(module)) {
@@ -126,14 +127,14 @@ public final class ModulesDetector implements Detector {
     return folders;
   }
 
-  private record Server(Technology technology, Place at, boolean stated) {
+  private record Server(Technology technology, SourceLocation at, boolean stated) {
     void report(Module module, EvidenceSink.Scoped sink) {
       ComponentSeen claim =
           new ComponentSeen(
               module.id(),
               Optional.of(technology.type()),
               Optional.of(technology.id()),
-              Presence.BUILT);
+              ExistenceEvidenceKind.BUILT);
       if (stated) {
         sink.stated(claim, at);
       } else {
@@ -142,7 +143,7 @@ public final class ModulesDetector implements Detector {
     }
   }
 
-  private static Optional<Server> server(Module module, Technologies known) {
+  private static Optional<Server> server(Module module, TechnologyLookup known) {
     for (ComponentType type : SERVERS) {
       Optional<Server> found =
           annotated(module, known, type).or(() -> depending(module, known, type));
@@ -153,7 +154,8 @@ public final class ModulesDetector implements Detector {
     return Optional.empty();
   }
 
-  private static Optional<Server> annotated(Module module, Technologies known, ComponentType type) {
+  private static Optional<Server> annotated(
+      Module module, TechnologyLookup known, ComponentType type) {
     for (ApplicationAnnotation annotation : module.annotations()) {
       for (FingerprintMatch match : known.byAnnotation(annotation.name())) {
         if (match.side() == ConnectionSide.SERVER && match.technology().type() == type) {
@@ -165,7 +167,8 @@ public final class ModulesDetector implements Detector {
   }
 
   /** Finds a server by its dependency, unless it needs an annotation that the code lacks. */
-  private static Optional<Server> depending(Module module, Technologies known, ComponentType type) {
+  private static Optional<Server> depending(
+      Module module, TechnologyLookup known, ComponentType type) {
     for (BuildModule build : module.builds()) {
       for (Dependency dependency : build.runtimeDependencies()) {
         for (FingerprintMatch match : byDependency(known, build.tool(), dependency)) {
@@ -184,7 +187,7 @@ public final class ModulesDetector implements Detector {
     return Optional.empty();
   }
 
-  private static Optional<String> framework(Module module, Technologies known) {
+  private static Optional<String> framework(Module module, TechnologyLookup known) {
     for (BuildModule build : module.builds()) {
       for (Dependency dependency : build.runtimeDependencies()) {
         for (FingerprintMatch match : byDependency(known, build.tool(), dependency)) {
@@ -200,21 +203,21 @@ public final class ModulesDetector implements Detector {
   }
 
   private static List<FingerprintMatch> byDependency(
-      Technologies known, BuildTool tool, Dependency dependency) {
+      TechnologyLookup known, BuildTool tool, Dependency dependency) {
     return known.byDependency(ecosystem(tool), dependency.coordinate());
   }
 
   /** The package ecosystem of a build tool. */
-  static Ecosystem ecosystem(BuildTool tool) {
+  static PackageEcosystem ecosystem(BuildTool tool) {
     return switch (tool) {
-      case MAVEN, GRADLE -> Ecosystem.MAVEN;
-      case NPM -> Ecosystem.NPM;
-      case GO -> Ecosystem.GO;
-      case PYTHON -> Ecosystem.PYPI;
-      case DOTNET -> Ecosystem.NUGET;
-      case CARGO -> Ecosystem.CARGO;
-      case BUNDLER -> Ecosystem.GEM;
-      case COMPOSER -> Ecosystem.COMPOSER;
+      case MAVEN, GRADLE -> PackageEcosystem.MAVEN;
+      case NPM -> PackageEcosystem.NPM;
+      case GO -> PackageEcosystem.GO;
+      case PYTHON -> PackageEcosystem.PYPI;
+      case DOTNET -> PackageEcosystem.NUGET;
+      case CARGO -> PackageEcosystem.CARGO;
+      case BUNDLER -> PackageEcosystem.GEM;
+      case COMPOSER -> PackageEcosystem.COMPOSER;
     };
   }
 }

@@ -1,16 +1,16 @@
 package godmode.detectors.app.spring;
 
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ComponentSeen;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.ObservedValue;
-import godmode.core.evidence.Platform;
-import godmode.core.evidence.Presence;
-import godmode.core.fact.Place;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.app.host.HostResolver;
 import godmode.detectors.app.modules.Module;
 import godmode.formats.properties.Property;
@@ -74,18 +74,19 @@ record ApplicationProfile(
    * Whether a setting is in the module's own files, or the module has the dependency that it
    * configures. A config server gives common settings to every application.
    */
-  boolean uses(Place setting, Pattern dependency) {
+  boolean uses(SourceLocation setting, Pattern dependency) {
     return isOwnFile(setting) || module.dependsOn(dependency);
   }
 
   /** Whether a file is the module's own. */
-  boolean isOwnFile(Place place) {
+  boolean isOwnFile(SourceLocation place) {
     return module.folder().isEmpty() || place.file().startsWith(module.folder() + "/");
   }
 
   /** A sink for evidence about this application and environment. */
   EvidenceSink.Scoped sink(String detector, EvidenceSink sink) {
-    return sink.of(detector, new Evidence.Source(module.id(), Platform.APPLICATION, environment));
+    return sink.of(
+        detector, new Evidence.Source(module.id(), SourceFileKind.APPLICATION, environment));
   }
 
   /** Reports a connection to each host of an address. */
@@ -94,7 +95,7 @@ record ApplicationProfile(
       ConnectionString address,
       ConnectionKind kind,
       String protocol,
-      Place at,
+      SourceLocation at,
       ObservedValue<?>... properties) {
     for (String target : targets(address, protocol)) {
       sink.stated(new ConnectionSeen(module.id(), target, kind, protocol, List.of(properties)), at);
@@ -126,11 +127,11 @@ record ApplicationProfile(
   /** Reports an inferred connection to each host of an address, and the host's technology. */
   void inferred(
       EvidenceSink.Scoped sink,
-      Technologies known,
+      TechnologyLookup known,
       String technology,
       ConnectionString address,
       ConnectionKind kind,
-      Place at) {
+      SourceLocation at) {
     runningAt(sink, known, technology, address, at);
     List<String> targets = targets(withDefaultPort(address, known, technology), technology);
     for (String target : targets.isEmpty() ? List.of("tech:" + technology) : targets) {
@@ -141,11 +142,11 @@ record ApplicationProfile(
   /** Like {@link #connect}, and also reports the technology of the hosts. */
   void connectTo(
       EvidenceSink.Scoped sink,
-      Technologies known,
+      TechnologyLookup known,
       String technology,
       ConnectionString address,
       ConnectionKind kind,
-      Place at,
+      SourceLocation at,
       ObservedValue<?>... properties) {
     runningAt(sink, known, technology, address, at);
     connectOrSearch(
@@ -166,7 +167,7 @@ record ApplicationProfile(
 
   /** Adds the technology's default port if the address has none. */
   static ConnectionString withDefaultPort(
-      ConnectionString address, Technologies known, String technology) {
+      ConnectionString address, TechnologyLookup known, String technology) {
     return address.withDefaultPort(
         known.byId(technology).flatMap(found -> found.fingerprints().ports().stream().findFirst()));
   }
@@ -177,7 +178,7 @@ record ApplicationProfile(
       String technology,
       ConnectionString address,
       ConnectionKind kind,
-      Place at,
+      SourceLocation at,
       ObservedValue<?>... properties) {
     connect(sink, address, kind, technology, at, properties);
     if (!address.complete() && address.hosts().isEmpty()) {
@@ -191,10 +192,10 @@ record ApplicationProfile(
   /** Reports the technology of the hosts of an address. */
   void runningAt(
       EvidenceSink.Scoped sink,
-      Technologies known,
+      TechnologyLookup known,
       String technology,
       ConnectionString address,
-      Place at) {
+      SourceLocation at) {
     for (String host : address.hosts()) {
       if (!ConnectionString.isLoopback(host) && around.hosts().service(host, "").isEmpty()) {
         known
@@ -206,7 +207,7 @@ record ApplicationProfile(
                             host,
                             Optional.of(found.type()),
                             Optional.of(found.id()),
-                            Presence.ADDRESSED),
+                            ExistenceEvidenceKind.ADDRESSED),
                         at));
       }
     }

@@ -2,8 +2,8 @@ package godmode.detectors.app.spring;
 
 import godmode.core.evidence.Environment;
 import godmode.detectors.app.host.HostResolver;
+import godmode.detectors.app.modules.DeployedModuleSettings;
 import godmode.detectors.app.modules.Module;
-import godmode.detectors.app.modules.ModuleDeployments;
 import godmode.detectors.app.modules.Modules;
 import godmode.formats.ParsedRepository;
 import godmode.formats.spring.SpringApplication;
@@ -30,7 +30,7 @@ final class ApplicationProfiles {
   private static List<ApplicationProfile> find(ParsedRepository units) {
     Modules modules = Modules.of(units);
     HostResolver around = HostResolver.of(units);
-    ModuleDeployments deployments = ModuleDeployments.of(units, modules);
+    DeployedModuleSettings deployments = DeployedModuleSettings.of(units, modules);
     List<ApplicationProfile> found = new ArrayList<>();
     Map<String, SpringApplication> applications = new HashMap<>();
     units
@@ -51,12 +51,12 @@ final class ApplicationProfiles {
   private static List<ApplicationProfile> of(
       SpringApplication application,
       Module module,
-      ModuleDeployments deployments,
+      DeployedModuleSettings deployments,
       HostResolver around) {
     List<ApplicationProfile> found = new ArrayList<>();
     List<Environment> seen = new ArrayList<>();
     List<String> deployed = new ArrayList<>();
-    for (ModuleDeployments.Deployment deployment : deployments.of(module)) {
+    for (DeployedModuleSettings.Deployment deployment : deployments.of(module)) {
       if (!seen.contains(deployment.environment())) {
         SpringConfiguration view = application.view(deployment.activation());
         found.add(

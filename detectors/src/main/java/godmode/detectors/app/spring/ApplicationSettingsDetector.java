@@ -1,16 +1,16 @@
 package godmode.detectors.app.spring;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.detectors.Detector;
-import godmode.detectors.server.settings.ServerSettings;
+import godmode.detectors.server.settings.ServerSettingsReader;
 import godmode.formats.ParsedRepository;
 import godmode.formats.properties.Property;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,26 +28,27 @@ public final class ApplicationSettingsDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     Optional<Technology> framework = known.byId(FRAMEWORK);
     if (framework.isEmpty()) {
       return;
     }
     for (ApplicationProfile perspective : ApplicationProfiles.of(units)) {
-      List<WrittenSetting> written =
+      List<RawSetting> written =
           perspective.settings().stream().map(ApplicationSettingsDetector::written).toList();
       if (!written.isEmpty()) {
         EvidenceSink.Scoped out = perspective.sink(id(), sink);
         for (ObservedValue<?> said :
-            ServerSettings.described(framework.get(), written, written.get(0).at()).values()) {
+            ServerSettingsReader.described(framework.get(), written, written.get(0).at())
+                .values()) {
           out.stated(new AttributeSeen(perspective.module().id(), said), said.at());
         }
       }
     }
   }
 
-  private static WrittenSetting written(Property property) {
-    return new WrittenSetting(
+  private static RawSetting written(Property property) {
+    return new RawSetting(
         canonical(property.key()), property.value().written(), property.value().place());
   }
 

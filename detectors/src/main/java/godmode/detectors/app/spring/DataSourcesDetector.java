@@ -1,19 +1,19 @@
 package godmode.detectors.app.spring;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.detectors.server.role.ClientFailover;
 import godmode.formats.ParsedRepository;
 import godmode.formats.properties.Property;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,7 @@ public final class DataSourcesDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (ApplicationProfile perspective : ApplicationProfiles.of(units)) {
       EvidenceSink.Scoped of = perspective.sink(id(), sink);
       for (Property setting : perspective.settings()) {
@@ -107,7 +107,7 @@ public final class DataSourcesDetector implements Detector {
   private static void connectionString(
       ApplicationProfile perspective,
       Property setting,
-      Technologies known,
+      TechnologyLookup known,
       EvidenceSink.Scoped of) {
     ConfigNode value = setting.value();
     Optional<Technology> technology =
@@ -157,14 +157,14 @@ public final class DataSourcesDetector implements Detector {
     return said.toArray(ObservedValue<?>[]::new);
   }
 
-  private static ObservedValue<?>[] database(String name, Place at) {
+  private static ObservedValue<?>[] database(String name, SourceLocation at) {
     return name.isEmpty()
         ? new ObservedValue<?>[0]
         : new ObservedValue<?>[] {ObservedValue.stated(Attributes.DATABASE, name, at)};
   }
 
   private static void hosts(
-      ApplicationProfile perspective, HostKey key, Technologies known, EvidenceSink.Scoped of) {
+      ApplicationProfile perspective, HostKey key, TechnologyLookup known, EvidenceSink.Scoped of) {
     List<ConfigNode> hosts = new ArrayList<>(perspective.list(key.key()));
     hosts.removeIf(host -> !perspective.uses(host.place(), key.dependency()));
     if (hosts.isEmpty()) {
@@ -200,7 +200,7 @@ public final class DataSourcesDetector implements Detector {
       String key,
       ConfigNode address,
       ApplicationProfile profile) {
-    List<WrittenSetting> all =
+    List<RawSetting> all =
         profile.settings().stream()
             .map(setting -> written(setting.key(), setting.value()))
             .toList();
@@ -209,7 +209,7 @@ public final class DataSourcesDetector implements Detector {
     return Stream.concat(Stream.of(properties), follows.stream()).toArray(ObservedValue<?>[]::new);
   }
 
-  private static WrittenSetting written(String key, ConfigNode value) {
-    return new WrittenSetting(key, value.written(), value.place());
+  private static RawSetting written(String key, ConfigNode value) {
+    return new RawSetting(key, value.written(), value.place());
   }
 }

@@ -1,7 +1,7 @@
 package godmode.detectors.app.spring;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
@@ -57,7 +57,7 @@ public final class DiscoveryDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (ApplicationProfile perspective : ApplicationProfiles.of(units)) {
       EvidenceSink.Scoped of = perspective.sink(id(), sink);
       eureka(perspective, known, of);
@@ -70,7 +70,7 @@ public final class DiscoveryDetector implements Detector {
   private static void other(
       ApplicationProfile perspective,
       Registry registry,
-      Technologies known,
+      TechnologyLookup known,
       EvidenceSink.Scoped sink) {
     Optional<Dependency> client = perspective.module().dependency(registry.dependency());
     if (client.isEmpty() || isOff(perspective, registry.off())) {
@@ -102,7 +102,7 @@ public final class DiscoveryDetector implements Detector {
   }
 
   private static void eureka(
-      ApplicationProfile perspective, Technologies known, EvidenceSink.Scoped sink) {
+      ApplicationProfile perspective, TechnologyLookup known, EvidenceSink.Scoped sink) {
     if (isOff(perspective, "eureka.client.enabled")
         || (isOff(perspective, "eureka.client.register-with-eureka")
             && isOff(perspective, "eureka.client.fetch-registry"))) {

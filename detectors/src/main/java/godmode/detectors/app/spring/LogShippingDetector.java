@@ -1,7 +1,7 @@
 package godmode.detectors.app.spring;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.CalledAlso;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
@@ -12,7 +12,7 @@ import godmode.detectors.app.modules.Modules;
 import godmode.formats.ParsedRepository;
 import godmode.formats.servers.Endpoint;
 import godmode.formats.servers.LogbackConfiguration;
-import godmode.formats.servers.YamlConfiguration;
+import godmode.formats.servers.MonitoringYamlConfiguration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class LogShippingDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     Modules modules = Modules.of(units);
     List<SourceFile> files =
         units.files().ending("xml", "yaml", "yml").stream()
@@ -72,7 +72,7 @@ public final class LogShippingDetector implements Detector {
             send(perspective, known, of, endpoint, resolved(endpoint, properties, perspective));
           }
         } else {
-          for (Endpoint endpoint : YamlConfiguration.ofBeat(file)) {
+          for (Endpoint endpoint : MonitoringYamlConfiguration.ofBeat(file)) {
             send(perspective, known, of, endpoint, endpoint.address());
           }
         }
@@ -105,7 +105,7 @@ public final class LogShippingDetector implements Detector {
 
   private static void send(
       ApplicationProfile perspective,
-      Technologies known,
+      TechnologyLookup known,
       EvidenceSink.Scoped sink,
       Endpoint endpoint,
       String address) {

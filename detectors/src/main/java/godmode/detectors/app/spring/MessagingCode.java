@@ -6,7 +6,7 @@ import godmode.code.program.Invocation;
 import godmode.code.program.JavaSource;
 import godmode.code.program.StringValue;
 import godmode.core.evidence.ConnectionKind;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param directions each direction with its first place
  * @param declaresBindings whether the code declares its bindings, so that no others exist
  */
-record MessagingCode(Map<ConnectionKind, Place> directions, boolean declaresBindings) {
+record MessagingCode(Map<ConnectionKind, SourceLocation> directions, boolean declaresBindings) {
   private static final Map<String, Set<String>> LISTENERS =
       Map.of(
           "kafka", Set.of("KafkaListener", "KafkaListeners"),
@@ -47,7 +47,7 @@ record MessagingCode(Map<ConnectionKind, Place> directions, boolean declaresBind
    * @param bound whether Spring Cloud Stream uses this broker here
    */
   static MessagingCode of(Collection<JavaSource> sources, String broker, boolean bound) {
-    TreeMap<ConnectionKind, Place> found = new TreeMap<>();
+    TreeMap<ConnectionKind, SourceLocation> found = new TreeMap<>();
     boolean declares = false;
     for (JavaSource source : sources) {
       for (AnnotationUse use : source.annotations()) {
@@ -80,7 +80,7 @@ record MessagingCode(Map<ConnectionKind, Place> directions, boolean declaresBind
     return pattern != null && pattern.matcher(type).matches();
   }
 
-  private static void binding(AnnotationUse use, Map<ConnectionKind, Place> found) {
+  private static void binding(AnnotationUse use, Map<ConnectionKind, SourceLocation> found) {
     switch (use.name()) {
       case "StreamListener", "Input" -> found.putIfAbsent(ConnectionKind.CONSUME, use.at());
       case "Output" -> found.putIfAbsent(ConnectionKind.PUBLISH, use.at());

@@ -1,13 +1,13 @@
 package godmode.detectors.app.spring;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.build.Dependency;
@@ -132,7 +132,7 @@ public final class MessagingDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     ModuleSources sources = ModuleSources.of(units);
     for (ApplicationProfile perspective : ApplicationProfiles.of(units)) {
       for (Broker broker : BROKERS) {
@@ -145,7 +145,7 @@ public final class MessagingDetector implements Detector {
       ApplicationProfile perspective,
       Broker broker,
       ModuleSources sources,
-      Technologies known,
+      TechnologyLookup known,
       EvidenceSink.Scoped sink) {
     List<ConfigNode> addresses = new ArrayList<>();
     for (String key : broker.addresses()) {
@@ -157,7 +157,7 @@ public final class MessagingDetector implements Detector {
       addresses.addAll(ownKeys(perspective, broker));
     }
     addresses.removeIf(at -> !perspective.uses(at.place(), broker.dependency()));
-    Map<ConnectionKind, Place> directions = directions(perspective, broker, sources);
+    Map<ConnectionKind, SourceLocation> directions = directions(perspective, broker, sources);
     if (addresses.isEmpty()) {
       boolean addressed =
           broker.addresses().stream()
@@ -211,7 +211,7 @@ public final class MessagingDetector implements Detector {
     for (String key : ACKS) {
       Optional<ConfigNode> acks = perspective.configuration().get(key).filter(ConfigNode::isScalar);
       if (acks.isPresent()) {
-        Place at = acks.get().place();
+        SourceLocation at = acks.get().place();
         String by =
             switch (acks.get().written().strip()) {
               case "0" -> "none";
@@ -305,7 +305,7 @@ public final class MessagingDetector implements Detector {
   }
 
   /** Code takes precedence, because bindings that appear only in settings are often copied. */
-  private static Map<ConnectionKind, Place> directions(
+  private static Map<ConnectionKind, SourceLocation> directions(
       ApplicationProfile perspective, Broker broker, ModuleSources sources) {
     String id = broker.technology();
     boolean bound = perspective.module().dependsOn(broker.stream());
@@ -314,7 +314,7 @@ public final class MessagingDetector implements Detector {
         own.directions().isEmpty()
             ? MessagingCode.of(sources.withLibraries(perspective.module()), id, bound)
             : own;
-    TreeMap<ConnectionKind, Place> found = new TreeMap<>(code.directions());
+    TreeMap<ConnectionKind, SourceLocation> found = new TreeMap<>(code.directions());
     first(perspective, broker, broker.consuming())
         .ifPresent(at -> found.putIfAbsent(ConnectionKind.CONSUME, at));
     first(perspective, broker, broker.publishing())
@@ -331,7 +331,7 @@ public final class MessagingDetector implements Detector {
     return found;
   }
 
-  private static Optional<Place> first(
+  private static Optional<SourceLocation> first(
       ApplicationProfile perspective, Broker broker, List<String> prefixes) {
     return prefixes.stream()
         .flatMap(prefix -> perspective.configuration().below(prefix).stream())

@@ -16,11 +16,11 @@ import java.util.function.Predicate;
 /** The parsed Java and scanned Kotlin sources of each module. */
 final class ModuleSources {
   private final Modules modules;
-  private final LibraryUse use;
+  private final ReachableLibraryTypes use;
   private final TreeMap<String, List<JavaSource>> byFolder = new TreeMap<>();
   private final Map<String, Set<String>> reached = new ConcurrentHashMap<>();
 
-  private ModuleSources(Modules modules, LibraryUse use) {
+  private ModuleSources(Modules modules, ReachableLibraryTypes use) {
     this.modules = modules;
     this.use = use;
   }
@@ -31,7 +31,7 @@ final class ModuleSources {
   }
 
   private static ModuleSources read(ParsedRepository units) {
-    ModuleSources sources = new ModuleSources(Modules.of(units), LibraryUse.of(units));
+    ModuleSources sources = new ModuleSources(Modules.of(units), ReachableLibraryTypes.of(units));
     for (JavaSource source : units.of(JavaSource.class)) {
       if (!source.connects()) {
         continue;

@@ -1,7 +1,7 @@
 package godmode.detectors.app.spring;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
@@ -34,7 +34,7 @@ public final class PoolSizeDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (ApplicationProfile perspective : ApplicationProfiles.of(units)) {
       Optional<Property> written = perspective.setting(SIZES);
       Optional<ObservedValue<Integer>> size =

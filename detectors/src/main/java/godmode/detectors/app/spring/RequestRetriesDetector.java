@@ -1,15 +1,15 @@
 package godmode.detectors.app.spring;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
-import godmode.core.evidence.Platform;
+import godmode.core.evidence.SourceFileKind;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.detectors.app.modules.Module;
 import godmode.formats.ParsedRepository;
@@ -46,7 +46,7 @@ public final class RequestRetriesDetector implements Detector {
   private static final Pattern WORD = Pattern.compile("GET|HEAD|PUT|DELETE|POST|PATCH|OPTIONS");
 
   /** The methods of a filter, and the place of the first that is not idempotent. */
-  private record Repeated(SortedSet<String> methods, Place at) {}
+  private record Repeated(SortedSet<String> methods, SourceLocation at) {}
 
   @Override
   public String id() {
@@ -54,7 +54,7 @@ public final class RequestRetriesDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     ModuleSources sources = ModuleSources.of(units);
     Set<String> told = new HashSet<>();
     for (ApplicationProfile perspective : ApplicationProfiles.of(units)) {
@@ -69,13 +69,13 @@ public final class RequestRetriesDetector implements Detector {
               ? sink.of(
                   id(),
                   new Evidence.Source(
-                      perspective.module().id(), Platform.APPLICATION, Environment.DEFAULT))
+                      perspective.module().id(), SourceFileKind.APPLICATION, Environment.DEFAULT))
               : perspective.sink(id(), sink);
       of.stated(
           new AttributeSeen(
               perspective.module().id(),
               ObservedValue.stated(
-                  Attributes.REPEATED_METHODS,
+                  Attributes.RETRIED_METHODS,
                   String.join(",", found.get().methods()),
                   found.get().at())),
           found.get().at());
@@ -101,7 +101,7 @@ public final class RequestRetriesDetector implements Detector {
       }
     }
     SortedSet<String> methods = new TreeSet<>();
-    Optional<Place> at = Optional.empty();
+    Optional<SourceLocation> at = Optional.empty();
     for (Property setting : perspective.settings()) {
       SortedSet<String> here = methods(setting, retries, perspective, sources);
       methods.addAll(here);
@@ -140,7 +140,7 @@ public final class RequestRetriesDetector implements Detector {
   /** Whether all retried requests only read. Forwarded requests may have any method. */
   private static boolean onlyReads(Module module, ModuleSources sources) {
     return !module.dependsOn(FORWARDER)
-        && SentMethods.onlyRead(sources.reachedBy(module, all -> true));
+        && ClientHttpMethods.onlyRead(sources.reachedBy(module, all -> true));
   }
 
   /** Spring ignores dashes and case in keys. */

@@ -1,9 +1,9 @@
 package godmode.detectors.deploy.charts;
 
 import godmode.core.catalog.PublicChart;
-import godmode.core.catalog.Technologies;
-import godmode.formats.helm.AbsentChart;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.formats.helm.ChartName;
+import godmode.formats.helm.ExternalChart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,7 @@ final class ChartPublishers {
    * The candidate charts: those of the referenced repository, or of any if it is unknown or
    * unspecified.
    */
-  static List<PublicChart> of(AbsentChart absent, Technologies known) {
+  static List<PublicChart> of(ExternalChart absent, TechnologyLookup known) {
     if (absent.isAssumed()) {
       return fitting(absent, known);
     }
@@ -37,7 +37,7 @@ final class ChartPublishers {
    * For a file that names no chart but is named like one or like a product: the charts that read
    * most of its values.
    */
-  private static List<PublicChart> fitting(AbsentChart absent, Technologies known) {
+  private static List<PublicChart> fitting(ExternalChart absent, TechnologyLookup known) {
     String name = absent.name();
     List<PublicChart> all = new ArrayList<>(known.charts(name));
     known

@@ -2,12 +2,12 @@ package godmode.detectors.deploy.charts;
 
 import godmode.core.catalog.ChartVersion;
 import godmode.core.catalog.PublicChart;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
-import godmode.detectors.server.settings.UnreadFiles;
-import godmode.formats.helm.AbsentChart;
-import godmode.formats.settings.WrittenSetting;
-import godmode.formats.settings.WrittenSettings;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.detectors.server.settings.MissingConfigFiles;
+import godmode.formats.helm.ExternalChart;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.settings.RawSettingParser;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +23,7 @@ import java.util.function.Function;
  * candidates share are reported.
  */
 public final class ChartServer {
-  private final AbsentChart chart;
+  private final ExternalChart chart;
   private final Technology technology;
   private final List<Candidate> candidates;
 
@@ -35,14 +35,14 @@ public final class ChartServer {
    */
   private record Candidate(PublicChart facts, ChartVersion version, boolean hasDefaults) {}
 
-  private ChartServer(AbsentChart chart, Technology technology, List<Candidate> candidates) {
+  private ChartServer(ExternalChart chart, Technology technology, List<Candidate> candidates) {
     this.chart = chart;
     this.technology = technology;
     this.candidates = candidates;
   }
 
   /** Empty for charts that deploy no server, or none that the catalog knows. */
-  public static Optional<ChartServer> of(AbsentChart chart, Technologies known) {
+  public static Optional<ChartServer> of(ExternalChart chart, TechnologyLookup known) {
     List<PublicChart> described = ChartPublishers.of(chart, known);
     if (described.isEmpty() && chart.isAssumed()) {
       return Optional.empty();
@@ -62,17 +62,19 @@ public final class ChartServer {
                 described.isEmpty()
                     ? List.of(
                         new Candidate(
-                            ConventionalChart.of(chart, found), ChartVersion.FIRST, false))
+                            UncatalogedChartDescription.of(chart, found),
+                            ChartVersion.FIRST,
+                            false))
                     : candidates(chart, described)));
   }
 
   /** Whether it is known that a chart deploys no server, such as one of an operator. */
-  public static boolean isWithoutServers(AbsentChart chart, Technologies known) {
+  public static boolean isWithoutServers(ExternalChart chart, TechnologyLookup known) {
     List<PublicChart> described = ChartPublishers.of(chart, known);
     return !described.isEmpty() && described.stream().allMatch(one -> one.technology().isEmpty());
   }
 
-  private static List<Candidate> candidates(AbsentChart chart, List<PublicChart> described) {
+  private static List<Candidate> candidates(ExternalChart chart, List<PublicChart> described) {
     List<Candidate> found = new ArrayList<>();
     boolean anyHasIt =
         described.stream().anyMatch(facts -> !chart.chart().isNewerThan(facts.read()));
@@ -94,7 +96,7 @@ public final class ChartServer {
     return found;
   }
 
-  public AbsentChart chart() {
+  public ExternalChart chart() {
     return chart;
   }
 
@@ -102,25 +104,25 @@ public final class ChartServer {
     return technology;
   }
 
-  <T> ResolvedValue<T> told(Function<ChartValues, Optional<T>> question) {
+  <T> ResolvedChartValue<T> told(Function<ChartValues, Optional<T>> question) {
     if (candidates.isEmpty()) {
-      return new ResolvedValue<>(
+      return new ResolvedChartValue<>(
           Optional.empty(),
           chart.at(),
           false,
           Optional.of("chart " + chart.name() + " is not in the repository"));
     }
-    List<ResolvedValue<T>> all = new ArrayList<>();
+    List<ResolvedChartValue<T>> all = new ArrayList<>();
     for (Candidate one : candidates) {
       ChartValues values = new ChartValues(chart, one.facts(), one.version(), one.hasDefaults());
       all.add(values.tell(question.apply(values)));
     }
-    ResolvedValue<T> value = ResolvedValue.of(all, chart.name());
+    ResolvedChartValue<T> value = ResolvedChartValue.of(all, chart.name());
     // Another publisher's chart of this name has other switches, so the gap must name none.
     return value.gap().isPresent()
             && candidates.stream()
                 .noneMatch(one -> ChartPublishers.isFrom(one.facts(), chart.chart()))
-        ? new ResolvedValue<>(
+        ? new ResolvedChartValue<>(
             value.value(),
             value.at(),
             value.isWritten(),
@@ -128,12 +130,12 @@ public final class ChartServer {
         : value;
   }
 
-  private ResolvedValue<Integer> number(Function<PublicChart.Servers, List<String>> terms) {
+  private ResolvedChartValue<Integer> number(Function<PublicChart.Servers, List<String>> terms) {
     return told(values -> values.servers().flatMap(servers -> values.sum(terms.apply(servers))));
   }
 
   /** How many of its servers have data. */
-  public ResolvedValue<Integer> members() {
+  public ResolvedChartValue<Integer> members() {
     return told(
         values ->
             values
@@ -148,7 +150,7 @@ public final class ChartServer {
   }
 
   /** Into how many shards its members are divided. */
-  public ResolvedValue<Integer> shards() {
+  public ResolvedChartValue<Integer> shards() {
     return told(
         values ->
             values
@@ -167,18 +169,18 @@ public final class ChartServer {
   }
 
   /** The pods that hold data. */
-  public ChartGroup memberGroup() {
-    return new ChartGroup(this, Optional::of);
+  public ChartPodGroup memberGroup() {
+    return new ChartPodGroup(this, Optional::of);
   }
 
   /** The pods that only vote; nothing is known of them where there are none. */
-  public ChartGroup voterGroup() {
-    return new ChartGroup(this, PublicChart.Servers::voterGroup);
+  public ChartPodGroup voterGroup() {
+    return new ChartPodGroup(this, PublicChart.Servers::voterGroup);
   }
 
   /** What its values say in our vocabulary, as texts by attribute. */
-  public Map<String, ResolvedValue<String>> facts() {
-    Map<String, ResolvedValue<String>> facts = new TreeMap<>();
+  public Map<String, ResolvedChartValue<String>> facts() {
+    Map<String, ResolvedChartValue<String>> facts = new TreeMap<>();
     candidates.stream()
         .flatMap(one -> one.facts().facts().stream())
         .flatMap(one -> one.says().keySet().stream())
@@ -193,11 +195,12 @@ public final class ChartServer {
         .value()
         .orElse(List.of())
         .stream()
-        .anyMatch(pattern -> pattern.replace("{name}", ChartNames.name(chart)).equals(service));
+        .anyMatch(
+            pattern -> pattern.replace("{name}", ChartResourceNames.name(chart)).equals(service));
   }
 
   /** The ZooKeeper or Keeper that it deploys for its own use, unless that is switched off. */
-  public Optional<ChartServer> coordinator(Technologies known) {
+  public Optional<ChartServer> coordinator(TechnologyLookup known) {
     List<Candidate> own =
         candidates.stream()
             .flatMap(
@@ -219,40 +222,40 @@ public final class ChartServer {
   /** The name that the catalog gives first, for a server that is only a part of its chart. */
   public String partName() {
     List<String> names = names();
-    return names.get(Math.min(ChartNames.usual(chart).size(), names.size() - 1));
+    return names.get(Math.min(ChartResourceNames.usual(chart).size(), names.size() - 1));
   }
 
   /** How many servers vote, where others do than those with data. */
-  public ResolvedValue<Integer> voters() {
+  public ResolvedChartValue<Integer> voters() {
     return number(PublicChart.Servers::voters);
   }
 
   /** How many vote and have no data. */
-  public ResolvedValue<Integer> arbiters() {
+  public ResolvedChartValue<Integer> arbiters() {
     return number(PublicChart.Servers::arbiters);
   }
 
   /** How many Sentinels watch it. */
-  public ResolvedValue<Integer> sentinels() {
+  public ResolvedChartValue<Integer> sentinels() {
     return number(servers -> servers.sentinels().stream().toList());
   }
 
   /** How many Sentinels have to agree. */
-  public ResolvedValue<Integer> sentinelQuorum() {
+  public ResolvedChartValue<Integer> sentinelQuorum() {
     return number(servers -> servers.quorum().stream().toList());
   }
 
   /** The settings of the server in its values: whole files as texts, or mappings. */
-  public List<WrittenSetting> settings() {
-    List<WrittenSetting> found = new ArrayList<>();
+  public List<RawSetting> settings() {
+    List<RawSetting> found = new ArrayList<>();
     String file = technology.spelling().files().stream().findFirst().orElse("server.conf");
     Optional<PublicChart> facts = candidates.stream().map(Candidate::facts).findFirst();
     for (String path : facts.map(PublicChart::texts).orElse(List.of())) {
       Optional<ConfigNode> value = chart.value(path);
-      value.filter(ConfigNode::isMapping).map(WrittenSettings::ofTree).ifPresent(found::addAll);
+      value.filter(ConfigNode::isMapping).map(RawSettingParser::ofTree).ifPresent(found::addAll);
       value
           .filter(ConfigNode::isScalar)
-          .map(text -> WrittenSettings.ofFile(file, text.written(), text.textPlace()))
+          .map(text -> RawSettingParser.ofFile(file, text.written(), text.textPlace()))
           .ifPresent(found::addAll);
     }
     facts.map(PublicChart::settings).stream()
@@ -260,50 +263,49 @@ public final class ChartServer {
         .forEach(setting -> written(setting).ifPresent(found::add));
     if (candidates.stream().noneMatch(Candidate::hasDefaults)) {
       found.addAll(
-          UnreadFiles.marker("the defaults of chart " + chart.name() + " are unknown", chart.at()));
+          MissingConfigFiles.marker(
+              "the defaults of chart " + chart.name() + " are unknown", chart.at()));
     } else if (facts.filter(PublicChart::isPlain).isEmpty()) {
-      found.add(WrittenSetting.unseen("its chart sets defaults of its own", chart.at()));
+      found.add(RawSetting.unseen("its chart sets defaults of its own", chart.at()));
     }
     return found;
   }
 
-  private Optional<WrittenSetting> written(Map.Entry<String, String> setting) {
+  private Optional<RawSetting> written(Map.Entry<String, String> setting) {
     return chart
         .value(setting.getKey())
         .filter(ConfigNode::isScalar)
         .flatMap(
             value ->
-                value
-                    .text()
-                    .map(text -> new WrittenSetting(setting.getValue(), text, value.place())));
+                value.text().map(text -> new RawSetting(setting.getValue(), text, value.place())));
   }
 
   /** The chart's own defaults, where they differ from leaving the setting to the product. */
-  public List<WrittenSetting> defaults() {
-    List<WrittenSetting> found = new ArrayList<>();
+  public List<RawSetting> defaults() {
+    List<RawSetting> found = new ArrayList<>();
     if (candidates.isEmpty()) {
       return found;
     }
     PublicChart facts = candidates.get(0).facts();
     for (Map.Entry<String, String> setting : facts.settings().entrySet()) {
       standard(setting.getKey())
-          .ifPresent(value -> found.add(new WrittenSetting(setting.getValue(), value, chart.at())));
+          .ifPresent(value -> found.add(new RawSetting(setting.getValue(), value, chart.at())));
     }
     String file = technology.spelling().files().stream().findFirst().orElse("server.conf");
     for (String path : facts.texts()) {
       standard(path)
-          .map(text -> WrittenSettings.ofFile(file, text, chart.at()))
+          .map(text -> RawSettingParser.ofFile(file, text, chart.at()))
           .ifPresent(
               all ->
                   all.forEach(
-                      one -> found.add(new WrittenSetting(one.key(), one.value(), chart.at()))));
+                      one -> found.add(new RawSetting(one.key(), one.value(), chart.at()))));
     }
     return found;
   }
 
   /** The default that all candidates share, if the repository does not override it. */
   private Optional<String> standard(String path) {
-    ResolvedValue<String> told = told(values -> values.value(path).flatMap(ConfigNode::text));
+    ResolvedChartValue<String> told = told(values -> values.value(path).flatMap(ConfigNode::text));
     return told.isWritten() ? Optional.empty() : told.value();
   }
 
@@ -315,12 +317,12 @@ public final class ChartServer {
   }
 
   /** Other charts that come with it and are switched on. */
-  public List<AbsentChart> parts() {
-    List<AbsentChart> found = new ArrayList<>();
+  public List<ExternalChart> parts() {
+    List<ExternalChart> found = new ArrayList<>();
     Optional<PublicChart> facts = candidates.stream().map(Candidate::facts).findFirst();
     for (Map.Entry<String, String> part :
         facts.map(PublicChart::brings).orElse(Collections.emptySortedMap()).entrySet()) {
-      ResolvedValue<Boolean> isOn =
+      ResolvedChartValue<Boolean> isOn =
           told(values -> Optional.of(values.holds(List.of(part.getValue()))));
       if (isOn.value().orElse(false)) {
         found.add(chart.part(part.getKey()));
@@ -332,7 +334,7 @@ public final class ChartServer {
   /** Names under which it can be addressed, its own first. */
   public List<String> names() {
     Optional<PublicChart> facts = candidates.stream().map(Candidate::facts).findFirst();
-    return ChartNames.of(
+    return ChartResourceNames.of(
         chart,
         facts.map(PublicChart::called),
         path -> chart.value(path).flatMap(ConfigNode::text).or(() -> standard(path)));

@@ -2,8 +2,8 @@ package godmode.detectors.deploy.charts;
 
 import godmode.core.catalog.ChartVersion;
 import godmode.core.catalog.PublicChart;
-import godmode.core.fact.Place;
-import godmode.formats.helm.AbsentChart;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.helm.ExternalChart;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ final class ChartValues {
 
   private static final int MEMBERS_MAX = 10_000;
 
-  private final AbsentChart chart;
+  private final ExternalChart chart;
   private final PublicChart facts;
   private final ChartVersion version;
   private final boolean hasDefaults;
@@ -30,7 +30,7 @@ final class ChartValues {
    *
    * @param hasDefaults whether the defaults that the catalog knows are those of this chart
    */
-  ChartValues(AbsentChart chart, PublicChart facts, ChartVersion version, boolean hasDefaults) {
+  ChartValues(ExternalChart chart, PublicChart facts, ChartVersion version, boolean hasDefaults) {
     this.chart = chart;
     this.facts = facts;
     this.version = version;
@@ -180,9 +180,9 @@ final class ChartValues {
   }
 
   /** An answer with the reasons for it. */
-  <T> ResolvedValue<T> tell(Optional<T> value) {
-    Place at = used.isEmpty() ? chart.at() : used.get(used.size() - 1).place();
-    return new ResolvedValue<>(
+  <T> ResolvedChartValue<T> tell(Optional<T> value) {
+    SourceLocation at = used.isEmpty() ? chart.at() : used.get(used.size() - 1).place();
+    return new ResolvedChartValue<>(
         gap.isPresent() ? Optional.empty() : value, at, !used.isEmpty(), gap);
   }
 }

@@ -1,24 +1,24 @@
 package godmode.detectors.deploy.cloud;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.ObservedValue;
-import godmode.core.evidence.Presence;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.detectors.Detector;
-import godmode.detectors.deploy.cloud.ManagedCatalog.Role;
-import godmode.detectors.server.settings.ServerSettings;
+import godmode.detectors.deploy.cloud.ManagedServiceCatalog.Role;
+import godmode.detectors.server.settings.ServerSettingsReader;
 import godmode.formats.ParsedRepository;
 import godmode.formats.cloudformation.TemplateStack;
-import godmode.formats.hcl.Budget;
+import godmode.formats.hcl.EvaluationBudget;
 import godmode.formats.hcl.Value;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import godmode.formats.terraform.Resource;
 import godmode.formats.terraform.Stack;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class CloudDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     List<Stack> stacks = new ArrayList<>(units.of(Stack.class));
     units.of(TemplateStack.class).forEach(template -> stacks.add(template.stack()));
     for (Stack stack : stacks) {
@@ -59,7 +59,7 @@ public final class CloudDetector implements Detector {
         EvidenceSink.Scoped out = sink.of(id(), stack.source());
         try {
           detect(stack, units, known, out);
-        } catch (Budget.Exceeded e) {
+        } catch (EvaluationBudget.Exceeded e) {
           String why = "this stack has too many references between its resources to read them all";
           out.stated(new Claim.Unreadable(why), stack.resources().get(0).at());
         }
@@ -71,7 +71,7 @@ public final class CloudDetector implements Detector {
   }
 
   private static boolean isStore(Resource resource) {
-    return ManagedCatalog.shipped().of(resource.type()).stream()
+    return ManagedServiceCatalog.shipped().of(resource.type()).stream()
         .anyMatch(it -> it.role() == Role.STORE);
   }
 
@@ -90,8 +90,8 @@ public final class CloudDetector implements Detector {
   }
 
   private static void detect(
-      Stack stack, ParsedRepository units, Technologies known, EvidenceSink.Scoped out) {
-    ResourceGraph graph = new ResourceGraph(stack, ManagedCatalog.shipped());
+      Stack stack, ParsedRepository units, TechnologyLookup known, EvidenceSink.Scoped out) {
+    ResourceGraph graph = new ResourceGraph(stack, ManagedServiceCatalog.shipped());
     ComponentNames names = new ComponentNames(stack, graph);
     ManagedConnections connections = new ManagedConnections(graph, names, known, out);
     connections.state();
@@ -99,18 +99,18 @@ public final class CloudDetector implements Detector {
       if (resource.is(Role.STORE) || resource.is(Role.SERVICE)) {
         Optional<Technology> technology = ManagedConnections.technology(resource, known);
         component(resource, technology, names, out);
-        List<WrittenSetting> settings = new ArrayList<>(connections.consumerSettings(resource));
+        List<RawSetting> settings = new ArrayList<>(connections.consumerSettings(resource));
         settings.addAll(ManagedSettings.of(resource));
         technology.ifPresent(
             product ->
-                ServerSettings.described(product, settings, resource.resource.at())
+                ServerSettingsReader.described(product, settings, resource.resource.at())
                     .report(names.of(resource), out));
       } else if (graph.catalog.of(resource.resource.type()).isEmpty()) {
         unsupported(resource.resource, out);
       }
     }
-    ServiceSources.state(graph, names, units, out);
-    KubernetesConsumers.state(graph, connections, stack, units);
+    ManagedServiceModules.state(graph, names, units, out);
+    TerraformSecretConsumers.state(graph, connections, stack, units);
   }
 
   private static void component(
@@ -119,7 +119,7 @@ public final class CloudDetector implements Detector {
       ComponentNames names,
       EvidenceSink.Scoped out) {
     String name = names.of(resource);
-    Place at = resource.resource.at();
+    SourceLocation at = resource.resource.at();
     ComponentType fallback =
         resource.is(Role.STORE) ? ComponentType.DATABASE : ComponentType.SERVICE;
     ComponentType type =
@@ -132,7 +132,10 @@ public final class CloudDetector implements Detector {
             .orElse(fallback);
     Claim seen =
         new Claim.ComponentSeen(
-            name, Optional.of(type), technology.map(Technology::id), Presence.DEPLOYED);
+            name,
+            Optional.of(type),
+            technology.map(Technology::id),
+            ExistenceEvidenceKind.DEPLOYED);
     if (resource.resource.isCertain()) {
       out.stated(seen, at);
     } else {
@@ -150,7 +153,7 @@ public final class CloudDetector implements Detector {
 
   private static void unsupported(Resource resource, EvidenceSink.Scoped out) {
     String type = resource.type();
-    Place at = resource.at();
+    SourceLocation at = resource.at();
     Value url = resource.attributes().get("template_url");
     if (url != null && STORE_MODULE.matcher(url.partialText()).find()) {
       String why = " may create a store, and its template is not in the repository";

@@ -1,9 +1,9 @@
 package godmode.detectors.deploy.cloud;
 
-import godmode.detectors.deploy.cloud.ManagedCatalog.Role;
+import godmode.detectors.deploy.cloud.ManagedServiceCatalog.Role;
 import godmode.formats.RepositoryPath;
+import godmode.formats.terraform.EnvironmentFromStackPath;
 import godmode.formats.terraform.Stack;
-import godmode.formats.terraform.StackPaths;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ final class ComponentNames {
   ComponentNames(Stack stack, ResourceGraph graph) {
     graph.all(Role.SERVICE).forEach(service -> names.put(service, unique(service)));
     // A colon keeps a store apart from a container or a module of the same name.
-    String prefix = "cloud:" + StackPaths.withoutEnvironment(stack.path());
+    String prefix = "cloud:" + EnvironmentFromStackPath.withoutEnvironment(stack.path());
     graph.all(Role.STORE).forEach(store -> names.put(store, prefix + unique(store)));
   }
 
@@ -80,7 +80,8 @@ final class ComponentNames {
     }
     String folder = RepositoryPath.name(RepositoryPath.folder(component.resource.at().file()));
     String noun = component.read("noun").value().text().orElse("service");
-    return folder.matches("[\\w-]+") && !StackPaths.withoutEnvironment(folder).isEmpty()
+    return folder.matches("[\\w-]+")
+            && !EnvironmentFromStackPath.withoutEnvironment(folder).isEmpty()
         ? folder + "-" + noun
         : noun;
   }

@@ -1,14 +1,14 @@
 package godmode.detectors.deploy.cloud;
 
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
-import godmode.core.fact.Place;
-import godmode.detectors.deploy.cloud.ManagedCatalog.Role;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.deploy.cloud.ManagedServiceCatalog.Role;
 import godmode.formats.hcl.Value;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +17,16 @@ import java.util.Optional;
 /** Reports the connections within one stack. */
 final class ManagedConnections {
   /** The settings that compare a queue with one of its consumers. */
-  private record Consumer(double timeout, List<WrittenSetting> settings) {}
+  private record Consumer(double timeout, List<RawSetting> settings) {}
 
   private final ResourceGraph graph;
   private final ComponentNames names;
-  private final Technologies known;
+  private final TechnologyLookup known;
   private final EvidenceSink.Scoped out;
   private final Map<ManagedResource, Consumer> slowest = new HashMap<>();
 
   ManagedConnections(
-      ResourceGraph graph, ComponentNames names, Technologies known, EvidenceSink.Scoped out) {
+      ResourceGraph graph, ComponentNames names, TechnologyLookup known, EvidenceSink.Scoped out) {
     this.graph = graph;
     this.names = names;
     this.known = known;
@@ -44,7 +44,7 @@ final class ManagedConnections {
   }
 
   /** Connects a component with all that a value refers to. */
-  void uses(String source, Value value, Place at) {
+  void uses(String source, Value value, SourceLocation at) {
     for (ManagedResource target : graph.componentsBehind(value)) {
       ConnectionKind kind =
           technology(target, known)
@@ -56,7 +56,7 @@ final class ManagedConnections {
 
   private void subscription(ManagedResource declaring, Map<String, Value> subscription) {
     Value own = declaring.handle();
-    Place at = declaring.resource.at();
+    SourceLocation at = declaring.resource.at();
     for (ManagedResource source : graph.componentsBehind(subscription.getOrDefault("from", own))) {
       for (ManagedResource consumer :
           graph.componentsBehind(subscription.getOrDefault("to", own))) {
@@ -71,7 +71,8 @@ final class ManagedConnections {
     }
   }
 
-  private void connect(String source, ManagedResource target, ConnectionKind kind, Place at) {
+  private void connect(
+      String source, ManagedResource target, ConnectionKind kind, SourceLocation at) {
     String protocol = technology(target, known).map(Technology::id).orElse("");
     if (!source.equals(names.of(target))) {
       out.stated(new Claim.ConnectionSeen(source, names.of(target), kind, protocol, List.of()), at);
@@ -79,11 +80,11 @@ final class ManagedConnections {
   }
 
   /** The settings that the consumer with the longest timeout adds to a queue. */
-  List<WrittenSetting> consumerSettings(ManagedResource queue) {
+  List<RawSetting> consumerSettings(ManagedResource queue) {
     return Optional.ofNullable(slowest.get(queue)).map(Consumer::settings).orElse(List.of());
   }
 
-  static Optional<Technology> technology(ManagedResource resource, Technologies known) {
+  static Optional<Technology> technology(ManagedResource resource, TechnologyLookup known) {
     return resource.read("technology").value().text().flatMap(known::byId);
   }
 }

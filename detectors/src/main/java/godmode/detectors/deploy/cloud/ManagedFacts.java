@@ -5,7 +5,7 @@ import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.InferenceLevel;
 import godmode.detectors.deploy.cloud.ManagedResource.Reading;
 import godmode.formats.hcl.Value;
 import java.time.Duration;
@@ -48,7 +48,8 @@ final class ManagedFacts {
     Value value = reading.value();
     Optional<T> typed = typed(attribute, value).map(attribute.type()::cast);
     if (typed.isPresent()) {
-      Directness how = reading.key().isEmpty() ? Directness.INFERRED : Directness.STATED;
+      InferenceLevel how =
+          reading.key().isEmpty() ? InferenceLevel.INFERRED : InferenceLevel.STATED;
       // A key promises that the value is written at that place, which a computed value is not.
       String key = value.span().start().equals(reading.at()) ? reading.key() : "";
       ObservedValue<T> observed =

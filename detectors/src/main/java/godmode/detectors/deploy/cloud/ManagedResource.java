@@ -1,8 +1,8 @@
 package godmode.detectors.deploy.cloud;
 
-import godmode.core.fact.Place;
-import godmode.detectors.deploy.cloud.ManagedCatalog.Description;
-import godmode.detectors.deploy.cloud.ManagedCatalog.Role;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.deploy.cloud.ManagedServiceCatalog.Description;
+import godmode.detectors.deploy.cloud.ManagedServiceCatalog.Role;
 import godmode.formats.hcl.Body;
 import godmode.formats.hcl.Expression;
 import godmode.formats.hcl.Span;
@@ -22,7 +22,7 @@ final class ManagedResource {
    * @param at the value in the reviewed files that it rests on; else the resource
    * @param key the argument that holds that value; empty if the result rests on defaults
    */
-  record Reading(Value value, Place at, String key) {}
+  record Reading(Value value, SourceLocation at, String key) {}
 
   final Resource resource;
   private final ResourceGraph graph;
@@ -106,7 +106,7 @@ final class ManagedResource {
   }
 
   private Reading evaluate(Expression expression) {
-    return new DescriptionScope(this, graph).read(expression);
+    return new CatalogExpressionScope(this, graph).read(expression);
   }
 
   /** Stands for the resource in expressions. */

@@ -1,34 +1,34 @@
 package godmode.detectors.deploy.cloud;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.hcl.Value;
-import godmode.formats.settings.WrittenSetting;
-import godmode.formats.settings.WrittenSettings;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.settings.RawSettingParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** The server settings of a managed store: parameter groups, flags and properties. */
 final class ManagedSettings {
-  private final List<WrittenSetting> settings = new ArrayList<>();
-  private final Place resource;
+  private final List<RawSetting> settings = new ArrayList<>();
+  private final SourceLocation resource;
 
-  private ManagedSettings(Place resource) {
+  private ManagedSettings(SourceLocation resource) {
     this.resource = resource;
   }
 
   /** The written settings, then the provider's defaults unless unknown settings may change them. */
-  static List<WrittenSetting> of(ManagedResource store) {
+  static List<RawSetting> of(ManagedResource store) {
     ManagedSettings all = new ManagedSettings(store.resource.at());
     all.add(store.read("settings").value());
-    if (all.settings.stream().noneMatch(WrittenSetting::isUnseen)) {
+    if (all.settings.stream().noneMatch(RawSetting::isUnseen)) {
       all.add(store.read("default_settings").value());
     }
     return all.settings;
   }
 
   /** The settings in a value, the strongest first. */
-  static List<WrittenSetting> in(Value value, Place resource) {
+  static List<RawSetting> in(Value value, SourceLocation resource) {
     ManagedSettings all = new ManagedSettings(resource);
     all.add(value);
     return all.settings;
@@ -47,20 +47,19 @@ final class ManagedSettings {
       entries.forEach(this::add);
     } else {
       if (value.partialText().lines().anyMatch(line -> line.strip().startsWith(Value.GAP))) {
-        settings.add(
-            WrittenSetting.unseen("its settings are unknown: " + value.reason(), resource));
+        settings.add(RawSetting.unseen("its settings are unknown: " + value.reason(), resource));
       }
-      settings.addAll(WrittenSettings.ofFile(".properties", value.partialText(), place(value)));
+      settings.addAll(RawSettingParser.ofFile(".properties", value.partialText(), place(value)));
     }
   }
 
   private void add(String key, Value value) {
     if (!value.isNull()) {
-      settings.add(new WrittenSetting(key, value.partialText(), place(value)));
+      settings.add(new RawSetting(key, value.partialText(), place(value)));
     }
   }
 
-  private Place place(Value value) {
-    return ManagedCatalog.contains(value.span().start()) ? resource : value.span().start();
+  private SourceLocation place(Value value) {
+    return ManagedServiceCatalog.contains(value.span().start()) ? resource : value.span().start();
   }
 }

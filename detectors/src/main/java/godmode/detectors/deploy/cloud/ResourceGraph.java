@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.cloud;
 
-import godmode.detectors.deploy.cloud.ManagedCatalog.Role;
-import godmode.formats.hcl.Budget;
+import godmode.detectors.deploy.cloud.ManagedServiceCatalog.Role;
+import godmode.formats.hcl.EvaluationBudget;
 import godmode.formats.hcl.Span;
 import godmode.formats.hcl.Value;
 import godmode.formats.terraform.Resource;
@@ -24,17 +24,18 @@ final class ResourceGraph {
   /** Evaluation steps for the description of one resource; real ones need a few hundred. */
   private static final long STEPS_PER_RESOURCE = 5_000;
 
-  final ManagedCatalog catalog;
-  final Budget budget;
+  final ManagedServiceCatalog catalog;
+  final EvaluationBudget budget;
   private final Map<String, ManagedResource> byAddress = new LinkedHashMap<>();
   private final Map<String, List<ManagedResource>> byType = new HashMap<>();
 
   /** Resources of a type by the addresses and the name in one of their arguments. */
   private final Map<List<String>, Map<String, List<ManagedResource>>> indexes = new HashMap<>();
 
-  ResourceGraph(Stack stack, ManagedCatalog catalog) {
+  ResourceGraph(Stack stack, ManagedServiceCatalog catalog) {
     this.catalog = catalog;
-    this.budget = new Budget(Stack.STEPS_MAX + STEPS_PER_RESOURCE * stack.resources().size());
+    this.budget =
+        new EvaluationBudget(Stack.STEPS_MAX + STEPS_PER_RESOURCE * stack.resources().size());
     for (Resource resource : stack.resources()) {
       ManagedResource managed = new ManagedResource(resource, this);
       managed.resolveAlias();

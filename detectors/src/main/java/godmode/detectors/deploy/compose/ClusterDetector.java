@@ -1,11 +1,11 @@
 package godmode.detectors.deploy.compose;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ClusterSeen;
 import godmode.core.evidence.EvidenceSink;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import java.util.List;
@@ -19,11 +19,11 @@ public final class ClusterDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
-    List<ProjectModel> projects = ProjectModel.of(units, known);
-    for (ProjectModel project : projects) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    List<AnalyzedComposeProject> projects = AnalyzedComposeProject.of(units, known);
+    for (AnalyzedComposeProject project : projects) {
       for (Container container : project.containers()) {
-        OverlayMembers.joined(container, project, projects)
+        MembersFromOtherComposeFiles.joined(container, project, projects)
             .ifPresent(
                 joined ->
                     project
@@ -37,7 +37,7 @@ public final class ClusterDetector implements Detector {
           String technology =
               project.technology(membership.members().get(0)).map(Technology::id).orElse("redis");
           List<String> names = membership.members().stream().map(Container::name).toList();
-          Place at = membership.at();
+          SourceLocation at = membership.at();
           project
               .evidenceSinks(id(), sink, container)
               .forEach(out -> out.stated(new ClusterSeen(technology, names), at));

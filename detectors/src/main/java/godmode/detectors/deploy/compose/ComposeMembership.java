@@ -2,10 +2,10 @@ package godmode.detectors.deploy.compose;
 
 import godmode.core.catalog.Technology;
 import godmode.core.evidence.ComponentType;
-import godmode.core.fact.Place;
-import godmode.detectors.server.settings.ExtractedSettings;
-import godmode.detectors.server.settings.ServerSettings;
-import godmode.formats.settings.WrittenSetting;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.server.settings.FactsFromSettings;
+import godmode.detectors.server.settings.ServerSettingsReader;
+import godmode.formats.settings.RawSetting;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  *
  * @param members at least two, in the order of the list
  */
-record ComposeMembership(List<Container> members, Place at) {
+record ComposeMembership(List<Container> members, SourceLocation at) {
   /** Settings that name other members. */
   static final Pattern NAMES_PEERS =
       Pattern.compile(
@@ -39,7 +39,7 @@ record ComposeMembership(List<Container> members, Place at) {
     members = List.copyOf(members);
   }
 
-  static List<ComposeMembership> shownBy(Container container, ProjectModel project) {
+  static List<ComposeMembership> shownBy(Container container, AnalyzedComposeProject project) {
     List<ComposeMembership> found = new ArrayList<>();
     Optional<Technology> technology = project.technology(container);
     if (project.identity(container).isJob()) {
@@ -78,7 +78,7 @@ record ComposeMembership(List<Container> members, Place at) {
     return technology.type().keepsState() || technology.type() == ComponentType.DISCOVERY;
   }
 
-  private static Optional<ComposeMembership> of(Set<Container> members, Place at) {
+  private static Optional<ComposeMembership> of(Set<Container> members, SourceLocation at) {
     return members.size() > 1
         ? Optional.of(new ComposeMembership(List.copyOf(members), at))
         : Optional.empty();
@@ -86,12 +86,12 @@ record ComposeMembership(List<Container> members, Place at) {
 
   /** The list of members that the technology's own settings hold. */
   private static Optional<ComposeMembership> listed(
-      Container container, String technology, ProjectModel project) {
-    ExtractedSettings reading = ServerSettings.of(technology, container.settings());
+      Container container, String technology, AnalyzedComposeProject project) {
+    FactsFromSettings reading = ServerSettingsReader.of(technology, container.settings());
     return of(named(reading.peers(), technology, project), place(reading, container));
   }
 
-  private static Place place(ExtractedSettings reading, Container container) {
+  private static SourceLocation place(FactsFromSettings reading, Container container) {
     return reading.values().stream()
         .filter(said -> said.attribute().name().equals("peers"))
         .map(said -> said.at())
@@ -99,7 +99,8 @@ record ComposeMembership(List<Container> members, Place at) {
         .orElse(container.at());
   }
 
-  private static Set<Container> named(List<String> hosts, String technology, ProjectModel project) {
+  private static Set<Container> named(
+      List<String> hosts, String technology, AnalyzedComposeProject project) {
     Set<Container> members = new LinkedHashSet<>();
     for (String host : hosts) {
       project
@@ -113,8 +114,8 @@ record ComposeMembership(List<Container> members, Place at) {
 
   /** The container and the members of its technology that its settings name. */
   private static Optional<ComposeMembership> joined(
-      Container container, Technology technology, ProjectModel project) {
-    for (WrittenSetting setting : container.settings()) {
+      Container container, Technology technology, AnalyzedComposeProject project) {
+    for (RawSetting setting : container.settings()) {
       String key = setting.key().toLowerCase(Locale.ROOT);
       if (NAMES_PEERS.matcher(key).matches() && !key.endsWith("name")) {
         Set<Container> members = new LinkedHashSet<>();
@@ -130,7 +131,7 @@ record ComposeMembership(List<Container> members, Place at) {
 
   /** Those that have one list of members, of addresses that are no names of services. */
   private static Optional<ComposeMembership> alike(
-      Container container, Technology technology, ProjectModel project) {
+      Container container, Technology technology, AnalyzedComposeProject project) {
     return container.settings().stream()
         .filter(setting -> NAMES_PEERS.matcher(setting.key()).matches())
         .filter(setting -> ADDRESSES.matcher(setting.value()).matches())
@@ -159,9 +160,10 @@ record ComposeMembership(List<Container> members, Place at) {
   }
 
   /** The brokers that share a ZooKeeper, a list of voters or a cluster id. */
-  private static Optional<ComposeMembership> brokers(Container container, ProjectModel project) {
+  private static Optional<ComposeMembership> brokers(
+      Container container, AnalyzedComposeProject project) {
     for (String key : List.of("ZOOKEEPER_CONNECT", "CONTROLLER_QUORUM_VOTERS", "CLUSTER_ID")) {
-      Optional<WrittenSetting> own = kafka(container, key);
+      Optional<RawSetting> own = kafka(container, key);
       if (own.isPresent() && isBroker(container)) {
         return sharing(
             project,
@@ -177,7 +179,7 @@ record ComposeMembership(List<Container> members, Place at) {
     return Optional.empty();
   }
 
-  static Optional<WrittenSetting> kafka(Container container, String key) {
+  static Optional<RawSetting> kafka(Container container, String key) {
     return container.settings().stream()
         .filter(
             setting ->
@@ -196,13 +198,14 @@ record ComposeMembership(List<Container> members, Place at) {
   }
 
   /** What a script initiates, be it in a health check of a member. */
-  private static Optional<ComposeMembership> initiated(Container container, ProjectModel project) {
-    List<WrittenSetting> scripts = new ArrayList<>(container.settings());
+  private static Optional<ComposeMembership> initiated(
+      Container container, AnalyzedComposeProject project) {
+    List<RawSetting> scripts = new ArrayList<>(container.settings());
     Optional<ConfigNode> check = container.service().tree().get("healthcheck.test");
     check.ifPresent(
         test ->
             scripts.add(
-                new WrittenSetting(
+                new RawSetting(
                     "healthcheck",
                     test.isSequence()
                         ? String.join(" ", test.items().stream().map(ConfigNode::written).toList())
@@ -214,15 +217,15 @@ record ComposeMembership(List<Container> members, Place at) {
         .or(() -> container.service().entrypoint())
         .ifPresent(
             command ->
-                scripts.add(
-                    new WrittenSetting("command", container.commandText(), command.place())));
-    ExtractedSettings reading = ServerSettings.of("mongodb", scripts);
+                scripts.add(new RawSetting("command", container.commandText(), command.place())));
+    FactsFromSettings reading = ServerSettingsReader.of("mongodb", scripts);
     return of(named(reading.peers(), "mongodb", project), place(reading, container));
   }
 
   /** The members of one replica set, by its name. */
-  private static Optional<ComposeMembership> replicaSet(Container container, ProjectModel project) {
-    Optional<WrittenSetting> own = replicaSetName(container);
+  private static Optional<ComposeMembership> replicaSet(
+      Container container, AnalyzedComposeProject project) {
+    Optional<RawSetting> own = replicaSetName(container);
     return own.flatMap(
         name ->
             sharing(
@@ -235,7 +238,7 @@ record ComposeMembership(List<Container> members, Place at) {
                         .isPresent()));
   }
 
-  private static Optional<WrittenSetting> replicaSetName(Container container) {
+  private static Optional<RawSetting> replicaSetName(Container container) {
     return container.settings().stream()
         .filter(
             setting ->
@@ -246,7 +249,8 @@ record ComposeMembership(List<Container> members, Place at) {
   }
 
   /** The members that Patroni knows by one name, in whatever store it keeps them. */
-  private static Optional<ComposeMembership> scope(Container container, ProjectModel project) {
+  private static Optional<ComposeMembership> scope(
+      Container container, AnalyzedComposeProject project) {
     return scope(container)
         .flatMap(
             own ->
@@ -260,7 +264,7 @@ record ComposeMembership(List<Container> members, Place at) {
                             .isPresent()));
   }
 
-  private static Optional<WrittenSetting> scope(Container container) {
+  private static Optional<RawSetting> scope(Container container) {
     return container.settings().stream()
         .filter(setting -> Set.of("SCOPE", "PATRONI_SCOPE", "scope").contains(setting.key()))
         .filter(setting -> !setting.value().contains("$"))
@@ -268,9 +272,9 @@ record ComposeMembership(List<Container> members, Place at) {
   }
 
   private static Optional<ComposeMembership> sharing(
-      ProjectModel project,
+      AnalyzedComposeProject project,
       String technology,
-      WrittenSetting shared,
+      RawSetting shared,
       Predicate<Container> isMember) {
     Set<Container> members = new LinkedHashSet<>();
     project.containers().stream()
@@ -281,7 +285,8 @@ record ComposeMembership(List<Container> members, Place at) {
   }
 
   /** What a job makes a cluster of. */
-  private static Optional<ComposeMembership> created(Container job, ProjectModel project) {
+  private static Optional<ComposeMembership> created(
+      Container job, AnalyzedComposeProject project) {
     if (job.commandText().contains("rs.initiate")) {
       return initiated(job, project);
     }
@@ -297,7 +302,8 @@ record ComposeMembership(List<Container> members, Place at) {
         : Optional.empty();
   }
 
-  private static Optional<ComposeMembership> sentinels(Container container, ProjectModel project) {
+  private static Optional<ComposeMembership> sentinels(
+      Container container, AnalyzedComposeProject project) {
     for (List<Container> together : ComposeSentinels.of(project).values()) {
       if (together.contains(container)) {
         return of(new LinkedHashSet<>(together), container.at());

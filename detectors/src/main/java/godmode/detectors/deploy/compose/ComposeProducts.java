@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.compose;
 
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.formats.ParsedRepository;
 import java.util.function.BiConsumer;
 
@@ -11,8 +11,8 @@ public final class ComposeProducts {
 
   /** Passes each service that runs a known technology to the action. */
   public static void forEach(
-      ParsedRepository units, Technologies known, BiConsumer<Technology, String> action) {
-    for (ProjectModel project : ProjectModel.of(units, known)) {
+      ParsedRepository units, TechnologyLookup known, BiConsumer<Technology, String> action) {
+    for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
       for (Container container : project.containers()) {
         project
             .technology(container)

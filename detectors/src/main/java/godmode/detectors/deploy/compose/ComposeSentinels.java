@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.compose;
 
-import godmode.detectors.server.settings.ServerPrograms;
-import godmode.formats.settings.WrittenSetting;
+import godmode.detectors.server.settings.ServerExecutables;
+import godmode.formats.settings.RawSetting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,8 +20,8 @@ final class ComposeSentinels {
 
   /** Whether Redis is started as a Sentinel. */
   static boolean isSentinel(Container container) {
-    return ComposeImages.baseName(container.image()).contains("sentinel")
-        || ServerPrograms.isSentinel(commands(container), container.name());
+    return ComposeImageReference.baseName(container.image()).contains("sentinel")
+        || ServerExecutables.isSentinel(commands(container), container.name());
   }
 
   private static List<String> commands(Container container) {
@@ -30,7 +30,7 @@ final class ComposeSentinels {
   }
 
   /** The Sentinels by the server that they watch, both in the order of the files. */
-  static Map<Container, List<Container>> of(ProjectModel project) {
+  static Map<Container, List<Container>> of(AnalyzedComposeProject project) {
     Map<Container, List<Container>> watching = new LinkedHashMap<>();
     for (Container container : project.containers()) {
       if (isSentinel(container) && !project.identity(container).isJob()) {
@@ -61,8 +61,8 @@ final class ComposeSentinels {
     return Optional.of(count);
   }
 
-  private static Optional<Container> watched(Container sentinel, ProjectModel project) {
-    for (WrittenSetting setting : sentinel.settings()) {
+  private static Optional<Container> watched(Container sentinel, AnalyzedComposeProject project) {
+    for (RawSetting setting : sentinel.settings()) {
       Matcher monitor = MONITOR.matcher(setting.value());
       Optional<String> host =
           setting.key().equals("sentinel") && monitor.matches()

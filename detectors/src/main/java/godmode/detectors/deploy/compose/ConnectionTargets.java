@@ -2,12 +2,12 @@ package godmode.detectors.deploy.compose;
 
 import godmode.core.catalog.ConnectionSide;
 import godmode.core.catalog.FingerprintMatch;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.detectors.app.address.Address;
 import godmode.detectors.app.address.AddressParser;
-import godmode.detectors.server.role.Product;
-import godmode.formats.settings.WrittenSetting;
+import godmode.detectors.server.role.ContainerProduct;
+import godmode.formats.settings.RawSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,10 +31,10 @@ final class ConnectionTargets {
   private static final Pattern BROWSER =
       Pattern.compile("(REACT_APP|VITE|NEXT_PUBLIC|VUE_APP|NUXT_PUBLIC|EXPO_PUBLIC|PUBLIC)_");
 
-  private final ProjectModel project;
-  private final Technologies known;
+  private final AnalyzedComposeProject project;
+  private final TechnologyLookup known;
 
-  ConnectionTargets(ProjectModel project, Technologies known) {
+  ConnectionTargets(AnalyzedComposeProject project, TechnologyLookup known) {
     this.project = project;
     this.known = known;
   }
@@ -47,7 +47,7 @@ final class ConnectionTargets {
    * @param isInferred whether only the setting shows it
    */
   record Target(
-      WrittenSetting setting,
+      RawSetting setting,
       Address address,
       Optional<Container> container,
       Optional<Technology> technology,
@@ -61,8 +61,8 @@ final class ConnectionTargets {
   /** Everything a container addresses, itself left out, in the order of its settings. */
   List<Target> of(Container from) {
     List<Target> targets = new ArrayList<>();
-    for (WrittenSetting setting : from.settings()) {
-      if (ComposeImages.words(setting.key().replaceAll("([a-z])([A-Z])", "$1_$2")).stream()
+    for (RawSetting setting : from.settings()) {
+      if (ComposeImageReference.words(setting.key().replaceAll("([a-z])([A-Z])", "$1_$2")).stream()
           .map(word -> word.toUpperCase(Locale.ROOT))
           .anyMatch(OWN_ADDRESS_WORDS::contains)) {
         continue;
@@ -80,7 +80,7 @@ final class ConnectionTargets {
     return targets;
   }
 
-  private Optional<Target> target(WrittenSetting setting, Address address) {
+  private Optional<Target> target(RawSetting setting, Address address) {
     Optional<Container> there =
         address.isLocal() && BROWSER.matcher(setting.key()).lookingAt()
             ? project.listening("localhost:" + address.port())
@@ -102,7 +102,7 @@ final class ConnectionTargets {
     }
     Optional<Technology> behind = there.flatMap(project::technology);
     Optional<Technology> shown =
-        there.map(project::identity).filter(Product::isKnown).isPresent()
+        there.map(project::identity).filter(ContainerProduct::isKnown).isPresent()
             ? behind
             : known.byUrlScheme(setting.value()).or(() -> byVariable(setting));
     return Optional.of(new Target(setting, address, there, shown, behind.isEmpty()));
@@ -117,7 +117,7 @@ final class ConnectionTargets {
     return project.listening(address.host() + ":" + address.port());
   }
 
-  private Optional<Technology> byVariable(WrittenSetting setting) {
+  private Optional<Technology> byVariable(RawSetting setting) {
     return known.byEnvironmentVariable(setting.key()).stream()
         .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
         .map(FingerprintMatch::technology)
@@ -132,7 +132,7 @@ final class ConnectionTargets {
   }
 
   /** Links to pages and pictures are shown to people, not called. */
-  private static boolean isPage(WrittenSetting setting, Address address) {
+  private static boolean isPage(RawSetting setting, Address address) {
     return address.scheme().startsWith("http")
         && (setting.value().matches(".*\\.(html?|png|jpe?g|svg|ico|css|js|pdf|md)([?#].*)?")
             || setting.value().contains("://github.com")

@@ -1,11 +1,11 @@
 package godmode.detectors.deploy.compose;
 
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ParsedRepository;
 import godmode.formats.compose.ComposeBuild;
 import godmode.formats.compose.ComposePort;
@@ -13,7 +13,7 @@ import godmode.formats.compose.ComposeProject;
 import godmode.formats.compose.ComposeService;
 import godmode.formats.docker.Dockerfile;
 import godmode.formats.docker.DockerfileReader;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,15 +33,18 @@ record Container(
     ComposeService service,
     MountedFiles files,
     Optional<Dockerfile> dockerfile,
-    List<WrittenSetting> settings,
-    List<WrittenSetting> scripts) {
+    List<RawSetting> settings,
+    List<RawSetting> scripts) {
   Container {
     settings = List.copyOf(settings);
   }
 
   /** Empty for a service that says neither what it runs nor how to build that. */
   static Optional<Container> of(
-      ComposeService service, ComposeProject project, ParsedRepository units, Technologies known) {
+      ComposeService service,
+      ComposeProject project,
+      ParsedRepository units,
+      TechnologyLookup known) {
     RepositorySnapshot snapshot = units.snapshot();
     if (service.image().isEmpty() && service.build().isEmpty()) {
       return Optional.empty();
@@ -62,14 +65,14 @@ record Container(
                         .build()
                         .map(build -> mounted.withCopied(file, build.context().written())))
             .orElse(mounted);
-    List<WrittenSetting> settings = new ArrayList<>(ServiceSettings.of(service, files, snapshot));
+    List<RawSetting> settings = new ArrayList<>(ServiceSettings.of(service, files, snapshot));
     dockerfile.ifPresent(built -> settings.addAll(ServiceSettings.ofImage(built, service)));
-    List<WrittenSetting> scripts = ServiceSettings.scripts(service, files, snapshot);
+    List<RawSetting> scripts = ServiceSettings.scripts(service, files, snapshot);
     settings.addAll(ServiceSettings.unread(service, files, scripts, snapshot));
     return Optional.of(new Container(service, files, dockerfile, settings, scripts));
   }
 
-  private static boolean isStore(Optional<ConfigNode> image, Technologies known) {
+  private static boolean isStore(Optional<ConfigNode> image, TechnologyLookup known) {
     return image
         .flatMap(name -> known.byImage(name.written()))
         .filter(it -> it.type().keepsState())
@@ -85,7 +88,7 @@ record Container(
     return service.name();
   }
 
-  Place at() {
+  SourceLocation at() {
     return service.place();
   }
 
@@ -95,7 +98,7 @@ record Container(
   }
 
   /** Where the image or the build is written. */
-  Place imageAt() {
+  SourceLocation imageAt() {
     return service
         .image()
         .map(ConfigNode::place)

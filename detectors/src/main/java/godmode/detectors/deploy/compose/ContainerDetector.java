@@ -1,23 +1,23 @@
 package godmode.detectors.deploy.compose;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.Claim.CalledAlso;
 import godmode.core.evidence.Claim.ComponentSeen;
 import godmode.core.evidence.Claim.SameAs;
 import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.ObservedValue;
-import godmode.core.evidence.Presence;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.InferenceLevel;
 import godmode.detectors.Detector;
+import godmode.detectors.app.modules.DeployedModuleSettings;
 import godmode.detectors.app.modules.Module;
-import godmode.detectors.app.modules.ModuleDeployments;
 import godmode.detectors.app.modules.Modules;
-import godmode.detectors.server.role.ImageVersions;
-import godmode.detectors.server.role.Product;
+import godmode.detectors.server.role.ContainerProduct;
+import godmode.detectors.server.role.VersionFromImageTag;
 import godmode.formats.ParsedRepository;
 import godmode.formats.yaml.ConfigNode;
 import java.util.HashSet;
@@ -34,10 +34,10 @@ public final class ContainerDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     Modules modules = Modules.of(units);
-    ModuleDeployments deployments = ModuleDeployments.of(units, modules);
-    for (ProjectModel project : ProjectModel.of(units, known)) {
+    DeployedModuleSettings deployments = DeployedModuleSettings.of(units, modules);
+    for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
       for (Container container : project.containers()) {
         for (EvidenceSink.Scoped out : project.evidenceSinks(id(), sink, container)) {
           component(container, project.identity(container), out);
@@ -48,17 +48,18 @@ public final class ContainerDetector implements Detector {
     }
   }
 
-  private static void component(Container container, Product identity, EvidenceSink.Scoped out) {
+  private static void component(
+      Container container, ContainerProduct identity, EvidenceSink.Scoped out) {
     ComponentSeen seen =
         new ComponentSeen(
             container.name(),
             identity.type(),
             identity.technology().map(Technology::id),
-            Presence.DEPLOYED);
-    if (identity.directness() == Directness.INFERRED) {
+            ExistenceEvidenceKind.DEPLOYED);
+    if (identity.directness() == InferenceLevel.INFERRED) {
       out.stated(
           new ComponentSeen(
-              container.name(), Optional.empty(), Optional.empty(), Presence.DEPLOYED),
+              container.name(), Optional.empty(), Optional.empty(), ExistenceEvidenceKind.DEPLOYED),
           container.at());
       identity.places().forEach(place -> out.inferred(seen, place));
     } else {
@@ -68,9 +69,9 @@ public final class ContainerDetector implements Detector {
           .forEach(place -> out.stated(seen, place));
     }
     String image = container.image();
-    boolean isVendors = identity.directness() == Directness.STATED && container.isPulled();
+    boolean isVendors = identity.directness() == InferenceLevel.STATED && container.isPulled();
     if (isVendors && identity.technology().isPresent()) {
-      ImageVersions.of(image)
+      VersionFromImageTag.of(image)
           .map(version -> ObservedValue.stated(Attributes.VERSION, version, container.imageAt()))
           .ifPresent(said -> out.stated(new AttributeSeen(container.name(), said), said.at()));
     }
@@ -79,22 +80,25 @@ public final class ContainerDetector implements Detector {
   /** An image that is called as one of the repository's modules is made of it. */
   private static void module(
       Container container,
-      ProjectModel project,
-      ModuleDeployments deployments,
+      AnalyzedComposeProject project,
+      DeployedModuleSettings deployments,
       EvidenceSink.Scoped out) {
     boolean isVendors =
         project.technology(container).isPresent()
-            && project.identity(container).directness() == Directness.STATED;
+            && project.identity(container).directness() == InferenceLevel.STATED;
     if (container.service().build().isPresent() || isVendors) {
       return;
     }
     deployments
-        .moduleOf(ComposeImages.baseName(container.image()))
+        .moduleOf(ComposeImageReference.baseName(container.image()))
         .ifPresent(module -> out.stated(new SameAs(container.name(), module), container.imageAt()));
   }
 
   private static void names(
-      Container container, ProjectModel project, Modules modules, EvidenceSink.Scoped out) {
+      Container container,
+      AnalyzedComposeProject project,
+      Modules modules,
+      EvidenceSink.Scoped out) {
     String name = container.name();
     for (String other : project.otherNames(container)) {
       out.stated(new SameAs(name, other), container.at());
@@ -115,8 +119,8 @@ public final class ContainerDetector implements Detector {
             && !container.image().contains("$");
     if (own && container.service().image().filter(ConfigNode::isScalar).isPresent()) {
       Stream.of(
-              ComposeImages.repository(container.image()),
-              ComposeImages.baseName(container.image()))
+              ComposeImageReference.repository(container.image()),
+              ComposeImageReference.baseName(container.image()))
           .distinct()
           .filter(image -> !image.isEmpty() && !image.equals(name))
           .forEach(image -> out.stated(new CalledAlso(name, image), container.imageAt()));

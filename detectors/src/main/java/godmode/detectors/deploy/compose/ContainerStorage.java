@@ -2,13 +2,13 @@ package godmode.detectors.deploy.compose;
 
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.Storage;
-import godmode.detectors.server.role.Product;
+import godmode.detectors.server.role.ContainerProduct;
 import godmode.detectors.server.workload.DataDirectory;
-import godmode.detectors.server.workload.DataStorage;
-import godmode.detectors.server.workload.DataStorage.Volume;
-import godmode.detectors.server.workload.MountedFolders;
+import godmode.detectors.server.workload.DataDirectoryMountCheck;
+import godmode.detectors.server.workload.StorageKindResolver;
+import godmode.detectors.server.workload.StorageKindResolver.Volume;
 import godmode.formats.compose.ComposeMount;
 import java.util.Comparator;
 import java.util.List;
@@ -25,40 +25,44 @@ final class ContainerStorage {
   private ContainerStorage() {}
 
   /** Empty for a container that shows no data, and where its volumes cannot be read. */
-  static Optional<ObservedValue<Storage>> of(Container container, ProjectModel project) {
-    Product product = project.identity(container);
+  static Optional<ObservedValue<Storage>> of(Container container, AnalyzedComposeProject project) {
+    ContainerProduct product = project.identity(container);
     List<ComposeMount> mounts = container.service().volumes();
     if (!product.isStateful()) {
       return mounts.stream()
           .filter(ContainerStorage::isForData)
           .findFirst()
-          .map(mount -> DataStorage.on(volume(mount, project)));
+          .map(mount -> StorageKindResolver.on(volume(mount, project)));
     }
     Optional<ObservedValue<Storage>> inMemory =
         product
             .technology()
-            .flatMap(it -> DataStorage.inMemory(it, container.settings(), container.at()));
+            .flatMap(it -> StorageKindResolver.inMemory(it, container.settings(), container.at()));
     if (inMemory.isPresent()
-        || DataStorage.isInObjectStore(container.settings())
+        || StorageKindResolver.isInObjectStore(container.settings())
         || container.service().tree().at("volumes_from").isPresent()) {
       return inMemory;
     }
     List<ComposeMount> candidates =
-        mounts.stream().filter(mount -> StorageDetector.mayHoldData(mount.target())).toList();
+        mounts.stream()
+            .filter(mount -> ComposePersistenceDetector.mayHoldData(mount.target()))
+            .toList();
     Optional<Volume> likely =
         candidates.stream()
             .filter(
                 mount ->
-                    mount.type().equals("volume") || StorageDetector.isDataFolder(mount.target()))
+                    mount.type().equals("volume")
+                        || ComposePersistenceDetector.isDataFolder(mount.target()))
             .map(mount -> volume(mount, project))
             .max(Comparator.comparing(volume -> volume.kind().survivesRestart()));
     Optional<DataDirectory> directory =
-        container.isPulled() ? DataDirectoryDetector.ofImage(container) : Optional.empty();
-    Place unmounted = StorageDetector.scratchFolder(container).orElse(container.at());
-    return DataStorage.of(
+        container.isPulled() ? ComposeDataDirectoryDetector.ofImage(container) : Optional.empty();
+    SourceLocation unmounted =
+        ComposePersistenceDetector.scratchFolder(container).orElse(container.at());
+    return StorageKindResolver.of(
             container.settings(),
             directory,
-            DataDirectoryDetector.isConfigured(container),
+            ComposeDataDirectoryDetector.isConfigured(container),
             mounts.stream().map(mount -> volume(mount, project)).toList(),
             likely,
             unmounted)
@@ -76,21 +80,21 @@ final class ContainerStorage {
         mount.target().startsWith("/var/lib/") && !mount.target().startsWith("/var/lib/docker");
     return mount.type().equals("volume")
         && !mount.source().isEmpty()
-        && StorageDetector.mayHoldData(mount.target())
+        && ComposePersistenceDetector.mayHoldData(mount.target())
         && (isState
             || Stream.of(mount.target(), mount.source())
                 .anyMatch(
                     text ->
-                        new MountedFolders.Folder(text, mount.source(), mount.place())
+                        new DataDirectoryMountCheck.Folder(text, mount.source(), mount.place())
                             .isForData()));
   }
 
-  private static Volume volume(ComposeMount mount, ProjectModel project) {
+  private static Volume volume(ComposeMount mount, AnalyzedComposeProject project) {
     return new Volume(
         mount.target().replaceFirst("(?<=.)/+$", ""), kind(mount, project), mount.place());
   }
 
-  private static Storage kind(ComposeMount mount, ProjectModel project) {
+  private static Storage kind(ComposeMount mount, AnalyzedComposeProject project) {
     if (mount.type().equals("tmpfs") || mount.source().isEmpty()) {
       return Storage.CONTAINER;
     }

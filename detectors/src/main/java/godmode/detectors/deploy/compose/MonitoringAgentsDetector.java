@@ -1,8 +1,8 @@
 package godmode.detectors.deploy.compose;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
@@ -40,8 +40,8 @@ public final class MonitoringAgentsDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
-    for (ProjectModel project : ProjectModel.of(units, known)) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
       for (Container watcher : project.containers()) {
         String technology = project.technology(watcher).map(Technology::id).orElse("");
         Optional<ComposeMount> mount = mount(watcher);
@@ -74,7 +74,8 @@ public final class MonitoringAgentsDetector implements Detector {
   }
 
   /** Who writes into a volume that a collector of logs reads. */
-  private static void shared(ProjectModel project, Container watcher, EvidenceSink.Scoped out) {
+  private static void shared(
+      AnalyzedComposeProject project, Container watcher, EvidenceSink.Scoped out) {
     for (ComposeMount read : watcher.service().volumes()) {
       for (Container other : project.containers()) {
         if (other.equals(watcher) || read.source().isEmpty()) {

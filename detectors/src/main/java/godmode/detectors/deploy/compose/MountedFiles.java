@@ -1,8 +1,8 @@
 package godmode.detectors.deploy.compose;
 
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
-import godmode.detectors.server.settings.UnreadFiles;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.server.settings.MissingConfigFiles;
 import godmode.formats.ParsedRepository;
 import godmode.formats.compose.ComposeConfig;
 import godmode.formats.compose.ComposeMount;
@@ -55,7 +55,7 @@ record MountedFiles(List<ComposeMount> mounts, List<Written> written) {
               path -> units.files().below(path).stream().filter(file -> file.folder().equals(path)))
           .filter(
               file ->
-                  UnreadFiles.isSettingsFile(file.name())
+                  MissingConfigFiles.isSettingsFile(file.name())
                       ? IS_LOADED.matcher(mount.target()).matches()
                       : file.name().matches(".*\\.(sh|sql|js)"))
           .limit(FILES_MAX)
@@ -81,7 +81,9 @@ record MountedFiles(List<ComposeMount> mounts, List<Written> written) {
           copy.group(2).endsWith("/")
               ? copy.group(2) + source.substring(source.lastIndexOf('/') + 1)
               : copy.group(2);
-      all.add(new ComposeMount("bind", source, target, context, Place.startOf(dockerfile.path())));
+      all.add(
+          new ComposeMount(
+              "bind", source, target, context, SourceLocation.startOf(dockerfile.path())));
     }
     return new MountedFiles(all, written);
   }

@@ -64,7 +64,7 @@ final class OneOffContainers {
         || container.service().isJob()
         || isWaitedFor
         || isLoadGenerator(container.name())
-        || isLoadGenerator(ComposeImages.baseName(container.image()))) {
+        || isLoadGenerator(ComposeImageReference.baseName(container.image()))) {
       return true;
     }
     String command = container.commandText();

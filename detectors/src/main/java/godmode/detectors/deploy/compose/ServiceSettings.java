@@ -2,14 +2,14 @@ package godmode.detectors.deploy.compose;
 
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.server.settings.ImageDefaults;
-import godmode.detectors.server.settings.UnreadFiles;
+import godmode.detectors.server.settings.MissingConfigFiles;
 import godmode.formats.compose.ComposeMount;
 import godmode.formats.compose.ComposeService;
 import godmode.formats.docker.Dockerfile;
-import godmode.formats.settings.WrittenSetting;
-import godmode.formats.settings.WrittenSettings;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.settings.RawSettingParser;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +28,10 @@ final class ServiceSettings {
   private ServiceSettings() {}
 
   /** What overrides stands first: options, then variables, then mounted files. */
-  static List<WrittenSetting> of(
+  static List<RawSetting> of(
       ComposeService service, MountedFiles files, RepositorySnapshot snapshot) {
-    List<WrittenSetting> found = new ArrayList<>();
-    found.addAll(WrittenSettings.ofArguments(arguments(service)));
+    List<RawSetting> found = new ArrayList<>();
+    found.addAll(RawSettingParser.ofArguments(arguments(service)));
     found.addAll(environment(service));
     for (ComposeMount mount : files.mounts()) {
       found.addAll(file(mount, service, snapshot));
@@ -43,13 +43,13 @@ final class ServiceSettings {
       String name = name(file.target());
       if (isConfiguration(name) && !service.isJob()) {
         ConfigNode text = file.text();
-        found.addAll(WrittenSettings.ofFile(name, text.written(), text.textPlace()));
+        found.addAll(RawSettingParser.ofFile(name, text.written(), text.textPlace()));
       }
     }
-    found.addAll(WrittenSettings.ofCommand(arguments(service)));
-    found.addAll(WrittenSettings.ofContainer("PROBE", service.tree().get("healthcheck.test")));
+    found.addAll(RawSettingParser.ofCommand(arguments(service)));
+    found.addAll(RawSettingParser.ofContainer("PROBE", service.tree().get("healthcheck.test")));
     found.addAll(
-        WrittenSettings.ofContainer(
+        RawSettingParser.ofContainer(
             "CONTAINER_MEMORY",
             service
                 .tree()
@@ -90,19 +90,19 @@ final class ServiceSettings {
   }
 
   /** The command, the health check and the mounted scripts, each as one text. */
-  static List<WrittenSetting> scripts(
+  static List<RawSetting> scripts(
       ComposeService service, MountedFiles files, RepositorySnapshot snapshot) {
-    List<WrittenSetting> found = new ArrayList<>();
+    List<RawSetting> found = new ArrayList<>();
     List<ConfigNode> arguments = arguments(service);
     if (!arguments.isEmpty()) {
       found.add(
-          new WrittenSetting(
+          new RawSetting(
               "command",
               arguments.stream().map(ConfigNode::written).collect(Collectors.joining(" ")),
               arguments.get(0).place()));
     }
     found.addAll(
-        WrittenSettings.ofContainer("healthcheck", service.tree().get("healthcheck.test")));
+        RawSettingParser.ofContainer("healthcheck", service.tree().get("healthcheck.test")));
     for (ComposeMount mount : files.mounts()) {
       source(mount, snapshot)
           .filter(
@@ -110,28 +110,28 @@ final class ServiceSettings {
           .ifPresent(
               file ->
                   found.add(
-                      new WrittenSetting(
+                      new RawSetting(
                           name(mount.target()),
                           file.text().orElse(""),
-                          Place.startOf(file.path()))));
+                          SourceLocation.startOf(file.path()))));
     }
     return found;
   }
 
   /** The marker for a file of settings that the container loads and the repository lacks. */
-  static List<WrittenSetting> unread(
+  static List<RawSetting> unread(
       ComposeService service,
       MountedFiles files,
-      List<WrittenSetting> scripts,
+      List<RawSetting> scripts,
       RepositorySnapshot snapshot) {
     List<ComposeMount> settings =
         files.mounts().stream()
-            .filter(mount -> UnreadFiles.isSettingsFile(mount.target()))
+            .filter(mount -> MissingConfigFiles.isSettingsFile(mount.target()))
             .toList();
     Optional<ComposeMount> missing =
         settings.stream().filter(mount -> source(mount, snapshot).isEmpty()).findFirst();
     if (missing.isPresent()) {
-      return UnreadFiles.marker(
+      return MissingConfigFiles.marker(
           name(missing.get().target()) + " is not in the repository", missing.get().place());
     }
     if (!files.written().isEmpty()
@@ -139,16 +139,16 @@ final class ServiceSettings {
         || !scripts.get(0).key().equals("command")) {
       return List.of();
     }
-    WrittenSetting command = scripts.get(0);
+    RawSetting command = scripts.get(0);
     String run =
         scripts.stream()
             .filter(script -> script.equals(command) || command.value().contains(script.key()))
-            .map(WrittenSetting::value)
+            .map(RawSetting::value)
             .collect(Collectors.joining("\n"));
     for (ComposeMount mount : settings) {
       run = run.replace(name(mount.target()), ""); // these are read
     }
-    return service.isJob() ? List.of() : UnreadFiles.namedIn(run, command.at());
+    return service.isJob() ? List.of() : MissingConfigFiles.namedIn(run, command.at());
   }
 
   private static Optional<SourceFile> source(ComposeMount mount, RepositorySnapshot snapshot) {
@@ -166,8 +166,8 @@ final class ServiceSettings {
   }
 
   /** Every variable with a value; the options and documents inside of values as well. */
-  static List<WrittenSetting> environment(ComposeService service) {
-    List<WrittenSetting> found = new ArrayList<>();
+  static List<RawSetting> environment(ComposeService service) {
+    List<RawSetting> found = new ArrayList<>();
     service
         .environment()
         .forEach(
@@ -175,34 +175,34 @@ final class ServiceSettings {
               if (value.isNull() || value.isMapping() || value.isSequence()) {
                 return;
               }
-              found.add(new WrittenSetting(key, value.written(), value.place()));
+              found.add(new RawSetting(key, value.written(), value.place()));
               if (key.contains("OPTS") || key.contains("OPTIONS") || key.endsWith("_ARGS")) {
-                found.addAll(WrittenSettings.ofArguments(List.of(value)));
+                found.addAll(RawSettingParser.ofArguments(List.of(value)));
               } else if (value.written().strip().contains("\n")) {
-                found.addAll(WrittenSettings.ofFile("a.yaml", value.written(), value.textPlace()));
+                found.addAll(RawSettingParser.ofFile("a.yaml", value.written(), value.textPlace()));
               } else if (value.written().strip().startsWith("{\"")) {
-                found.addAll(WrittenSettings.ofFile("a.json", value.written(), value.place()));
+                found.addAll(RawSettingParser.ofFile("a.json", value.written(), value.place()));
               }
             });
     return found;
   }
 
   /** The variables that the image brings along and the service leaves as they are. */
-  static List<WrittenSetting> ofImage(Dockerfile built, ComposeService service) {
-    List<WrittenSetting> found = new ArrayList<>();
+  static List<RawSetting> ofImage(Dockerfile built, ComposeService service) {
+    List<RawSetting> found = new ArrayList<>();
     built
         .environment()
         .forEach(
             (key, value) -> {
               if (value.isScalar() && !service.environment().containsKey(key)) {
-                found.add(new WrittenSetting(key, value.written(), value.place()));
+                found.add(new RawSetting(key, value.written(), value.place()));
               }
             });
     return found;
   }
 
   /** The settings in a file of the repository that is mounted, at the lines where they stand. */
-  private static List<WrittenSetting> file(
+  private static List<RawSetting> file(
       ComposeMount mount, ComposeService service, RepositorySnapshot snapshot) {
     Optional<SourceFile> file = source(mount, snapshot);
     String name = name(mount.target());
@@ -215,8 +215,9 @@ final class ServiceSettings {
                     .map(
                         text ->
                             name.endsWith(".xml")
-                                ? WrittenSettings.ofXml(text, Place.startOf(found.path()))
-                                : WrittenSettings.ofFile(name, text, Place.startOf(found.path()))))
+                                ? RawSettingParser.ofXml(text, SourceLocation.startOf(found.path()))
+                                : RawSettingParser.ofFile(
+                                    name, text, SourceLocation.startOf(found.path()))))
         .orElse(List.of());
   }
 

@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.compose;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
@@ -27,8 +27,8 @@ public final class ShardRoutersDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
-    for (ProjectModel project : ProjectModel.of(units, known)) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
       List<Container> routers =
           project.containers().stream()
               .filter(it -> project.identity(it).runs("mongos") && !configSet(it).isEmpty())
@@ -45,7 +45,7 @@ public final class ShardRoutersDetector implements Detector {
     return set.find() ? set.group(1) : "";
   }
 
-  private void connect(Container router, ProjectModel project, EvidenceSink sink) {
+  private void connect(Container router, AnalyzedComposeProject project, EvidenceSink sink) {
     for (Container part : project.containers()) {
       if (project.identity(part).runs("mongodb") && PART.matcher(part.commandText()).find()) {
         ConnectionSeen seen =

@@ -1,12 +1,12 @@
 package godmode.detectors.deploy.compose;
 
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.app.modules.Modules;
-import godmode.detectors.app.modules.SettingMentions;
+import godmode.detectors.app.modules.SettingMentionSearch;
 import godmode.detectors.server.workload.SourceLanguage;
 import godmode.formats.ParsedRepository;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,17 +16,17 @@ import java.util.Set;
 
 /** The variables that different programs of a project get from one anchor or one file. */
 final class SharedVariableBlocks {
-  private final ProjectModel project;
-  private final SettingMentions mentions;
+  private final AnalyzedComposeProject project;
+  private final SettingMentionSearch mentions;
   private final SourceLanguage languages;
   private final Modules modules;
 
   /** The programs that are given a variable, by the place of its value. */
-  private final Map<Place, Set<String>> programs = new HashMap<>();
+  private final Map<SourceLocation, Set<String>> programs = new HashMap<>();
 
-  SharedVariableBlocks(ProjectModel project, ParsedRepository units) {
+  SharedVariableBlocks(AnalyzedComposeProject project, ParsedRepository units) {
     this.project = project;
-    this.mentions = SettingMentions.of(units);
+    this.mentions = SettingMentionSearch.of(units);
     this.modules = Modules.of(units);
     this.languages = SourceLanguage.of(units);
     for (Container container : project.containers()) {
@@ -49,7 +49,7 @@ final class SharedVariableBlocks {
    * Whether a container shares an address with other programs, and nothing shows that it uses it.
    */
   boolean isOnlyVisible(Container container, ConnectionTargets.Target target) {
-    WrittenSetting setting = target.setting();
+    RawSetting setting = target.setting();
     if (project.identity(container).isKnown()
         || programs.getOrDefault(setting.at(), Set.of()).size() < 2) {
       return false;
@@ -69,7 +69,7 @@ final class SharedVariableBlocks {
   /** Whether the code of a container ignores the address of another application. */
   boolean isIgnored(
       Container container, ConnectionTargets.Target target, List<ConnectionTargets.Target> all) {
-    WrittenSetting setting = target.setting();
+    RawSetting setting = target.setting();
     if (!container.service().environment().containsKey(setting.key())
         || target.container().filter(other -> !project.identity(other).isKnown()).isEmpty()) {
       return false;

@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.compose;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
@@ -24,8 +24,8 @@ public final class SwarmPlacementDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
-    for (ProjectModel project : ProjectModel.of(units, known)) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
       boolean severalNodes =
           project.containers().stream()
               .flatMap(container -> constraints(container).stream())
@@ -37,7 +37,7 @@ public final class SwarmPlacementDetector implements Detector {
             localVolume(container, project)
                 .map(
                     mount ->
-                        ObservedValue.stated(Attributes.NODE_FOLDER, mount.source(), mount.place()))
+                        ObservedValue.stated(Attributes.HOST_PATH, mount.source(), mount.place()))
                 .ifPresent(
                     said -> out.stated(new AttributeSeen(container.name(), said), said.at()));
           }
@@ -59,14 +59,15 @@ public final class SwarmPlacementDetector implements Detector {
   }
 
   /** A named volume that is declared without a driver or options. */
-  private static Optional<ComposeMount> localVolume(Container container, ProjectModel project) {
+  private static Optional<ComposeMount> localVolume(
+      Container container, AnalyzedComposeProject project) {
     return container.service().volumes().stream()
         .filter(mount -> mount.type().equals("volume"))
         .filter(mount -> isLocal(mount.source(), project))
         .findFirst();
   }
 
-  private static boolean isLocal(String volume, ProjectModel project) {
+  private static boolean isLocal(String volume, AnalyzedComposeProject project) {
     return project.files().volumes().stream()
         .anyMatch(
             declared -> declared.key().equals(volume) && declared.value().entries().isEmpty());

@@ -1,13 +1,13 @@
 package godmode.detectors.deploy.compose;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ChannelSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.detectors.server.topics.CreatedTopic;
 import godmode.formats.ParsedRepository;
@@ -36,8 +36,8 @@ public final class TopicDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
-    for (ProjectModel project : ProjectModel.of(units, known)) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
       for (Container container : project.containers()) {
         for (Topic topic : topics(container, project)) {
           project
@@ -51,9 +51,10 @@ public final class TopicDetector implements Detector {
     }
   }
 
-  private record Topic(String broker, String name, List<ObservedValue<?>> properties, Place at) {}
+  private record Topic(
+      String broker, String name, List<ObservedValue<?>> properties, SourceLocation at) {}
 
-  private static List<Topic> topics(Container container, ProjectModel project) {
+  private static List<Topic> topics(Container container, AnalyzedComposeProject project) {
     List<Topic> topics = new ArrayList<>();
     if (project.identity(container).runs(KAFKA)) {
       container
@@ -94,7 +95,7 @@ public final class TopicDetector implements Detector {
     }
   }
 
-  private static void created(ConfigNode part, ProjectModel project, List<Topic> into) {
+  private static void created(ConfigNode part, AnalyzedComposeProject project, List<Topic> into) {
     for (CreatedTopic topic : CreatedTopic.in(part.written(), part.textPlace())) {
       String host = topic.server().replaceFirst("^\\w+://", "").replaceFirst("[:,].*$", "");
       String broker =
@@ -108,7 +109,7 @@ public final class TopicDetector implements Detector {
   }
 
   private static Optional<ObservedValue<Integer>> number(
-      @Nullable String text, Attribute<Integer> attribute, Place at) {
+      @Nullable String text, Attribute<Integer> attribute, SourceLocation at) {
     return text != null && text.matches("\\d{1,6}")
         ? Optional.of(ObservedValue.stated(attribute, Integer.parseInt(text), at))
         : Optional.empty();

@@ -10,7 +10,7 @@ record Autoscaler(KubernetesObject object) {
   static final List<String> KINDS = List.of("HorizontalPodAutoscaler", "ScaledObject");
 
   /** The one that sets the replicas of a workload. */
-  static Optional<Autoscaler> of(KubernetesObject workload, ObjectResolver cluster) {
+  static Optional<Autoscaler> of(KubernetesObject workload, ObjectReferenceResolver cluster) {
     return KINDS.stream()
         .flatMap(kind -> cluster.all(kind).stream())
         .map(Autoscaler::new)

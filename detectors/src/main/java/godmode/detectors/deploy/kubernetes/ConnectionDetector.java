@@ -3,8 +3,8 @@ package godmode.detectors.deploy.kubernetes;
 import com.google.auto.service.AutoService;
 import godmode.core.catalog.ConnectionSide;
 import godmode.core.catalog.FingerprintMatch;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
@@ -13,13 +13,13 @@ import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
 import godmode.detectors.app.address.Address;
 import godmode.detectors.app.address.AddressParser;
-import godmode.detectors.app.host.ServedHosts;
+import godmode.detectors.app.host.IngressHostNames;
 import godmode.detectors.server.role.ClientFailover;
 import godmode.detectors.server.settings.DatabaseNames;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,11 +41,11 @@ public final class ConnectionDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
-    SharedVariables shared = new SharedVariables(units, known);
-    ServedHosts hosts = ServedHosts.of(units);
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    SharedConfigMapVariables shared = new SharedConfigMapVariables(units, known);
+    IngressHostNames hosts = IngressHostNames.of(units);
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         cluster
@@ -57,14 +57,14 @@ public final class ConnectionDetector implements Detector {
 
   private static void connections(
       Workload workload,
-      ObjectResolver cluster,
-      SharedVariables shared,
-      ServedHosts hosts,
-      Technologies known,
+      ObjectReferenceResolver cluster,
+      SharedConfigMapVariables shared,
+      IngressHostNames hosts,
+      TechnologyLookup known,
       EvidenceSink.Scoped out) {
     Set<String> once = new HashSet<>();
-    List<WrittenSetting> all = cluster.settings(workload);
-    for (WrittenSetting setting : all) {
+    List<RawSetting> all = cluster.settings(workload);
+    for (RawSetting setting : all) {
       for (Address address : AddressParser.in(setting.value())) {
         String target =
             hosts
@@ -91,7 +91,7 @@ public final class ConnectionDetector implements Detector {
   }
 
   private static boolean counts(
-      WrittenSetting setting, Address address, String target, ObjectResolver cluster) {
+      RawSetting setting, Address address, String target, ObjectReferenceResolver cluster) {
     if (address.isLocal()
         || (address.scheme().startsWith("http") && AddressParser.isLinkName(setting.key()))) {
       return false;
@@ -120,7 +120,7 @@ public final class ConnectionDetector implements Detector {
   }
 
   /** Links to pages and pictures are shown to people, not called. */
-  private static boolean isPage(WrittenSetting setting, boolean web) {
+  private static boolean isPage(RawSetting setting, boolean web) {
     return web
         && (setting.value().matches(".*\\.(html?|png|jpe?g|svg|ico|css|js|pdf|md)([?#].*)?")
             || setting.value().contains("://github.com")
@@ -129,13 +129,13 @@ public final class ConnectionDetector implements Detector {
 
   private static void connection(
       Workload workload,
-      WrittenSetting setting,
+      RawSetting setting,
       Address address,
       String target,
-      ObjectResolver cluster,
-      Technologies known,
+      ObjectReferenceResolver cluster,
+      TechnologyLookup known,
       EvidenceSink.Scoped out) {
-    List<WrittenSetting> all = cluster.settings(workload);
+    List<RawSetting> all = cluster.settings(workload);
     Optional<Workload> there = cluster.target(target);
     if (target.equals(workload.name())
         || cluster.isBehind(workload, target)
@@ -180,7 +180,7 @@ public final class ConnectionDetector implements Detector {
 
   /** The database of the address itself, else of the one setting beside it that names one. */
   private static List<ObservedValue<?>> database(
-      WrittenSetting setting, Address address, List<WrittenSetting> all) {
+      RawSetting setting, Address address, List<RawSetting> all) {
     if (!address.database().isEmpty()) {
       return List.of(ObservedValue.stated(Attributes.DATABASE, address.database(), setting.at()));
     }
@@ -195,7 +195,7 @@ public final class ConnectionDetector implements Detector {
     return scheme.endsWith("http") || scheme.endsWith("https") ? "http" : scheme;
   }
 
-  private static Optional<Technology> byVariable(WrittenSetting setting, Technologies known) {
+  private static Optional<Technology> byVariable(RawSetting setting, TechnologyLookup known) {
     return known.byEnvironmentVariable(setting.key()).stream()
         .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
         .map(FingerprintMatch::technology)

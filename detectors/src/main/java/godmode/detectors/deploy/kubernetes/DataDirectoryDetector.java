@@ -1,15 +1,15 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
 import godmode.detectors.server.workload.DataDirectory;
-import godmode.detectors.server.workload.MountedFolders;
-import godmode.detectors.server.workload.MountedFolders.Folder;
+import godmode.detectors.server.workload.DataDirectoryMountCheck;
+import godmode.detectors.server.workload.DataDirectoryMountCheck.Folder;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
@@ -33,9 +33,9 @@ public final class DataDirectoryDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         List<ObservedValue<?>> said =
@@ -55,10 +55,10 @@ public final class DataDirectoryDetector implements Detector {
     if (isConfigured(workload)) {
       return List.of();
     }
-    List<Mount> mounts = Mount.of(workload);
+    List<VolumeMount> mounts = VolumeMount.of(workload);
     List<Folder> folders =
         mounts.stream()
-            .filter(Mount::isDurable)
+            .filter(VolumeMount::isDurable)
             .map(
                 mount ->
                     new Folder(
@@ -68,13 +68,15 @@ public final class DataDirectoryDetector implements Detector {
             .toList();
     boolean stable = workload.object().kind().equals("StatefulSet");
     return ofImage(workload)
-        .map(found -> MountedFolders.compare(found, folders, stable, workload.object().at()))
+        .map(
+            found ->
+                DataDirectoryMountCheck.compare(found, folders, stable, workload.object().at()))
         .orElse(List.of());
   }
 
   /** Whether a file of settings may name another folder for the data. */
   static boolean isConfigured(Workload workload) {
-    return Mount.of(workload).stream()
+    return VolumeMount.of(workload).stream()
             .anyMatch(mount -> !mount.isDurable() && !mount.path().contains("initdb"))
         || workload.container().at("envFrom").isPresent();
   }

@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
@@ -29,9 +29,9 @@ public final class HostPathDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         cluster
@@ -46,19 +46,19 @@ public final class HostPathDetector implements Detector {
 
   private static Optional<ObservedValue<String>> folder(Workload workload) {
     boolean elsewhere =
-        Mount.of(workload).stream()
+        VolumeMount.of(workload).stream()
             .anyMatch(mount -> mount.mayHoldData() && mount.isDurable() && !isOnNode(mount));
-    return Mount.of(workload).stream()
+    return VolumeMount.of(workload).stream()
         .filter(mount -> !elsewhere && mount.mayHoldData() && mount.isShared())
         .flatMap(mount -> mount.source("hostPath").stream())
         .flatMap(source -> source.at("path").stream())
         .filter(
             path -> !path.written().matches("/(etc|dev|proc|sys|var/run|run|lib/modules)(/.*)?"))
-        .map(path -> ObservedValue.stated(Attributes.NODE_FOLDER, path.written(), path.place()))
+        .map(path -> ObservedValue.stated(Attributes.HOST_PATH, path.written(), path.place()))
         .findFirst();
   }
 
-  private static boolean isOnNode(Mount mount) {
+  private static boolean isOnNode(VolumeMount mount) {
     return mount.source("hostPath").isPresent();
   }
 

@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
@@ -31,9 +31,9 @@ public final class LifecycleTimeoutsDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         cluster
@@ -116,7 +116,7 @@ public final class LifecycleTimeoutsDetector implements Detector {
         .map(
             word ->
                 ObservedValue.stated(
-                    Attributes.HASTY_PROBE,
+                    Attributes.SHORT_TIMEOUT_PROBE,
                     word.written().strip().split("\\s", 2)[0],
                     word.place()));
   }

@@ -2,16 +2,16 @@ package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
 import godmode.core.catalog.CustomResource;
-import godmode.core.catalog.ResourceMatch;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.CustomResourceMatch;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.Claim.AttributeUnread;
 import godmode.core.evidence.Claim.ComponentSeen;
 import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.ObservedValue;
-import godmode.core.evidence.Presence;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.InferenceLevel;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
@@ -58,7 +58,7 @@ public final class OperatorDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
@@ -66,7 +66,8 @@ public final class OperatorDetector implements Detector {
             .ifPresent(
                 match ->
                     resource(
-                        ResourceNames.of(object, ObjectResolver.around(unit, units, known), known),
+                        OperatorStoreNames.of(
+                            object, ObjectReferenceResolver.around(unit, units, known), known),
                         object,
                         match,
                         unit,
@@ -76,13 +77,14 @@ public final class OperatorDetector implements Detector {
   }
 
   /** What an operator runs for this object; empty if it is no cluster. */
-  static Optional<ResourceMatch> cluster(KubernetesObject object, Technologies known) {
+  static Optional<CustomResourceMatch> cluster(KubernetesObject object, TechnologyLookup known) {
     return meant(object, known.byResource(object.apiVersion(), object.kind()))
         .filter(match -> isCluster(object, match));
   }
 
   /** The operator of MariaDB makes a cluster of Galera where it is told to, else replicas. */
-  private static Optional<ResourceMatch> meant(KubernetesObject object, List<ResourceMatch> all) {
+  private static Optional<CustomResourceMatch> meant(
+      KubernetesObject object, List<CustomResourceMatch> all) {
     boolean galera = object.root().text("spec.galera.enabled").filter("true"::equals).isPresent();
     return all.stream()
         .filter(match -> all.size() == 1 || match.technology().id().equals("galera") == galera)
@@ -91,7 +93,7 @@ public final class OperatorDetector implements Detector {
   }
 
   /** Routes and policies are resources, too; only what has members or keeps state runs. */
-  private static boolean isCluster(KubernetesObject object, ResourceMatch match) {
+  private static boolean isCluster(KubernetesObject object, CustomResourceMatch match) {
     boolean runs = match.resource().members().isPresent() || match.technology().type().keepsState();
     return runs && !PARTS.contains(object.kind());
   }
@@ -99,7 +101,7 @@ public final class OperatorDetector implements Detector {
   private static void resource(
       String name,
       KubernetesObject object,
-      ResourceMatch match,
+      CustomResourceMatch match,
       KubernetesObjects unit,
       EvidenceSink.Scoped out) {
     out.stated(
@@ -107,10 +109,10 @@ public final class OperatorDetector implements Detector {
             name,
             Optional.of(match.technology().type()),
             Optional.of(match.technology().id()),
-            Presence.DEPLOYED),
+            ExistenceEvidenceKind.DEPLOYED),
         object.at());
     CustomResource resource = match.resource();
-    List<ObservedValue<?>> groups = OperatorMembers.of(object, unit);
+    List<ObservedValue<?>> groups = OperatorMemberCounter.of(object, unit);
     if (!groups.isEmpty()) {
       groups.forEach(said -> say(name, said, out));
       return;
@@ -124,7 +126,7 @@ public final class OperatorDetector implements Detector {
           new AttributeUnread(
               name,
               Attributes.MEMBERS,
-              OperatorMembers.counts(object)
+              OperatorMemberCounter.counts(object)
                   ? "the sizes of its node groups are unknown"
                   : "its node groups are not supported yet"),
           object.at());
@@ -148,7 +150,7 @@ public final class OperatorDetector implements Detector {
 
   private static void say(String name, ObservedValue<?> said, EvidenceSink.Scoped out) {
     AttributeSeen claim = new AttributeSeen(name, said);
-    if (said.directness() == Directness.STATED) {
+    if (said.directness() == InferenceLevel.STATED) {
       out.stated(claim, said.at());
     } else {
       out.inferred(claim, said.at());

@@ -1,8 +1,8 @@
 package godmode.detectors.deploy.kubernetes;
 
 import godmode.core.evidence.ObservedValue;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.server.role.ClientFailover;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.yaml.ConfigNode;
@@ -43,7 +43,7 @@ record OperatorProfile(ConfigNode entry) {
 
   /** A default that nobody checked in the operator's source is only inferred. */
   <T> ObservedValue<T> graded(ObservedValue<T> fact) {
-    return fact.directness() == Directness.DEFAULT && texts("source").isEmpty()
+    return fact.directness() == InferenceLevel.DEFAULT && texts("source").isEmpty()
         ? ObservedValue.inferred(fact.attribute(), fact.value(), fact.at())
         : fact;
   }
@@ -70,7 +70,7 @@ record OperatorProfile(ConfigNode entry) {
     try (InputStream in =
         Objects.requireNonNull(OperatorProfile.class.getResourceAsStream(FILE), FILE)) {
       return YamlReader.read(
-              Place.startOf(FILE), new String(in.readAllBytes(), StandardCharsets.UTF_8))
+              SourceLocation.startOf(FILE), new String(in.readAllBytes(), StandardCharsets.UTF_8))
           .roots()
           .get(0);
     } catch (IOException e) {

@@ -6,12 +6,12 @@ import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
-import godmode.detectors.server.settings.ExtractedSettings;
-import godmode.detectors.server.settings.ServerSettings;
-import godmode.formats.settings.WrittenSetting;
-import godmode.formats.settings.WrittenSettings;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.server.settings.FactsFromSettings;
+import godmode.detectors.server.settings.ServerSettingsReader;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.settings.RawSettingParser;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
 
   /** A mapping of settings; keys below keys are joined by dots. */
   void settings(String technology, String path) {
-    spec.get(path).ifPresent(value -> read(technology, WrittenSettings.ofTree(value)));
+    spec.get(path).ifPresent(value -> read(technology, RawSettingParser.ofTree(value)));
   }
 
   /** A configuration file as a text. */
@@ -58,12 +58,12 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
                         text ->
                             read(
                                 technology,
-                                WrittenSettings.ofFile(fileName, text, value.textPlace()))));
+                                RawSettingParser.ofFile(fileName, text, value.textPlace()))));
   }
 
   /** A ConfigMap with configuration files, by its name. */
-  void configMap(String technology, String path, ObjectResolver cluster) {
-    List<WrittenSetting> written = new ArrayList<>();
+  void configMap(String technology, String path, ObjectReferenceResolver cluster) {
+    List<RawSetting> written = new ArrayList<>();
     spec.text(path)
         .flatMap(map -> cluster.find("ConfigMap", map))
         .flatMap(map -> map.root().at("data"))
@@ -72,7 +72,7 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
         .forEach(
             file ->
                 written.addAll(
-                    WrittenSettings.ofFile(
+                    RawSettingParser.ofFile(
                         file.key(), file.value().written(), file.value().textPlace())));
     read(technology, written);
   }
@@ -83,7 +83,7 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
    *
    * @param labels that the operator gives the pods
    */
-  void ownBudget(String replicas, Map<String, String> labels, ObjectResolver cluster) {
+  void ownBudget(String replicas, Map<String, String> labels, ObjectReferenceResolver cluster) {
     boolean open =
         cluster.all("PodDisruptionBudget").stream()
             .flatMap(one -> one.root().get("spec.selector").stream())
@@ -112,33 +112,33 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
 
   /** A list of lines of a configuration file. */
   void lines(String technology, String path) {
-    List<WrittenSetting> written = new ArrayList<>();
+    List<RawSetting> written = new ArrayList<>();
     for (ConfigNode line : items(path)) {
       line.text()
           .ifPresent(
-              text -> written.addAll(WrittenSettings.ofFile("lines", text, line.textPlace())));
+              text -> written.addAll(RawSettingParser.ofFile("lines", text, line.textPlace())));
     }
     read(technology, written);
   }
 
   /** A list of options of a command line. */
   void arguments(String technology, String path) {
-    read(technology, WrittenSettings.ofArguments(items(path)));
+    read(technology, RawSettingParser.ofArguments(items(path)));
   }
 
   /** Settings of a part of a configuration, whose keys are below others in the whole. */
-  void below(String technology, String keys, List<WrittenSetting> written) {
+  void below(String technology, String keys, List<RawSetting> written) {
     read(
         technology,
         written.stream()
-            .map(it -> new WrittenSetting(keys + "." + it.key(), it.value(), it.at()))
+            .map(it -> new RawSetting(keys + "." + it.key(), it.value(), it.at()))
             .toList());
   }
 
-  private void read(String technology, List<WrittenSetting> written) {
-    ExtractedSettings reading = ServerSettings.of(technology, written);
+  private void read(String technology, List<RawSetting> written) {
+    FactsFromSettings reading = ServerSettingsReader.of(technology, written);
     reading.values().forEach(this::say);
-    for (ExtractedSettings.Gap gap : reading.gaps()) {
+    for (FactsFromSettings.Gap gap : reading.gaps()) {
       out.stated(new AttributeUnread(name, gap.attribute(), gap.why()), gap.at());
     }
   }
@@ -201,7 +201,7 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
   }
 
   private void about(String component, Attribute<Integer> attribute, String path) {
-    Optional<Place> at = spec.get(path).map(ConfigNode::place);
+    Optional<SourceLocation> at = spec.get(path).map(ConfigNode::place);
     number(path)
         .ifPresent(
             n ->
@@ -214,7 +214,7 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
 
   void say(ObservedValue<?> said) {
     AttributeSeen claim = new AttributeSeen(name, said);
-    if (said.directness() == Directness.STATED) {
+    if (said.directness() == InferenceLevel.STATED) {
       out.stated(claim, said.at());
     } else {
       out.inferred(claim, said.at());

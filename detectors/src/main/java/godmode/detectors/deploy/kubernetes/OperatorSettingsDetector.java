@@ -1,21 +1,21 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
+import godmode.core.catalog.CustomResourceMatch;
 import godmode.core.catalog.DocumentedSetting;
 import godmode.core.catalog.HazardCondition;
-import godmode.core.catalog.ResourceMatch;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
 import godmode.detectors.Detector;
-import godmode.detectors.server.settings.ExtractedSettings;
-import godmode.detectors.server.settings.ServerSettings;
+import godmode.detectors.server.settings.FactsFromSettings;
+import godmode.detectors.server.settings.ServerSettingsReader;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
-import godmode.formats.settings.WrittenSetting;
-import godmode.formats.settings.WrittenSettings;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.settings.RawSettingParser;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,18 +32,18 @@ public final class OperatorSettingsDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
       for (KubernetesObject object : unit.objects()) {
         boolean operated = !known.byResource(object.apiVersion(), object.kind()).isEmpty();
         Optional<ConfigNode> spec = object.root().at("spec");
         if (operated && spec.isPresent()) {
-          ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+          ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
           // a connector is set up for the workers that its label names
           String name =
               object.kind().equals("KafkaConnector")
                   ? object.labels().getOrDefault("strimzi.io/cluster", object.name())
-                  : ResourceNames.of(object, cluster, known);
+                  : OperatorStoreNames.of(object, cluster, known);
           OperatorResource is =
               new OperatorResource(name, spec.get(), sink.of(id(), unit.source()));
           described(is, object, known);
@@ -55,23 +55,24 @@ public final class OperatorSettingsDetector implements Detector {
   }
 
   /** What the catalog says of the resource: where its settings are. */
-  private static void described(OperatorResource is, KubernetesObject object, Technologies known) {
-    for (ResourceMatch match : known.byResource(object.apiVersion(), object.kind())) {
-      List<WrittenSetting> written = new ArrayList<>(fields(object, match));
+  private static void described(
+      OperatorResource is, KubernetesObject object, TechnologyLookup known) {
+    for (CustomResourceMatch match : known.byResource(object.apiVersion(), object.kind())) {
+      List<RawSetting> written = new ArrayList<>(fields(object, match));
       match
           .resource()
           .sets()
-          .forEach((name, value) -> written.add(new WrittenSetting(name, value, object.at())));
+          .forEach((name, value) -> written.add(new RawSetting(name, value, object.at())));
       if (!written.isEmpty()) {
-        ExtractedSettings reading =
-            ServerSettings.described(match.technology(), written, object.at());
+        FactsFromSettings reading =
+            ServerSettingsReader.described(match.technology(), written, object.at());
         reading.values().forEach(is::say);
       }
     }
   }
 
   /** Where the catalog names a path, and settings whose keys are paths themselves. */
-  private static List<WrittenSetting> fields(KubernetesObject object, ResourceMatch match) {
+  private static List<RawSetting> fields(KubernetesObject object, CustomResourceMatch match) {
     Map<String, String> paths = new TreeMap<>(match.resource().paths());
     match.technology().settings().stream()
         .map(DocumentedSetting::key)
@@ -82,7 +83,7 @@ public final class OperatorSettingsDetector implements Detector {
         .map(HazardCondition::subject)
         .filter(key -> key.startsWith("spec."))
         .forEach(key -> paths.put(key, key));
-    List<WrittenSetting> written = new ArrayList<>();
+    List<RawSetting> written = new ArrayList<>();
     paths.forEach(
         (name, path) ->
             object
@@ -90,26 +91,28 @@ public final class OperatorSettingsDetector implements Detector {
                 .get(path)
                 .ifPresent(value -> written.addAll(settings(name, value, match))));
     if (!paths.containsKey("config") && !match.technology().spelling().files().isEmpty()) {
-      written.add(WrittenSetting.unseen("its operator sets defaults of its own", object.at()));
+      written.add(RawSetting.unseen("its operator sets defaults of its own", object.at()));
     }
     return written;
   }
 
   /** The path called {@code config} has all settings, any other one setting of that name. */
-  private static List<WrittenSetting> settings(String name, ConfigNode value, ResourceMatch match) {
+  private static List<RawSetting> settings(
+      String name, ConfigNode value, CustomResourceMatch match) {
     if (!name.equals("config")) {
       boolean isPlain = value.isScalar() || name.startsWith("spec.");
       String text = value.isScalar() ? value.written() : "{}";
-      return isPlain ? List.of(new WrittenSetting(name, text, value.place())) : List.of();
+      return isPlain ? List.of(new RawSetting(name, text, value.place())) : List.of();
     }
     String file = match.technology().spelling().files().stream().findFirst().orElse("server.conf");
     return value.isScalar()
-        ? WrittenSettings.ofFile(file, value.written(), value.textPlace())
-        : WrittenSettings.ofTree(value);
+        ? RawSettingParser.ofFile(file, value.written(), value.textPlace())
+        : RawSettingParser.ofTree(value);
   }
 
   /** What stands in other objects, which the resource names or which pick its pods. */
-  private static void named(OperatorResource is, KubernetesObject object, ObjectResolver cluster) {
+  private static void named(
+      OperatorResource is, KubernetesObject object, ObjectReferenceResolver cluster) {
     switch (object.kind()) {
       case "RedisReplication", "RedisCluster" ->
           is.configMap("redis", "redisConfig.additionalRedisConfig", cluster);
@@ -117,8 +120,8 @@ public final class OperatorSettingsDetector implements Detector {
           is.ownBudget("replicas", Map.of("app.kubernetes.io/name", object.name()), cluster);
       case "MongoDBCommunity" ->
           is.ownBudget("members", Map.of("app", object.name() + "-svc"), cluster);
-      case "Hazelcast" -> GridResources.hazelcast(is, cluster);
-      case "Infinispan" -> GridResources.infinispan(is, cluster);
+      case "Hazelcast" -> DataGridResources.hazelcast(is, cluster);
+      case "Infinispan" -> DataGridResources.infinispan(is, cluster);
       case "TidbCluster" -> ShardedResources.tidb(is, cluster);
       default -> {}
     }
@@ -128,7 +131,7 @@ public final class OperatorSettingsDetector implements Detector {
     switch (object.kind()) {
       case "Kafka" -> {
         is.ephemeral("kafka.storage.type");
-        OperatorMembers.pools(object, unit)
+        OperatorMemberCounter.pools(object, unit)
             .forEach(
                 pool ->
                     pool.root()
@@ -138,7 +141,7 @@ public final class OperatorSettingsDetector implements Detector {
       case "Cluster" -> {
         if (object.group().equals("postgresql.cnpg.io")) {
           is.settings("postgresql", "postgresql.parameters");
-          SynchronousWrites.cloudNativePg(is);
+          OperatorSynchronousReplication.cloudNativePg(is);
         }
       }
       case "postgresql" -> {
@@ -157,7 +160,7 @@ public final class OperatorSettingsDetector implements Detector {
         is.ephemeral("storageType");
         is.settings("zookeeper", "config.additionalConfig");
       }
-      case "VitessCluster" -> SynchronousWrites.vitess(is);
+      case "VitessCluster" -> OperatorSynchronousReplication.vitess(is);
       case "ActiveMQArtemis", "Broker" -> artemis(is);
       case "FoundationDBCluster" -> ShardedResources.foundationDb(is);
       case "InnoDBCluster" -> is.text("mysql-group-replication", "mycnf", "my.cnf");
@@ -169,7 +172,7 @@ public final class OperatorSettingsDetector implements Detector {
   /** An Artemis broker keeps each message alone, unless its properties pair it with another. */
   private static void artemis(OperatorResource is) {
     boolean isPaired =
-        NodeGroups.in(is.spec(), "brokerProperties").stream()
+        OperatorNodePools.in(is.spec(), "brokerProperties").stream()
             .anyMatch(
                 property ->
                     property

@@ -1,12 +1,12 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.InferenceLevel;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
@@ -30,9 +30,9 @@ public final class PlacementDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         cluster
@@ -45,7 +45,7 @@ public final class PlacementDetector implements Detector {
   }
 
   private static void placement(
-      Workload workload, ObjectResolver cluster, EvidenceSink.Scoped out) {
+      Workload workload, ObjectReferenceResolver cluster, EvidenceSink.Scoped out) {
     KubernetesObject object = workload.object();
     Map<String, String> labels =
         PodSpecs.labels(object).map(KubernetesObject::texts).orElse(new TreeMap<>());
@@ -87,7 +87,7 @@ public final class PlacementDetector implements Detector {
 
   private static void say(Workload workload, ObservedValue<?> said, EvidenceSink.Scoped out) {
     AttributeSeen claim = new AttributeSeen(workload.name(), said);
-    if (said.directness() == Directness.STATED) {
+    if (said.directness() == InferenceLevel.STATED) {
       out.stated(claim, said.at());
     } else {
       out.inferred(claim, said.at());

@@ -3,7 +3,7 @@ package godmode.detectors.deploy.kubernetes;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,9 +41,9 @@ final class PodPlacement {
 
   private final ConfigNode spec;
   private final Optional<Map<String, String>> labels;
-  private final Place at;
+  private final SourceLocation at;
 
-  private PodPlacement(ConfigNode spec, Optional<Map<String, String>> labels, Place at) {
+  private PodPlacement(ConfigNode spec, Optional<Map<String, String>> labels, SourceLocation at) {
     this.spec = spec;
     this.labels = labels;
     this.at = at;
@@ -56,13 +56,13 @@ final class PodPlacement {
    *     selector is assumed to match
    * @param at the location to cite if nothing is configured
    */
-  static PodPlacement of(ConfigNode spec, Optional<Map<String, String>> labels, Place at) {
+  static PodPlacement of(ConfigNode spec, Optional<Map<String, String>> labels, SourceLocation at) {
     return new PodPlacement(spec, labels, at);
   }
 
   /** Reads an {@code affinity} that stands alone, for pods whose labels are unknown. */
   static PodPlacement ofAffinity(ConfigNode affinity) {
-    Place at = affinity.place();
+    SourceLocation at = affinity.place();
     return of(
         ConfigNode.mapping(at, List.of(new ConfigNode.Entry("affinity", at, affinity))),
         Optional.empty(),
@@ -79,7 +79,7 @@ final class PodPlacement {
   }
 
   /** What required anti-affinity on a key says; empty for keys of neither nodes nor zones. */
-  static Optional<ObservedValue<?>> keptApartBy(String key, Place at) {
+  static Optional<ObservedValue<?>> keptApartBy(String key, SourceLocation at) {
     if (NODE.contains(key)) {
       return Optional.of(ObservedValue.stated(Attributes.NODE_SPREAD, "one-each", at));
     }
@@ -96,7 +96,7 @@ final class PodPlacement {
     return said().stream().filter(said -> !said.value().equals("none")).toList();
   }
 
-  private record Found(String strength, Place at) {}
+  private record Found(String strength, SourceLocation at) {}
 
   private ObservedValue<String> apart(Attribute<String> attribute, Set<String> keys) {
     List<Found> found = new ArrayList<>();
@@ -149,7 +149,7 @@ final class PodPlacement {
 
   private Optional<ObservedValue<Integer>> zones() {
     Set<String> named = new TreeSet<>();
-    Optional<Place> first = Optional.empty();
+    Optional<SourceLocation> first = Optional.empty();
     for (ConfigNode.Entry label :
         spec.at("nodeSelector").map(ConfigNode::entries).orElse(List.of())) {
       if (ZONE.contains(label.key())) {

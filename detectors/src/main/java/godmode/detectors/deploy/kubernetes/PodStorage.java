@@ -2,11 +2,11 @@ package godmode.detectors.deploy.kubernetes;
 
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.Storage;
-import godmode.detectors.server.workload.DataStorage;
-import godmode.detectors.server.workload.DataStorage.Volume;
-import godmode.formats.settings.WrittenSetting;
+import godmode.detectors.server.workload.StorageKindResolver;
+import godmode.detectors.server.workload.StorageKindResolver.Volume;
+import godmode.formats.settings.RawSetting;
 import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.Optional;
@@ -17,30 +17,35 @@ final class PodStorage {
   private PodStorage() {}
 
   /** Empty for a workload that shows no data, and where its volumes cannot be read. */
-  static Optional<ObservedValue<Storage>> of(Workload workload, ObjectResolver cluster) {
+  static Optional<ObservedValue<Storage>> of(Workload workload, ObjectReferenceResolver cluster) {
     if (!workload.keepsState()) {
-      return workload.dataMount().flatMap(mount -> volume(mount, cluster)).map(DataStorage::on);
+      return workload
+          .dataMount()
+          .flatMap(mount -> volume(mount, cluster))
+          .map(StorageKindResolver::on);
     }
-    Place at = workload.object().at();
-    List<WrittenSetting> settings = cluster.settings(workload);
+    SourceLocation at = workload.object().at();
+    List<RawSetting> settings = cluster.settings(workload);
     Optional<ObservedValue<Storage>> inMemory =
-        workload.technology().flatMap(technology -> DataStorage.inMemory(technology, settings, at));
-    List<Mount> mounts = Mount.of(workload);
+        workload
+            .technology()
+            .flatMap(technology -> StorageKindResolver.inMemory(technology, settings, at));
+    List<VolumeMount> mounts = VolumeMount.of(workload);
     if (inMemory.isPresent()
-        || DataStorage.isInObjectStore(settings)
+        || StorageKindResolver.isInObjectStore(settings)
         || mounts.stream().anyMatch(mount -> mount.isUnreadable() && mount.mayHoldData())) {
       return inMemory;
     }
     Optional<Volume> likely =
         mounts.stream()
-            .filter(Mount::mayHoldData)
+            .filter(VolumeMount::mayHoldData)
             .flatMap(mount -> volume(mount, cluster).stream())
             .reduce(
                 (first, next) ->
                     next.kind().survivesRestart() && !first.kind().survivesRestart()
                         ? next
                         : first);
-    return DataStorage.of(
+    return StorageKindResolver.of(
             settings,
             DataDirectoryDetector.ofImage(workload),
             DataDirectoryDetector.isConfigured(workload),
@@ -50,12 +55,12 @@ final class PodStorage {
         .or(() -> Optional.of(ObservedValue.stated(Attributes.STORAGE, Storage.CONTAINER, at)));
   }
 
-  private static Optional<Volume> volume(Mount mount, ObjectResolver cluster) {
+  private static Optional<Volume> volume(VolumeMount mount, ObjectReferenceResolver cluster) {
     if (mount.template().isPresent()) {
       return Optional.of(claimed(mount, mount.template().get(), cluster));
     }
     for (ConfigNode.Entry source : mount.volume().map(ConfigNode::entries).orElse(List.of())) {
-      Place at = source.keyPlace();
+      SourceLocation at = source.keyPlace();
       switch (source.key()) {
         case "name", "configMap", "secret", "downwardAPI", "projected", "image" -> {}
         case "emptyDir", "ephemeral" -> {
@@ -89,7 +94,8 @@ final class PodStorage {
   /**
    * A claim gets a volume of the repository that it names or that has its class, else a new one.
    */
-  private static Volume claimed(Mount mount, ConfigNode claim, ObjectResolver cluster) {
+  private static Volume claimed(
+      VolumeMount mount, ConfigNode claim, ObjectReferenceResolver cluster) {
     Optional<ConfigNode> storageClass =
         claim
             .get("spec.storageClassName")

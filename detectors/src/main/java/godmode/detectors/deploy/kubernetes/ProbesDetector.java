@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
@@ -27,9 +27,9 @@ public final class ProbesDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         cluster
@@ -40,7 +40,8 @@ public final class ProbesDetector implements Detector {
     }
   }
 
-  private static void probes(Workload workload, ObjectResolver cluster, EvidenceSink.Scoped out) {
+  private static void probes(
+      Workload workload, ObjectReferenceResolver cluster, EvidenceSink.Scoped out) {
     workload
         .container()
         .get("livenessProbe.httpGet.path")

@@ -58,7 +58,7 @@ final class ReadinessRequirement {
   private ReadinessRequirement() {}
 
   /** {@code majority} or {@code itself}; empty where that is not known. */
-  static Optional<String> needs(String technology, ConfigNode probe, PodTexts texts) {
+  static Optional<String> needs(String technology, ConfigNode probe, PodConfigurationText texts) {
     String asked = asked(probe) + script(asked(probe), texts);
     return KNOWN.stream()
         .filter(question -> question.technology().equals(technology))
@@ -68,7 +68,7 @@ final class ReadinessRequirement {
   }
 
   /** The commands of the mounted script that a probe names. */
-  private static String script(String command, PodTexts texts) {
+  private static String script(String command, PodConfigurationText texts) {
     Matcher script = SCRIPT.matcher(command);
     String start = script.find() ? script.group() + "=" : "\0";
     return texts.texts().stream()

@@ -1,12 +1,12 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
@@ -37,9 +37,9 @@ public final class RouteRetriesDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         switch (object.kind()) {
@@ -53,7 +53,7 @@ public final class RouteRetriesDetector implements Detector {
   }
 
   private static void virtualService(
-      KubernetesObject object, ObjectResolver cluster, EvidenceSink.Scoped out) {
+      KubernetesObject object, ObjectReferenceResolver cluster, EvidenceSink.Scoped out) {
     for (ConfigNode route : items(object.root(), "spec.http")) {
       Optional<ConfigNode> conditions = route.get("retries.retryOn");
       boolean repeats = route.get("retries.attempts").flatMap(ConfigNode::number).orElse(2L) > 0;
@@ -89,7 +89,7 @@ public final class RouteRetriesDetector implements Detector {
   }
 
   private static void profile(
-      KubernetesObject object, ObjectResolver cluster, EvidenceSink.Scoped out) {
+      KubernetesObject object, ObjectReferenceResolver cluster, EvidenceSink.Scoped out) {
     for (ConfigNode route : items(object.root(), "spec.routes")) {
       Optional<ConfigNode> switched = route.at("isRetryable").filter(on -> on.flag().orElse(false));
       boolean writes =
@@ -101,7 +101,7 @@ public final class RouteRetriesDetector implements Detector {
   }
 
   private static void ingress(
-      KubernetesObject object, ObjectResolver cluster, EvidenceSink.Scoped out) {
+      KubernetesObject object, ObjectReferenceResolver cluster, EvidenceSink.Scoped out) {
     Optional<ConfigNode> conditions =
         object
             .root()
@@ -122,7 +122,11 @@ public final class RouteRetriesDetector implements Detector {
   }
 
   private static void say(
-      String host, String what, Place at, ObjectResolver cluster, EvidenceSink.Scoped out) {
+      String host,
+      String what,
+      SourceLocation at,
+      ObjectReferenceResolver cluster,
+      EvidenceSink.Scoped out) {
     String name = cluster.name(host);
     String component = cluster.target(name).map(Workload::name).orElse(name);
     out.stated(

@@ -22,7 +22,7 @@ final class SecretAddresses {
 
   private SecretAddresses() {}
 
-  static List<ConfigNode.Entry> of(KubernetesObject secret, ObjectResolver cluster) {
+  static List<ConfigNode.Entry> of(KubernetesObject secret, ObjectReferenceResolver cluster) {
     List<ConfigNode.Entry> found = new ArrayList<>();
     for (ConfigNode.Entry entry :
         secret.root().at("data").map(ConfigNode::entries).orElse(List.of())) {
@@ -51,7 +51,8 @@ final class SecretAddresses {
     }
   }
 
-  private static Optional<String> address(String key, String text, ObjectResolver cluster) {
+  private static Optional<String> address(
+      String key, String text, ObjectReferenceResolver cluster) {
     Matcher url = URL.matcher(text);
     String bare = url.matches() ? url.group(1) + url.group(2) : text;
     List<Address> addresses = AddressParser.in(bare);

@@ -1,14 +1,14 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
-import godmode.detectors.server.settings.ServerSettings;
+import godmode.detectors.server.settings.ServerSettingsReader;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
@@ -29,7 +29,7 @@ public final class SentinelsDetector implements Detector {
    *
    * @param count pods; each has one
    */
-  private record Group(Workload workload, int count, Place at) {}
+  private record Group(Workload workload, int count, SourceLocation at) {}
 
   @Override
   public String id() {
@@ -37,9 +37,9 @@ public final class SentinelsDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       List<Workload> servers = new ArrayList<>();
       List<Group> groups = new ArrayList<>();
       boolean counted = true;
@@ -73,7 +73,7 @@ public final class SentinelsDetector implements Detector {
     }
     Optional<ConfigNode> replicas = object.root().get("spec.replicas");
     Optional<Long> number = replicas.isEmpty() ? Optional.of(1L) : replicas.get().number();
-    Place at = replicas.map(ConfigNode::place).orElse(container.place());
+    SourceLocation at = replicas.map(ConfigNode::place).orElse(container.place());
     return number.filter(n -> n > 0 && n < 100).map(n -> new Group(workload, n.intValue(), at));
   }
 
@@ -92,10 +92,13 @@ public final class SentinelsDetector implements Detector {
   }
 
   private static void say(
-      Workload watched, List<Group> groups, ObjectResolver cluster, EvidenceSink.Scoped out) {
+      Workload watched,
+      List<Group> groups,
+      ObjectReferenceResolver cluster,
+      EvidenceSink.Scoped out) {
     // Where most of them are deployed is where their number would be changed.
     Group last = groups.get(groups.size() - 1);
-    Place at =
+    SourceLocation at =
         groups.stream()
             .filter(group -> !group.workload().name().equals(watched.name()))
             .findFirst()
@@ -108,7 +111,7 @@ public final class SentinelsDetector implements Detector {
     for (Group group : groups) {
 
       for (ObservedValue<?> said :
-          ServerSettings.of("redis", cluster.settings(group.workload())).values()) {
+          ServerSettingsReader.of("redis", cluster.settings(group.workload())).values()) {
         if (said.attribute().equals(Attributes.SENTINEL_QUORUM)) {
           out.stated(new AttributeSeen(watched.name(), said), said.at());
         }

@@ -1,16 +1,16 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ComponentSeen;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.Claim.SameAs;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
-import godmode.core.evidence.Presence;
-import godmode.core.fact.Place;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
@@ -39,9 +39,9 @@ public final class ServiceDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         if (object.kind().equals("Service")) {
@@ -55,8 +55,8 @@ public final class ServiceDetector implements Detector {
 
   private static void service(
       KubernetesObject service,
-      ObjectResolver cluster,
-      Technologies known,
+      ObjectReferenceResolver cluster,
+      TechnologyLookup known,
       EvidenceSink.Scoped out) {
     String type = service.root().text("spec.type").orElse("ClusterIP");
     if (type.equals("ExternalName")) {
@@ -74,7 +74,7 @@ public final class ServiceDetector implements Detector {
                 out.stated(new SameAs(workload.name(), service.deployedName()), service.at());
               }
               if (type.equals("LoadBalancer") || type.equals("NodePort")) {
-                Place at =
+                SourceLocation at =
                     service.root().get("spec.type").map(ConfigNode::place).orElse(service.at());
                 enters(workload.name(), at, cluster, known, out);
               }
@@ -82,7 +82,7 @@ public final class ServiceDetector implements Detector {
   }
 
   private static void external(
-      KubernetesObject service, ObjectResolver cluster, EvidenceSink.Scoped out) {
+      KubernetesObject service, ObjectReferenceResolver cluster, EvidenceSink.Scoped out) {
     Optional<ConfigNode> host = service.root().get("spec.externalName");
     String written = host.flatMap(ConfigNode::text).orElse("");
     if (written.isEmpty()) {
@@ -95,7 +95,7 @@ public final class ServiceDetector implements Detector {
               service.name(),
               Optional.of(ComponentType.EXTERNAL_SERVICE),
               Optional.empty(),
-              Presence.ADDRESSED),
+              ExistenceEvidenceKind.ADDRESSED),
           service.at());
     }
     if (!name.equals(service.name())) {
@@ -105,7 +105,10 @@ public final class ServiceDetector implements Detector {
 
   /** A user reaches whatever a route leads to; databases are no entry, whatever is published. */
   private static void route(
-      KubernetesObject route, ObjectResolver cluster, Technologies known, EvidenceSink.Scoped out) {
+      KubernetesObject route,
+      ObjectReferenceResolver cluster,
+      TechnologyLookup known,
+      EvidenceSink.Scoped out) {
     if (route.kind().equals("VirtualService") && !hasGateway(route)) {
       return;
     }
@@ -122,8 +125,8 @@ public final class ServiceDetector implements Detector {
   private static void backends(
       ConfigNode value,
       String key,
-      ObjectResolver cluster,
-      Technologies known,
+      ObjectReferenceResolver cluster,
+      TechnologyLookup known,
       EvidenceSink.Scoped out) {
     Optional<ConfigNode> name =
         switch (key) {
@@ -157,9 +160,9 @@ public final class ServiceDetector implements Detector {
 
   private static void enters(
       String target,
-      Place at,
-      ObjectResolver cluster,
-      Technologies known,
+      SourceLocation at,
+      ObjectReferenceResolver cluster,
+      TechnologyLookup known,
       EvidenceSink.Scoped out) {
     boolean store =
         cluster

@@ -12,7 +12,7 @@ final class ShardedResources {
   /**
    * PD is what votes, so its placement and its budget are those of the cluster and of its voters.
    */
-  static void tidb(OperatorResource resource, ObjectResolver cluster) {
+  static void tidb(OperatorResource resource, ObjectReferenceResolver cluster) {
     OperatorResource is = resource.alsoOfVoters();
     boolean own = is.spec().get("pd.topologySpreadConstraints").isPresent();
     is.spreadByOperator(own ? "pd.topologySpreadConstraints" : "topologySpreadConstraints");

@@ -17,7 +17,7 @@ final class Sidecars {
 
   /** Whether a container of that name and image is not what its pod is for. */
   static boolean isSidecar(String containerName, String image) {
-    return matches(containerName) || matches(ContainerImages.baseName(image));
+    return matches(containerName) || matches(ContainerImageReference.baseName(image));
   }
 
   private static boolean matches(String name) {

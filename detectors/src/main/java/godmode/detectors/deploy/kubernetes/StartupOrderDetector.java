@@ -1,9 +1,9 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.EvenMembership;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.EvenVoterCountEffect;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.EvidenceSink;
@@ -13,7 +13,7 @@ import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.Optional;
@@ -42,9 +42,9 @@ public final class StartupOrderDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         Optional<Workload> found =
@@ -67,14 +67,14 @@ public final class StartupOrderDetector implements Detector {
   }
 
   /** Non-voting nodes wait for the voters, but nothing waits for them. */
-  private static boolean onlyJoins(Workload workload, ObjectResolver cluster) {
-    return RolesDetector.server(workload, cluster)
+  private static boolean onlyJoins(Workload workload, ObjectReferenceResolver cluster) {
+    return WorkloadClusterRoleDetector.server(workload, cluster)
         .filter(server -> server.technology().type() == ComponentType.SEARCH && !server.votes())
         .isPresent();
   }
 
   /** A store with only a startup probe stays ready once it passes; few such probes need others. */
-  private static boolean isReadyOnceStarted(Workload workload, ObjectResolver cluster) {
+  private static boolean isReadyOnceStarted(Workload workload, ObjectReferenceResolver cluster) {
     return workload.keepsState()
         && workload.container().at("readinessProbe").filter(ConfigNode::isMapping).isEmpty()
         && needs(workload, cluster).filter(said -> said.value().equals("majority")).isEmpty();
@@ -92,7 +92,8 @@ public final class StartupOrderDetector implements Detector {
     return probe(workload).isPresent();
   }
 
-  private static void start(Workload workload, ObjectResolver cluster, EvidenceSink.Scoped out) {
+  private static void start(
+      Workload workload, ObjectReferenceResolver cluster, EvidenceSink.Scoped out) {
     KubernetesObject object = workload.object();
     Optional<ConfigNode> policy =
         object.root().get("spec.podManagementPolicy").filter(p -> p.text().isPresent());
@@ -111,12 +112,14 @@ public final class StartupOrderDetector implements Detector {
     needs(workload, cluster).ifPresent(said -> say(workload, said, out));
   }
 
-  private static Optional<ObservedValue<String>> needs(Workload workload, ObjectResolver cluster) {
+  private static Optional<ObservedValue<String>> needs(
+      Workload workload, ObjectReferenceResolver cluster) {
     String technology = workload.technology().map(Technology::id).orElse("");
     return probe(workload)
         .flatMap(
             probe ->
-                ReadinessRequirement.needs(technology, probe, PodTexts.of(workload, cluster))
+                ReadinessRequirement.needs(
+                        technology, probe, PodConfigurationText.of(workload, cluster))
                     .map(
                         needs ->
                             ObservedValue.stated(
@@ -124,8 +127,9 @@ public final class StartupOrderDetector implements Detector {
   }
 
   /** A library in a service that forms its cluster while the service starts. */
-  private static Optional<ObservedValue<String>> grid(Workload workload, ObjectResolver cluster) {
-    return ContainerVariables.environment(workload, cluster).stream()
+  private static Optional<ObservedValue<String>> grid(
+      Workload workload, ObjectReferenceResolver cluster) {
+    return MainContainerSettings.environment(workload, cluster).stream()
         .filter(setting -> GRID.matcher(setting.key()).matches())
         .findFirst()
         .map(setting -> ObservedValue.inferred(Attributes.READINESS_NEEDS, "peers", setting.at()));
@@ -133,7 +137,7 @@ public final class StartupOrderDetector implements Detector {
 
   /** Of several Services that stand for each pod by name, one with all addresses suffices. */
   private static Optional<ObservedValue<Boolean>> addresses(
-      Workload workload, ObjectResolver cluster) {
+      Workload workload, ObjectReferenceResolver cluster) {
     List<KubernetesObject> headless =
         cluster.all("Service").stream()
             .filter(
@@ -180,12 +184,12 @@ public final class StartupOrderDetector implements Detector {
         .technology()
         .filter(technology -> technology.type().keepsState())
         .flatMap(technology -> technology.quorum("members"))
-        .filter(quorum -> quorum.even() != EvenMembership.NOT_APPLICABLE)
+        .filter(quorum -> quorum.even() != EvenVoterCountEffect.NOT_APPLICABLE)
         .isPresent();
   }
 
   /** Whether a setting names single pods behind a Service, or the Service as a place to meet. */
-  private static boolean names(WrittenSetting setting, KubernetesObject service) {
+  private static boolean names(RawSetting setting, KubernetesObject service) {
     String name = Pattern.quote(service.name());
     return Pattern.compile("[-0-9})]\\." + name + "\\b").matcher(setting.value()).find()
         || (DISCOVERY.matcher(setting.key()).matches()

@@ -18,7 +18,7 @@ final class StorageClasses {
   private StorageClasses() {}
 
   /** What a claim gets that asks for a class by this name. */
-  static Storage storage(String name, ObjectResolver cluster) {
+  static Storage storage(String name, ObjectReferenceResolver cluster) {
     String provisioner =
         cluster
             .find("StorageClass", name)

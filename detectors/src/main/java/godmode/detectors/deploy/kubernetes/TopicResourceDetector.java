@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ChannelSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
@@ -25,7 +25,7 @@ public final class TopicResourceDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
@@ -36,8 +36,8 @@ public final class TopicResourceDetector implements Detector {
               .byId("kafka")
               .map(
                   kafka ->
-                      ResourceNames.of(
-                          broker.get(), kafka, ObjectResolver.around(unit, units, known)))
+                      OperatorStoreNames.of(
+                          broker.get(), kafka, ObjectReferenceResolver.around(unit, units, known)))
               .ifPresent(name -> topic(object, name, out));
         }
         if (object.group().equals("jetstream.nats.io") && object.kind().equals("Stream")) {

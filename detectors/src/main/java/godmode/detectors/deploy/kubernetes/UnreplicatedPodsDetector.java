@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
@@ -27,9 +27,9 @@ public final class UnreplicatedPodsDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         Optional<ConfigNode> replicas = object.root().get("spec.replicas");
@@ -49,7 +49,7 @@ public final class UnreplicatedPodsDetector implements Detector {
   private static boolean isAlone(Workload workload) {
     Optional<ConfigNode> spec = PodSpecs.of(workload.object());
     boolean configured =
-        Mount.of(workload).stream()
+        VolumeMount.of(workload).stream()
             .anyMatch(mount -> !mount.isDurable() && !mount.path().contains("initdb"));
     return UnreplicatedImages.isAlone(workload.image())
         && !configured

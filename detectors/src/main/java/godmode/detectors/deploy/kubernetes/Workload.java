@@ -1,11 +1,11 @@
 package godmode.detectors.deploy.kubernetes;
 
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.detectors.server.role.Product;
+import godmode.detectors.server.role.ContainerProduct;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.PodSpecs;
 import godmode.formats.yaml.ConfigNode;
@@ -23,14 +23,17 @@ import java.util.regex.Pattern;
  * @param product what that container runs
  */
 record Workload(
-    KubernetesObject object, ConfigNode container, Map<String, String> labels, Product product) {
+    KubernetesObject object,
+    ConfigNode container,
+    Map<String, String> labels,
+    ContainerProduct product) {
   private static final Pattern LOAD_GENERATOR =
       Pattern.compile(
           "(.*[-_])?(load-?gen(erator)?|load-?test(er|ing|s)?|user-sim(ulator)?|locust|k6|jmeter"
               + "|gatling|traffic-?gen(erator)?)([-_](master|worker|slave).*)?");
 
   /** Empty for an object that runs nothing. Detectors get theirs from {@link Workloads}. */
-  static Optional<Workload> resolve(KubernetesObject object, Technologies known) {
+  static Optional<Workload> resolve(KubernetesObject object, TechnologyLookup known) {
     List<ConfigNode> containers = PodSpecs.containers(object);
     List<ConfigNode> own =
         containers.stream()
@@ -61,7 +64,7 @@ record Workload(
   }
 
   /** The same workload, seen through another of its containers. */
-  Workload in(ConfigNode other, Technologies known) {
+  Workload in(ConfigNode other, TechnologyLookup known) {
     return new Workload(object, other, labels, ContainerProducts.of(object, other, known));
   }
 
@@ -93,11 +96,11 @@ record Workload(
    * The mount that shows that it keeps data, whatever it runs: a claim, or a data folder of a
    * StatefulSet.
    */
-  Optional<Mount> dataMount() {
+  Optional<VolumeMount> dataMount() {
     // A volume that several pods share, or that a web server serves, is not the data of a member.
     boolean isAlone = replicas().filter(count -> count.value() > 1).isEmpty();
-    List<Mount> mounts =
-        Mount.of(this).stream()
+    List<VolumeMount> mounts =
+        VolumeMount.of(this).stream()
             .filter(
                 mount ->
                     mount.mayHoldData()
@@ -106,7 +109,7 @@ record Workload(
             .filter(mount -> product.type().filter(ComponentType.WEB_SERVER::equals).isEmpty())
             .toList();
     return mounts.stream()
-        .filter(Mount::isWritableClaim)
+        .filter(VolumeMount::isWritableClaim)
         .findFirst()
         .or(
             () ->
@@ -116,7 +119,7 @@ record Workload(
                             mount.source("hostPath").isPresent()
                                 || (object.kind().equals("StatefulSet")
                                     && mount.source("emptyDir").isPresent()))
-                    .filter(Mount::isNamedForData)
+                    .filter(VolumeMount::isNamedForData)
                     .findFirst())
         .filter(mount -> !object.kind().equals("DaemonSet"));
   }
@@ -128,7 +131,7 @@ record Workload(
     return written.isEmpty()
         ? Optional.of(ObservedValue.byDefault(Attributes.MEMBERS, 1, object.at()))
         : written
-            .flatMap(NodeGroups::number)
+            .flatMap(OperatorNodePools::number)
             .filter(n -> n > 0)
             .map(n -> ObservedValue.stated(Attributes.MEMBERS, n, written.get().place()));
   }
@@ -141,7 +144,9 @@ record Workload(
   /** Whether it is a one-off job or a load generator, and so not part of the system. */
   boolean isJob() {
     boolean once = object.kind().equals("Job") || object.kind().equals("CronJob");
-    return once || isLoadGenerator(name()) || isLoadGenerator(ContainerImages.baseName(image()));
+    return once
+        || isLoadGenerator(name())
+        || isLoadGenerator(ContainerImageReference.baseName(image()));
   }
 
   private static boolean isLoadGenerator(String name) {

@@ -1,8 +1,8 @@
 package godmode.detectors.deploy.kubernetes;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.Claim.AttributeUnread;
 import godmode.core.evidence.Claim.CalledAlso;
@@ -11,17 +11,17 @@ import godmode.core.evidence.Claim.NamespaceSeen;
 import godmode.core.evidence.Claim.SameAs;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.ObservedValue;
-import godmode.core.evidence.Presence;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
-import godmode.core.fact.Place;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
-import godmode.detectors.app.modules.ModuleDeployments;
+import godmode.detectors.app.modules.DeployedModuleSettings;
 import godmode.detectors.app.modules.Modules;
-import godmode.detectors.app.modules.RootImage;
-import godmode.detectors.server.role.ImageVersions;
-import godmode.detectors.server.role.Product;
+import godmode.detectors.app.modules.RootDockerfileImage;
+import godmode.detectors.server.role.ContainerProduct;
+import godmode.detectors.server.role.VersionFromImageTag;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
@@ -40,11 +40,11 @@ public final class WorkloadDetector implements Detector {
   }
 
   @Override
-  public void detect(ParsedRepository units, Technologies known, EvidenceSink sink) {
-    ModuleDeployments deployments = ModuleDeployments.of(units, Modules.of(units));
-    RootImage root = RootImage.of(units, known);
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    DeployedModuleSettings deployments = DeployedModuleSettings.of(units, Modules.of(units));
+    RootDockerfileImage root = RootDockerfileImage.of(units, known);
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      ObjectResolver cluster = ObjectResolver.around(unit, units, known);
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       namespace(unit, cluster, out);
       for (KubernetesObject object : unit.objects()) {
@@ -60,7 +60,7 @@ public final class WorkloadDetector implements Detector {
   }
 
   private static void namespace(
-      KubernetesObjects unit, ObjectResolver cluster, EvidenceSink.Scoped out) {
+      KubernetesObjects unit, ObjectReferenceResolver cluster, EvidenceSink.Scoped out) {
     List<KubernetesObject> running =
         unit.objects().stream().filter(object -> cluster.workload(object).isPresent()).toList();
     Set<String> namespaces = new TreeSet<>();
@@ -71,10 +71,13 @@ public final class WorkloadDetector implements Detector {
   }
 
   private static void component(
-      Workload workload, ModuleDeployments deployments, RootImage root, EvidenceSink.Scoped out) {
+      Workload workload,
+      DeployedModuleSettings deployments,
+      RootDockerfileImage root,
+      EvidenceSink.Scoped out) {
     String name = workload.name();
-    Place at = workload.object().at();
-    Place imageAt = workload.container().at("image").map(ConfigNode::place).orElse(at);
+    SourceLocation at = workload.object().at();
+    SourceLocation imageAt = workload.container().at("image").map(ConfigNode::place).orElse(at);
     Optional<Technology> technology = workload.technology();
     if (!workload.object().deployedName().equals(name)) {
       out.stated(new SameAs(name, workload.object().deployedName()), at);
@@ -83,10 +86,10 @@ public final class WorkloadDetector implements Detector {
       out.stated(seen(name, Optional.of(ComponentType.JOB), Optional.empty()), at);
       return;
     }
-    Product product = workload.product();
-    if (technology.isPresent() && product.directness() == Directness.STATED) {
+    ContainerProduct product = workload.product();
+    if (technology.isPresent() && product.directness() == InferenceLevel.STATED) {
       out.stated(seen(name, product.type(), technology), at);
-      ImageVersions.of(workload.image())
+      VersionFromImageTag.of(workload.image())
           .ifPresent(
               version ->
                   out.stated(
@@ -103,7 +106,7 @@ public final class WorkloadDetector implements Detector {
     if (product.isKnown()) {
       out.inferred(seen(name, product.type(), technology), imageAt);
     }
-    String image = ContainerImages.baseName(workload.image());
+    String image = ContainerImageReference.baseName(workload.image());
     if (!image.isEmpty() && !image.equals(name) && !image.contains("$")) {
       out.stated(new CalledAlso(name, image), imageAt);
     }
@@ -116,12 +119,14 @@ public final class WorkloadDetector implements Detector {
 
   private static ComponentSeen seen(
       String name, Optional<ComponentType> type, Optional<Technology> technology) {
-    return new ComponentSeen(name, type, technology.map(Technology::id), Presence.DEPLOYED);
+    return new ComponentSeen(
+        name, type, technology.map(Technology::id), ExistenceEvidenceKind.DEPLOYED);
   }
 
-  private static void members(Workload workload, ObjectResolver cluster, EvidenceSink.Scoped out) {
+  private static void members(
+      Workload workload, ObjectReferenceResolver cluster, EvidenceSink.Scoped out) {
     KubernetesObject object = workload.object();
-    Place at = object.at();
+    SourceLocation at = object.at();
     switch (object.kind()) {
       case "Job", "CronJob" -> {}
       case "Pod" -> say(workload, ObservedValue.stated(Attributes.MEMBERS, 1, at), out);
@@ -158,7 +163,7 @@ public final class WorkloadDetector implements Detector {
   }
 
   private static void scaled(
-      Workload workload, KubernetesObject scaler, Place at, EvidenceSink.Scoped out) {
+      Workload workload, KubernetesObject scaler, SourceLocation at, EvidenceSink.Scoped out) {
     unread(workload, scaler.kind() + " " + scaler.name() + " decides how many run", at, out);
     ObservedValue<String> by =
         ObservedValue.stated(Attributes.AUTOSCALED_BY, scaler.name(), scaler.at());
@@ -168,14 +173,15 @@ public final class WorkloadDetector implements Detector {
   private static void say(
       Workload workload, ObservedValue<Integer> members, EvidenceSink.Scoped out) {
     AttributeSeen claim = new AttributeSeen(workload.name(), members);
-    if (members.directness() == Directness.STATED) {
+    if (members.directness() == InferenceLevel.STATED) {
       out.stated(claim, members.at());
     } else {
       out.inferred(claim, members.at());
     }
   }
 
-  private static void unread(Workload workload, String why, Place at, EvidenceSink.Scoped out) {
+  private static void unread(
+      Workload workload, String why, SourceLocation at, EvidenceSink.Scoped out) {
     out.stated(new AttributeUnread(workload.name(), Attributes.MEMBERS, why), at);
   }
 }

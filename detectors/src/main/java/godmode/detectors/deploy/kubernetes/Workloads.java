@@ -1,7 +1,7 @@
 package godmode.detectors.deploy.kubernetes;
 
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class Workloads {
   private final IdentityHashMap<KubernetesObject, Workload> byObject = new IdentityHashMap<>();
 
-  private Workloads(ParsedRepository units, Technologies known) {
+  private Workloads(ParsedRepository units, TechnologyLookup known) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
       for (KubernetesObject object : unit.objects()) {
         Workload.resolve(object, known).ifPresent(workload -> byObject.put(object, workload));
@@ -21,7 +21,7 @@ public final class Workloads {
   }
 
   /** The workloads of all manifests. */
-  public static Workloads of(ParsedRepository units, Technologies known) {
+  public static Workloads of(ParsedRepository units, TechnologyLookup known) {
     return units.shared(Workloads.class, all -> new Workloads(all, known));
   }
 

@@ -1,12 +1,12 @@
 package godmode.detectors.server.role;
 
-import godmode.core.catalog.ClusterTrait;
+import godmode.core.catalog.ClusteringTrait;
 import godmode.core.catalog.Technology;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
+import godmode.core.fact.InferenceLevel;
 import godmode.detectors.app.address.AddressParser;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,37 +42,37 @@ public final class ClientFailover {
    * @param all all settings of the client
    */
   public static Optional<ObservedValue<Boolean>> of(
-      Technology store, WrittenSetting address, List<WrittenSetting> all, Endpoint endpoint) {
+      Technology store, RawSetting address, List<RawSetting> all, Endpoint endpoint) {
     if (!hasOnePrimary(store) || FOR_READS.matcher(address.key()).find()) {
       return Optional.empty();
     }
     if (address.value().contains("directConnection=true") && endpoint != Endpoint.PRIMARY) {
-      return fact(false, address, Directness.STATED);
+      return fact(false, address, InferenceLevel.STATED);
     }
     if (endpoint == Endpoint.PRIMARY
         || ASKS_FOR_PRIMARY.matcher(address.key() + " " + address.value()).find()) {
-      return fact(true, address, Directness.STATED);
+      return fact(true, address, InferenceLevel.STATED);
     }
     if (CLUSTER_NODES.matcher(plain(address.key())).matches()) {
-      return fact(refreshesTopology(all), address, Directness.INFERRED);
+      return fact(refreshesTopology(all), address, InferenceLevel.INFERRED);
     }
     boolean discovers =
         AddressParser.in(address.value()).size() > 1
             || all.stream().anyMatch(other -> discovers(store, other));
     return discovers || endpoint == Endpoint.UNKNOWN
         ? Optional.empty()
-        : fact(false, address, Directness.INFERRED);
+        : fact(false, address, InferenceLevel.INFERRED);
   }
 
   /** Whether only one member of such a store accepts writes. */
   public static boolean hasOnePrimary(Technology store) {
-    return store.has(ClusterTrait.SINGLE_PRIMARY)
+    return store.has(ClusteringTrait.SINGLE_PRIMARY)
         || store.id().equals("valkey")
         || store.id().equals("cloudnativepg");
   }
 
   /** Whether another setting makes the client ask for the primary. */
-  private static boolean discovers(Technology store, WrittenSetting other) {
+  private static boolean discovers(Technology store, RawSetting other) {
     String text = plain(other.key()) + "=" + other.value();
     return store.id().equals("mongodb")
         ? text.matches("(?s).*(replicaset|replset).*")
@@ -81,7 +81,7 @@ public final class ClientFailover {
   }
 
   /** Lettuce, the default client of Spring Boot, keeps its first view of a Redis Cluster. */
-  private static boolean refreshesTopology(List<WrittenSetting> all) {
+  private static boolean refreshesTopology(List<RawSetting> all) {
     return all.stream()
         .anyMatch(
             one ->
@@ -95,7 +95,7 @@ public final class ClientFailover {
   }
 
   private static Optional<ObservedValue<Boolean>> fact(
-      boolean follows, WrittenSetting address, Directness directness) {
+      boolean follows, RawSetting address, InferenceLevel directness) {
     return Optional.of(
         new ObservedValue<>(
             Attributes.FOLLOWS_PRIMARY, follows, address.at(), directness, address.key()));

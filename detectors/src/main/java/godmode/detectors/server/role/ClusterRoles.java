@@ -4,13 +4,13 @@ import godmode.core.catalog.Technology;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.EvidenceSink;
-import godmode.core.evidence.MemberRole;
+import godmode.core.evidence.NonDataMemberRole;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.ReplicationFamily;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,11 +33,11 @@ public final class ClusterRoles {
   public record Server(
       String name,
       Technology technology,
-      List<WrittenSetting> settings,
+      List<RawSetting> settings,
       Optional<ObservedValue<Integer>> count,
-      Place at) {
+      SourceLocation at) {
     /** The first setting with one of these keys, in any spelling and after any prefix. */
-    Optional<WrittenSetting> setting(String keys) {
+    Optional<RawSetting> setting(String keys) {
       return settings.stream()
           .filter(
               one ->
@@ -50,7 +50,7 @@ public final class ClusterRoles {
     }
 
     Optional<String> value(String keys) {
-      return setting(keys).map(WrittenSetting::value);
+      return setting(keys).map(RawSetting::value);
     }
 
     /** Whether it may vote. A server without roles has them all. */
@@ -165,7 +165,8 @@ public final class ClusterRoles {
     join(brokers);
     join(controllers);
     for (Server controller : controllers) {
-      Place at = controller.setting("processroles").map(WrittenSetting::at).orElse(controller.at());
+      SourceLocation at =
+          controller.setting("processroles").map(RawSetting::at).orElse(controller.at());
       out.attribute(
           controller.name(),
           ObservedValue.stated(Attributes.REPLICATION_FAMILY, ReplicationFamily.CONSENSUS, at));
@@ -180,7 +181,7 @@ public final class ClusterRoles {
               List.of()),
           broker
               .setting("quorumvoters|quorumbootstrapservers")
-              .map(WrittenSetting::at)
+              .map(RawSetting::at)
               .orElse(broker.at()));
     }
   }
@@ -193,7 +194,7 @@ public final class ClusterRoles {
       if (!holdsData(server)) {
         out.stated(
             new Claim.RoleSeen(
-                server.name(), server.votes() ? MemberRole.VOTER : MemberRole.ROUTER),
+                server.name(), server.votes() ? NonDataMemberRole.VOTER : NonDataMemberRole.ROUTER),
             server.at());
       }
     }

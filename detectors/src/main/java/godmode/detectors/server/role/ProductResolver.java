@@ -2,15 +2,15 @@ package godmode.detectors.server.role;
 
 import godmode.core.catalog.ConnectionSide;
 import godmode.core.catalog.FingerprintMatch;
-import godmode.core.catalog.Technologies;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.ComponentType;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.detectors.app.address.Address;
 import godmode.detectors.app.address.AddressParser;
 import godmode.detectors.server.settings.CommandParser;
-import godmode.detectors.server.settings.ServerPrograms;
-import godmode.formats.settings.WrittenSetting;
+import godmode.detectors.server.settings.ServerExecutables;
+import godmode.formats.settings.RawSetting;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -60,51 +60,51 @@ public final class ProductResolver {
 
   private static final int COMMON_PORT_MAX = 9091;
 
-  private final ContainerSigns container;
-  private final Technologies known;
+  private final ContainerProductHints container;
+  private final TechnologyLookup known;
 
-  private ProductResolver(ContainerSigns container, Technologies known) {
+  private ProductResolver(ContainerProductHints container, TechnologyLookup known) {
     this.container = container;
     this.known = known;
   }
 
   /** The product of a container; unknown if nothing shows one. */
-  public static Product of(ContainerSigns container, Technologies known) {
+  public static ContainerProduct of(ContainerProductHints container, TechnologyLookup known) {
     Optional<Technology> stated =
         container.isOwnCode() ? Optional.empty() : known.byImage(container.image());
     return stated
         .flatMap(image -> role(image, container, known))
-        .map(it -> Product.stated(type(it, container), it, container.imageAt()))
+        .map(it -> ContainerProduct.stated(type(it, container), it, container.imageAt()))
         .or(() -> new ProductResolver(container, known).infer())
-        .orElseGet(() -> Product.unknown(container.imageAt()));
+        .orElseGet(() -> ContainerProduct.unknown(container.imageAt()));
   }
 
   /** What an image of that technology runs with the container's command. */
   public static Optional<Technology> role(
-      Technology image, ContainerSigns container, Technologies known) {
-    return known.byId(ServerRoles.of(image.id(), container.image(), container.words()));
+      Technology image, ContainerProductHints container, TechnologyLookup known) {
+    return known.byId(RoleFromCommand.of(image.id(), container.image(), container.words()));
   }
 
-  private static ComponentType type(Technology technology, ContainerSigns container) {
-    return ServerPrograms.type(technology, String.join(" ", container.words()));
+  private static ComponentType type(Technology technology, ContainerProductHints container) {
+    return ServerExecutables.type(technology, String.join(" ", container.words()));
   }
 
-  private Optional<Product> infer() {
+  private Optional<ContainerProduct> infer() {
     return byProgram().or(this::byVariable).or(this::byImageName).or(this::byPortAndName);
   }
 
   /**
    * A rebuilt image can play the same roles as the original; one that runs a client is no server.
    */
-  private Optional<Product> inferred(Technology image, Place at) {
+  private Optional<ContainerProduct> inferred(Technology image, SourceLocation at) {
     return role(image, container, known)
-        .filter(it -> !it.id().equals(ServerRoles.TOOL))
-        .map(it -> Product.inferred(type(it, container), Optional.of(it), at));
+        .filter(it -> !it.id().equals(RoleFromCommand.TOOL))
+        .map(it -> ContainerProduct.inferred(type(it, container), Optional.of(it), at));
   }
 
-  private Optional<Product> byProgram() {
+  private Optional<ContainerProduct> byProgram() {
     // An unknown entry point may take "postgres" as the name of a driver.
-    return ServerPrograms.server(container.words(), known)
+    return ServerExecutables.server(container.words(), known)
         .filter(server -> container.hasEntryPoint() || !hasAddressOf(server))
         .or(
             () ->
@@ -118,19 +118,19 @@ public final class ProductResolver {
 
   private boolean hasAddressOf(Technology server) {
     return container.variables().stream()
-        .anyMatch(one -> ServerNames.isAddressOf(one.key(), server));
+        .anyMatch(one -> ProductFromNames.isAddressOf(one.key(), server));
   }
 
-  private Optional<Product> byVariable() {
-    if (container.isOwnCode() || ServerNames.isClient(container.name())) {
+  private Optional<ContainerProduct> byVariable() {
+    if (container.isOwnCode() || ProductFromNames.isClient(container.name())) {
       return Optional.empty();
     }
-    for (WrittenSetting variable : container.variables()) {
+    for (RawSetting variable : container.variables()) {
       for (FingerprintMatch match : known.byEnvironmentVariable(variable.key())) {
         Technology technology = match.technology();
 
         boolean isNamed =
-            isNamedLikeStore() || ServerNames.isNamedAfter(container.name(), technology);
+            isNamedLikeStore() || ProductFromNames.isNamedAfter(container.name(), technology);
         if (match.side() == ConnectionSide.SERVER
             && (technology.type().keepsState() || technology.type() == ComponentType.LOGGING)
             && (isOwn(variable, match)
@@ -144,16 +144,16 @@ public final class ProductResolver {
   }
 
   /** Whether only a server is given this variable. */
-  private boolean isOwn(WrittenSetting variable, FingerprintMatch match) {
+  private boolean isOwn(RawSetting variable, FingerprintMatch match) {
     return match.strong()
         && match.side() == ConnectionSide.SERVER
-        && !ServerNames.isSharedWithClients(variable.key())
+        && !ProductFromNames.isSharedWithClients(variable.key())
         && !container.sharedVariables().contains(variable.key());
   }
 
   /** An application may have one variable of a server's spelling for its own purposes. */
-  private boolean hasSecondSign(Technology technology, WrittenSetting first) {
-    return ServerNames.isNamedAfter(container.image().replace(':', '-'), technology)
+  private boolean hasSecondSign(Technology technology, RawSetting first) {
+    return ProductFromNames.isNamedAfter(container.image().replace(':', '-'), technology)
         || !Collections.disjoint(technology.fingerprints().ports(), container.ports())
         || container.variables().stream()
             .filter(other -> !other.equals(first))
@@ -165,13 +165,13 @@ public final class ProductResolver {
   }
 
   private boolean isNamedLikeStore() {
-    return ServerNames.words(container.name()).stream().anyMatch(STORE_WORDS::contains);
+    return ProductFromNames.words(container.name()).stream().anyMatch(STORE_WORDS::contains);
   }
 
   /** Whether it has the address of such a server, and so is given the variable to log in. */
   private boolean isClient(Technology technology, String variable) {
     String prefix = variable.replaceFirst("_.*$", "_");
-    for (WrittenSetting setting : container.variables()) {
+    for (RawSetting setting : container.variables()) {
       boolean sibling =
           setting.key().startsWith(prefix)
               && setting.key().matches(".*_(HOST|URL|URI|ADDR|ADDRESS|SERVER|ENDPOINT)S?")
@@ -186,17 +186,17 @@ public final class ProductResolver {
     return false;
   }
 
-  private Optional<Product> byImageName() {
+  private Optional<ContainerProduct> byImageName() {
     String image = container.image();
     String name = image.substring(image.lastIndexOf('/') + 1).replaceFirst("[:@].*$", "");
     if (name.isEmpty()
-        || ServerNames.isClient(name)
-        || ServerNames.words(name).stream().anyMatch(EXAMPLE_WORDS::contains)) {
+        || ProductFromNames.isClient(name)
+        || ProductFromNames.words(name).stream().anyMatch(EXAMPLE_WORDS::contains)) {
       return Optional.empty();
     }
     return Stream.concat(
             known.byImageName(image).stream().map(FingerprintMatch::technology),
-            stores().filter(store -> ServerNames.isNamedAfter(name, store)))
+            stores().filter(store -> ProductFromNames.isNamedAfter(name, store)))
         .filter(technology -> agrees(technology, name))
         .findFirst()
         .flatMap(technology -> inferred(technology, container.imageAt()));
@@ -207,21 +207,22 @@ public final class ProductResolver {
     // A workload that is called like its image adds no sign: "billing-kafka" may be a client.
     boolean repeatsImage =
         container.name().contains(image)
-            && ServerNames.words(image).size() > 1
+            && ProductFromNames.words(image).size() > 1
             && technology.type().keepsState();
     boolean named =
-        ServerNames.isNamedAfter(container.name(), technology)
+        ProductFromNames.isNamedAfter(container.name(), technology)
             && !(repeatsImage
-                && !ServerNames.isNamedAfter(ServerNames.words(image).get(0), technology));
+                && !ProductFromNames.isNamedAfter(
+                    ProductFromNames.words(image).get(0), technology));
     boolean port =
         technology.fingerprints().ports().stream()
             .anyMatch(number -> isDistinctive(number) && container.ports().contains(number));
-    return !ServerNames.isClient(container.name())
+    return !ProductFromNames.isClient(container.name())
         && (port || (named && !hasAddressOf(technology)));
   }
 
-  private Optional<Product> byPortAndName() {
-    if (container.isOwnCode() || ServerNames.isClient(container.name())) {
+  private Optional<ContainerProduct> byPortAndName() {
+    if (container.isOwnCode() || ProductFromNames.isClient(container.name())) {
       return Optional.empty();
     }
     return container.ports().stream()
@@ -235,7 +236,7 @@ public final class ProductResolver {
     List<Technology> candidates =
         stores().filter(store -> store.fingerprints().ports().contains(port)).toList();
     return candidates.stream()
-        .filter(store -> ServerNames.isNamedAfter(container.name(), store))
+        .filter(store -> ProductFromNames.isNamedAfter(container.name(), store))
         .findFirst()
         .or(() -> isNamedLikeStore() ? original(candidates) : Optional.empty());
   }

@@ -2,8 +2,8 @@ package godmode.detectors.server.role;
 
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
-import godmode.formats.settings.WrittenSetting;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.settings.RawSetting;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param hosts its members, without ports
  * @param replicas of each primary
  */
-public record RedisShards(List<String> hosts, int replicas, Place at) {
+public record RedisShards(List<String> hosts, int replicas, SourceLocation at) {
   private static final Pattern CREATE =
       Pattern.compile("(?s)--cluster\\s+create\\s+([^;&|]{1,4000})");
   private static final Pattern MEMBER = Pattern.compile("(?<![\\w.-])([\\w.-]+):\\d+");
@@ -23,8 +23,8 @@ public record RedisShards(List<String> hosts, int replicas, Place at) {
 
   /** What {@code redis-cli --cluster create} or the variables of Bitnami's image create. */
   public static Optional<RedisShards> createdBy(
-      List<WrittenSetting> scripts, List<WrittenSetting> settings) {
-    for (WrittenSetting script : scripts) {
+      List<RawSetting> scripts, List<RawSetting> settings) {
+    for (RawSetting script : scripts) {
       Matcher create = CREATE.matcher(script.value());
       if (create.find() && !create.group(1).contains("$")) {
         Matcher replicas = REPLICAS.matcher(script.value());
@@ -48,7 +48,7 @@ public record RedisShards(List<String> hosts, int replicas, Place at) {
                                 replicas.at())));
   }
 
-  private static Optional<WrittenSetting> variable(List<WrittenSetting> settings, String name) {
+  private static Optional<RawSetting> variable(List<RawSetting> settings, String name) {
     return settings.stream()
         .filter(one -> one.key().matches("(REDIS|VALKEY)_" + name) && !one.isExpression())
         .findFirst();

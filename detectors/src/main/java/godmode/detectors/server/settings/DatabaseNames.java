@@ -1,6 +1,6 @@
 package godmode.detectors.server.settings;
 
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,15 +17,15 @@ public final class DatabaseNames {
    * @param address the setting that holds the address
    * @param all everything that is set in the same place
    */
-  public static Optional<WrittenSetting> beside(WrittenSetting address, List<WrittenSetting> all) {
+  public static Optional<RawSetting> beside(RawSetting address, List<RawSetting> all) {
     String prefix = address.key().replaceFirst("[^_.-]*$", "");
-    List<WrittenSetting> named =
+    List<RawSetting> named =
         all.stream()
             .filter(other -> !prefix.isEmpty() && other.key().startsWith(prefix))
             .filter(other -> other.key().substring(prefix.length()).matches(NAMES))
             .filter(other -> other.value().matches("[\\w$-]+") && !other.value().contains("$"))
             .toList();
-    return named.stream().map(WrittenSetting::value).distinct().count() == 1
+    return named.stream().map(RawSetting::value).distinct().count() == 1
         ? Optional.of(named.get(0))
         : Optional.empty();
   }

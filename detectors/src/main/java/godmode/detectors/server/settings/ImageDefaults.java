@@ -1,8 +1,8 @@
 package godmode.detectors.server.settings;
 
-import godmode.core.fact.Place;
-import godmode.formats.settings.WrittenSetting;
-import godmode.formats.settings.WrittenSettings;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.settings.RawSettingParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -15,10 +15,10 @@ public final class ImageDefaults {
   private ImageDefaults() {}
 
   /** The weakest settings of a container; anything that is written overrides them. */
-  public static List<WrittenSetting> of(String image, Place at) {
-    List<WrittenSetting> defaults = new ArrayList<>(WrittenSettings.ofImage(image, at));
+  public static List<RawSetting> of(String image, SourceLocation at) {
+    List<RawSetting> defaults = new ArrayList<>(RawSettingParser.ofImage(image, at));
     if (BITNAMI_REDIS.matcher(image).matches()) {
-      defaults.add(new WrittenSetting("REDIS_AOF_ENABLED", "yes", at));
+      defaults.add(new RawSetting("REDIS_AOF_ENABLED", "yes", at));
     }
     return defaults;
   }

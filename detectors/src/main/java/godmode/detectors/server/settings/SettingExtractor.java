@@ -1,10 +1,10 @@
 package godmode.detectors.server.settings;
 
-import godmode.core.catalog.ExtractionPattern;
+import godmode.core.catalog.FactExtractionPattern;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Directness;
-import godmode.formats.settings.WrittenSetting;
+import godmode.core.fact.InferenceLevel;
+import godmode.formats.settings.RawSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +21,12 @@ import java.util.stream.IntStream;
  * @param technology catalog id
  * @param settings each under its key in the catalog, or as it is written if it has none
  */
-record SettingExtractor(String technology, List<Map.Entry<String, WrittenSetting>> settings) {
+record SettingExtractor(String technology, List<Map.Entry<String, RawSetting>> settings) {
   /** Only the first setting that fits counts. What it has several times is said as a list. */
-  void read(ExtractionPattern clue, ExtractedSettings into) {
-    Pattern key = ExtractionPattern.pattern(clue.key().orElse(".*"));
-    Pattern value = ExtractionPattern.pattern(clue.value());
-    for (Map.Entry<String, WrittenSetting> one : settings) {
+  void read(FactExtractionPattern clue, FactsFromSettings into) {
+    Pattern key = FactExtractionPattern.pattern(clue.key().orElse(".*"));
+    Pattern value = FactExtractionPattern.pattern(clue.value());
+    for (Map.Entry<String, RawSetting> one : settings) {
       List<MatchResult> found =
           clue.in().isEmpty() && key.matcher(one.getKey()).matches()
               ? value.matcher(one.getValue().value().strip()).results().toList()
@@ -40,7 +40,7 @@ record SettingExtractor(String technology, List<Map.Entry<String, WrittenSetting
   }
 
   /** The groups with those of the other settings; empty if these are not as the clue needs them. */
-  private Optional<List<String>> around(ExtractionPattern clue, List<String> own) {
+  private Optional<List<String>> around(FactExtractionPattern clue, List<String> own) {
     List<String> groups = new ArrayList<>(own);
     for (String needed : clue.with()) {
       Optional<Matcher> found = first(needed);
@@ -51,13 +51,13 @@ record SettingExtractor(String technology, List<Map.Entry<String, WrittenSetting
     }
     List<String> quoted = groups.stream().map(Pattern::quote).toList();
     return clue.without().stream()
-            .anyMatch(one -> first(ExtractionPattern.substitute(one, quoted)).isPresent())
+            .anyMatch(one -> first(FactExtractionPattern.substitute(one, quoted)).isPresent())
         ? Optional.empty()
         : Optional.of(groups);
   }
 
   private Optional<Matcher> first(String start) {
-    Pattern pattern = ExtractionPattern.pattern(start);
+    Pattern pattern = FactExtractionPattern.pattern(start);
     return settings.stream()
         .map(one -> pattern.matcher(one.getKey() + "=" + one.getValue().value().strip()))
         .filter(Matcher::lookingAt)
@@ -71,18 +71,18 @@ record SettingExtractor(String technology, List<Map.Entry<String, WrittenSetting
   }
 
   private void say(
-      ExtractionPattern clue,
+      FactExtractionPattern clue,
       List<String> groups,
       int times,
-      WrittenSetting setting,
-      ExtractedSettings into) {
-    Directness how = clue.inferred() ? Directness.INFERRED : Directness.STATED;
+      RawSetting setting,
+      FactsFromSettings into) {
+    InferenceLevel how = clue.inferred() ? InferenceLevel.INFERRED : InferenceLevel.STATED;
     clue.says()
         .forEach(
             (name, text) ->
                 into.value(
                     Attributes.named(name).orElseGet(() -> Attribute.setting(technology, name)),
-                    ExtractionPattern.substitute(text.replace("$#", "" + times), groups),
+                    FactExtractionPattern.substitute(text.replace("$#", "" + times), groups),
                     "s",
                     setting,
                     how));

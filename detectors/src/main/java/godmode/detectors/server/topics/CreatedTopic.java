@@ -3,7 +3,7 @@ package godmode.detectors.server.topics;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,11 @@ import java.util.regex.Pattern;
  * @param server host and port that the command talks to; empty where it does not say
  */
 public record CreatedTopic(
-    String technology, String server, String name, List<ObservedValue<?>> properties, Place at) {
+    String technology,
+    String server,
+    String name,
+    List<ObservedValue<?>> properties,
+    SourceLocation at) {
 
   /**
    * How a tool is told what to create.
@@ -65,13 +69,13 @@ public record CreatedTopic(
    *
    * @param start where the first character of the text stands
    */
-  public static List<CreatedTopic> in(String text, Place start) {
+  public static List<CreatedTopic> in(String text, SourceLocation start) {
     List<CreatedTopic> found = new ArrayList<>();
     for (Tool tool : TOOLS) {
       Matcher call = tool.call().matcher(text);
       while (call.find()) {
         int line = (int) text.substring(0, call.start()).chars().filter(c -> c == '\n').count();
-        Place at = new Place(start.file(), start.line() + line, start.column());
+        SourceLocation at = new SourceLocation(start.file(), start.line() + line, start.column());
         after(call.group(), tool.name())
             .filter(name -> name.matches("[\\w.-]{1,249}"))
             .ifPresent(name -> found.add(of(tool, name, call.group(), at)));
@@ -80,7 +84,7 @@ public record CreatedTopic(
     return found;
   }
 
-  private static CreatedTopic of(Tool tool, String name, String command, Place at) {
+  private static CreatedTopic of(Tool tool, String name, String command, SourceLocation at) {
     List<ObservedValue<?>> properties = new ArrayList<>();
     number(command, tool.parts(), Attributes.PARTITIONS, at).ifPresent(properties::add);
     number(command, tool.copies(), Attributes.REPLICATION_FACTOR, at).ifPresent(properties::add);
@@ -89,7 +93,7 @@ public record CreatedTopic(
   }
 
   private static Optional<ObservedValue<Integer>> number(
-      String command, String option, Attribute<Integer> attribute, Place at) {
+      String command, String option, Attribute<Integer> attribute, SourceLocation at) {
     return after(command, "\\s(?:" + option + ")[=\\s]+")
         .filter(text -> text.matches("\\d{1,6}"))
         .map(text -> ObservedValue.stated(attribute, Integer.valueOf(text), at));

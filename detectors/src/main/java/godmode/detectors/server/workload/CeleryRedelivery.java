@@ -50,7 +50,7 @@ final class CeleryRedelivery {
                 ObservedValue.stated(
                     Attributes.VISIBILITY_TIMEOUT,
                     product(timeout.group(1)),
-                    ModuleCode.place(file, text, timeout.start())));
+                    PoolAndSchedulerScanner.place(file, text, timeout.start())));
       }
       for (Pattern pattern : late ? List.of(COUNTDOWN, LIMIT) : List.of(COUNTDOWN)) {
         Matcher taken = pattern.matcher(text);
@@ -62,7 +62,7 @@ final class CeleryRedelivery {
                     ObservedValue.stated(
                         Attributes.TASK_DURATION,
                         time,
-                        ModuleCode.place(file, text, taken.start())));
+                        PoolAndSchedulerScanner.place(file, text, taken.start())));
           }
         }
       }

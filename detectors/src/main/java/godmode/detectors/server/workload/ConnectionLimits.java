@@ -2,8 +2,8 @@ package godmode.detectors.server.workload;
 
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
-import godmode.formats.settings.WrittenSetting;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.settings.RawSetting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,12 +35,12 @@ public final class ConnectionLimits {
    * @param at where it is said that nothing is set
    */
   public static Optional<ObservedValue<Integer>> of(
-      String technology, List<WrittenSetting> settings, Place at) {
+      String technology, List<RawSetting> settings, SourceLocation at) {
     Integer standard = STANDARD.get(technology);
     if (standard == null) {
       return Optional.empty();
     }
-    Optional<WrittenSetting> written =
+    Optional<RawSetting> written =
         settings.stream()
             .filter(
                 setting ->
@@ -62,7 +62,7 @@ public final class ConnectionLimits {
   }
 
   /** The size of the pool that a variable gives an application whose sources may be elsewhere. */
-  public static Optional<ObservedValue<Integer>> pool(List<WrittenSetting> settings) {
+  public static Optional<ObservedValue<Integer>> pool(List<RawSetting> settings) {
     return settings.stream()
         .filter(setting -> POOL.matcher(setting.key()).matches())
         .filter(setting -> setting.value().matches("[1-9]\\d{0,3}"))

@@ -2,8 +2,8 @@ package godmode.detectors.server.workload;
 
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
-import godmode.formats.settings.WrittenSetting;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.settings.RawSetting;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -52,13 +52,13 @@ public final class MemorySizes {
   }
 
   /** The limit of a container. */
-  public static Optional<ObservedValue<Integer>> limit(String written, Place at) {
+  public static Optional<ObservedValue<Integer>> limit(String written, SourceLocation at) {
     return mebibytes(written).map(size -> ObservedValue.stated(Attributes.MEMORY_LIMIT, size, at));
   }
 
   /** The heap of a Java program, or the cache of a database. */
-  public static Optional<ObservedValue<Integer>> own(List<WrittenSetting> settings) {
-    for (WrittenSetting setting : settings) {
+  public static Optional<ObservedValue<Integer>> own(List<RawSetting> settings) {
+    for (RawSetting setting : settings) {
       Matcher heap = HEAP.matcher(setting.key() + " " + setting.value());
       boolean reserved =
           RESERVED.matcher(setting.key().toLowerCase(Locale.ROOT).replace('-', '_')).matches();
@@ -73,7 +73,7 @@ public final class MemorySizes {
     return Optional.empty();
   }
 
-  private static String inBytes(WrittenSetting setting) {
+  private static String inBytes(RawSetting setting) {
     boolean gigabytes = setting.key().toLowerCase(Locale.ROOT).endsWith("gb");
     return setting.value().toLowerCase(Locale.ROOT) + (gigabytes ? "g" : "");
   }

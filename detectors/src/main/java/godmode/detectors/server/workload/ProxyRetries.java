@@ -2,7 +2,7 @@ package godmode.detectors.server.workload;
 
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
-import godmode.formats.settings.WrittenSetting;
+import godmode.formats.settings.RawSetting;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,7 +22,7 @@ public final class ProxyRetries {
   private ProxyRetries() {}
 
   /** The methods that are repeated, if POST is among them. */
-  public static Optional<ObservedValue<String>> in(List<WrittenSetting> settings) {
+  public static Optional<ObservedValue<String>> in(List<RawSetting> settings) {
     boolean onlyReads =
         settings.stream().anyMatch(setting -> setting.value().contains("disable-l7-retry"));
     return settings.stream()
@@ -34,6 +34,6 @@ public final class ProxyRetries {
                   default -> false;
                 })
         .findFirst()
-        .map(setting -> ObservedValue.stated(Attributes.REPEATED_METHODS, ALL, setting.at()));
+        .map(setting -> ObservedValue.stated(Attributes.RETRIED_METHODS, ALL, setting.at()));
   }
 }

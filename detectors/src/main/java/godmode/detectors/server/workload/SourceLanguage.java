@@ -4,7 +4,7 @@ import godmode.core.evidence.ObservedValue;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.Place;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.ParsedRepository;
 import java.util.HashMap;
 import java.util.List;
@@ -89,6 +89,8 @@ public final class SourceLanguage {
         .map(
             main ->
                 ObservedValue.stated(
-                    Attributes.UNANALYZED_CODE, main.language(), Place.startOf(main.path())));
+                    Attributes.UNANALYZED_CODE,
+                    main.language(),
+                    SourceLocation.startOf(main.path())));
   }
 }

@@ -3,7 +3,7 @@ package godmode.detectors.app.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.detectors.Detector;
 import godmode.detectors.app.spring.EvidenceLines;
 import godmode.formats.MemorySnapshot;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientLibrariesDetectorTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static List<String> said(Detector detector, MemorySnapshot files) {
     return EvidenceLines.by(detector, files, KNOWN);
@@ -93,7 +93,7 @@ class ClientLibrariesDetectorTest {
             .with("inside/Dockerfile", "FROM scratch\n")
             .with("inside/a.js", "connect('localhost:5433')\n");
 
-    assertThat(said(new LocalAddressesDetector(), files))
+    assertThat(said(new LocalhostStoreConnectionDetector(), files))
         .containsExactly(
             "shop/.env:1 path:shop -> records data postgresql",
             "shop/a.js:1 path:shop -> events dependency kafka");
@@ -122,7 +122,7 @@ class ClientLibrariesDetectorTest {
                 }}
                 """);
 
-    assertThat(said(new LocalAddressesDetector(), files))
+    assertThat(said(new LocalhostStoreConnectionDetector(), files))
         .containsExactly(
             ".env.sample:1 path:. -> sessions data redis",
             "config/development.json:2 path:. -> records data postgresql");

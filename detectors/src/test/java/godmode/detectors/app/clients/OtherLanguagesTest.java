@@ -3,7 +3,7 @@ package godmode.detectors.app.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.detectors.Detector;
 import godmode.detectors.app.spring.EvidenceLines;
 import godmode.formats.MemorySnapshot;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What sources and settings show of applications that are not written for the JVM. */
 class OtherLanguagesTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static List<String> said(Detector detector, MemorySnapshot files) {
     return EvidenceLines.by(detector, files, KNOWN);
@@ -135,7 +135,7 @@ class OtherLanguagesTest {
             .with("fines/requirements.txt", "flask\n")
             .with("fines/app.py", "app = Flask(__name__)\napp.run(debug=True, port=4200)\n");
 
-    assertThat(said(new LocalCallsDetector(), files))
+    assertThat(said(new LocalhostCallDetector(), files))
         .containsExactly(
             "loans/a.js:5 ~path:loans -> path:fines call http",
             "page/a.jsx:1 ~path:page -> path:loans call http");
@@ -170,7 +170,7 @@ class OtherLanguagesTest {
                 }
                 """);
 
-    assertThat(said(new SettingsFilesDetector(), files))
+    assertThat(said(new SettingsFileAddressDetector(), files))
         .containsExactly(
             "Edge/appsettings.json:3 ~path:Edge -> records call ",
             "Edge/appsettings.json:8 ~path:Edge -> loans route http");
@@ -192,7 +192,7 @@ class OtherLanguagesTest {
             .with("fines/.env", "STORE=mongodb://localhost/fines\nOLD=mongodb://localhost/old\n")
             .with("fines/a.js", "connect(process.env.STORE)\n");
 
-    assertThat(said(new SettingsFilesDetector(), files))
+    assertThat(said(new SettingsFileAddressDetector(), files))
         .containsExactly(
             "Edge/ocelot.json:1 ~path:Edge -> path:Loans route http",
             "fines/.env:1 ~path:fines -> tech:mongodb data mongodb fines");
@@ -212,7 +212,7 @@ class OtherLanguagesTest {
                 createTransport({host: 'smtp.library.org'})
                 """);
 
-    assertThat(said(new ProvidersDetector(), files))
+    assertThat(said(new ExternalProviderDetector(), files))
         .filteredOn(line -> line.contains("->"))
         .containsExactly(
             "a/a.js:1 ~path:a -> api.stripe.com call http",

@@ -1,9 +1,9 @@
 package godmode.detectors.app.spring;
 
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.Evidence;
-import godmode.core.fact.Directness;
+import godmode.core.fact.InferenceLevel;
 import godmode.detectors.Detector;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ParsedRepository;
@@ -20,7 +20,7 @@ public final class EvidenceLines {
   }
 
   /** The same with another catalog. */
-  public static List<String> by(Detector detector, MemorySnapshot files, Technologies known) {
+  public static List<String> by(Detector detector, MemorySnapshot files, TechnologyLookup known) {
     List<Evidence> found = new ArrayList<>();
     detector.detect(ParsedRepository.of(files), known, found::add);
     return found.stream().map(EvidenceLines::line).toList();
@@ -28,7 +28,7 @@ public final class EvidenceLines {
 
   private static String line(Evidence evidence) {
     String environment = evidence.source().environment().toString();
-    return (evidence.at() + " " + (evidence.directness() == Directness.INFERRED ? "~" : ""))
+    return (evidence.at() + " " + (evidence.directness() == InferenceLevel.INFERRED ? "~" : ""))
         + claim(evidence.claim())
         + (environment.equals("default") ? "" : " [" + environment + "]");
   }

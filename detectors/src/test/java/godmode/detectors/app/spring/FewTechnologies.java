@@ -1,9 +1,9 @@
 package godmode.detectors.app.spring;
 
-import godmode.core.catalog.Ecosystem;
 import godmode.core.catalog.Fingerprints;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.PackageEcosystem;
 import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.catalog.TechnologyRole;
 import godmode.core.evidence.ComponentType;
 import java.util.List;
@@ -16,8 +16,8 @@ public final class FewTechnologies {
   private FewTechnologies() {}
 
   /** A handful of stores, brokers and servers. */
-  public static Technologies get() {
-    return Technologies.of(
+  public static TechnologyLookup get() {
+    return TechnologyLookup.of(
         List.of(
             store("postgresql", ComponentType.DATABASE, "jdbc:postgresql://"),
             store("mysql", ComponentType.DATABASE, "jdbc:mysql://"),
@@ -47,8 +47,8 @@ public final class FewTechnologies {
 
   private static Technology server(
       String id, ComponentType type, String dependency, String... annotations) {
-    TreeMap<Ecosystem, List<String>> dependencies = new TreeMap<>();
-    dependencies.put(Ecosystem.MAVEN, List.of(dependency));
+    TreeMap<PackageEcosystem, List<String>> dependencies = new TreeMap<>();
+    dependencies.put(PackageEcosystem.MAVEN, List.of(dependency));
     return technology(id, type, List.of(), dependencies, List.of(annotations));
   }
 
@@ -56,7 +56,7 @@ public final class FewTechnologies {
       String id,
       ComponentType type,
       List<String> urlSchemes,
-      SortedMap<Ecosystem, List<String>> serverDependencies,
+      SortedMap<PackageEcosystem, List<String>> serverDependencies,
       List<String> serverAnnotations) {
     List<String> none = List.of();
     Fingerprints prints =

@@ -29,12 +29,12 @@ class ObservationDetectorsTest {
     module("orders", "a=1", "class App {\n@HystrixCommand\nvoid pay() {} }");
     module("monitor", "a=1", "@EnableTurbine\n@EnableHystrixDashboard\nclass App {}");
 
-    assertThat(EvidenceLines.by(new DashboardsDetector(), files))
+    assertThat(EvidenceLines.by(new CircuitBreakerDashboardDetector(), files))
         .containsExactly(
             "orders/src/main/java/App.java:2 ~path:monitor -> path:orders metrics http");
 
     module("monitor", "turbine.app-config=ORDERS,stock", "@EnableTurbine\nclass App {}");
-    assertThat(EvidenceLines.by(new DashboardsDetector(), files))
+    assertThat(EvidenceLines.by(new CircuitBreakerDashboardDetector(), files))
         .containsExactly(
             "monitor/src/main/resources/application.properties:1"
                 + " path:monitor -> orders metrics http",
@@ -46,10 +46,10 @@ class ObservationDetectorsTest {
   void a_dashboard_shows_the_turbine_beside_it_and_nothing_without_one() {
     module("dashboard", "a=1", "@EnableHystrixDashboard\nclass App {}");
     module("orders", "a=1", "@EnableHystrix\nclass App {}");
-    assertThat(EvidenceLines.by(new DashboardsDetector(), files)).isEmpty();
+    assertThat(EvidenceLines.by(new CircuitBreakerDashboardDetector(), files)).isEmpty();
 
     module("turbine", "a=1", "@EnableTurbineStream\nclass App {}");
-    assertThat(EvidenceLines.by(new DashboardsDetector(), files))
+    assertThat(EvidenceLines.by(new CircuitBreakerDashboardDetector(), files))
         .containsExactly(
             "turbine/src/main/java/App.java:1 ~path:dashboard -> path:turbine metrics http");
   }
@@ -64,11 +64,11 @@ class ObservationDetectorsTest {
         "security.oauth2.client.accessTokenUri=http://x",
         "@EnableOAuth2Sso\nclass App {}");
 
-    assertThat(EvidenceLines.by(new TokensDetector(), files))
+    assertThat(EvidenceLines.by(new Oauth2ClientDetector(), files))
         .containsExactly("orders/src/main/java/App.java:1 ~path:orders -> path:auth auth http");
 
     module("auth-2", "a=1", "@EnableAuthorizationServer\nclass App {}");
-    assertThat(EvidenceLines.by(new TokensDetector(), files)).isEmpty();
+    assertThat(EvidenceLines.by(new Oauth2ClientDetector(), files)).isEmpty();
   }
 
   @Test

@@ -372,7 +372,7 @@ class SpringDetectorsTest {
             YML + ":1 eureka-b is discovery eureka",
             YML + ":1 path:orders -> eureka-a discovery eureka",
             YML + ":1 path:orders -> eureka-b discovery eureka");
-    assertThat(EvidenceLines.by(new ConfigurationSourcesDetector(), files))
+    assertThat(EvidenceLines.by(new ConfigServerDetector(), files))
         .containsExactly(
             YML + ":2 config is config-server spring-cloud-config",
             YML + ":2 path:orders -> config config spring-cloud-config");
@@ -384,7 +384,7 @@ class SpringDetectorsTest {
 
     assertThat(EvidenceLines.by(new DiscoveryDetector(), files))
         .containsExactly("orders/pom.xml:1 ~path:orders -> tech:eureka discovery eureka");
-    assertThat(EvidenceLines.by(new ConfigurationSourcesDetector(), files))
+    assertThat(EvidenceLines.by(new ConfigServerDetector(), files))
         .containsExactly(
             "orders/pom.xml:1 ~path:orders -> tech:spring-cloud-config config spring-cloud-config");
   }
@@ -405,7 +405,7 @@ class SpringDetectorsTest {
   void names_the_repository_of_a_config_server() {
     with("spring.cloud.config.server.git.uri: https://github.com/shop/config.git\n");
 
-    assertThat(EvidenceLines.by(new ConfigurationSourcesDetector(), files))
+    assertThat(EvidenceLines.by(new ConfigServerDetector(), files))
         .containsExactly(
             YML + ":1 github.com/shop/config is config-repository -",
             YML + ":1 github.com/shop/config also github-repository",
@@ -427,7 +427,7 @@ class SpringDetectorsTest {
         """,
         "zuul");
 
-    assertThat(EvidenceLines.by(new RoutesDetector(), files))
+    assertThat(EvidenceLines.by(new GatewayRouteDetector(), files))
         .containsExactly(
             YML + ":2 path:orders -> service-a route http",
             YML + ":3 path:orders -> service-b route http",
@@ -449,7 +449,7 @@ class SpringDetectorsTest {
     """)
         .module("payment", "a: 1\n");
 
-    assertThat(EvidenceLines.by(new LinksDetector(), files))
+    assertThat(EvidenceLines.by(new SupportingServiceDetector(), files))
         .containsExactly(
             YML + ":2 path:orders -> zipkin trace zipkin",
             YML + ":3 path:orders -> smtp.example.org mail smtp",
@@ -463,7 +463,7 @@ class SpringDetectorsTest {
   void sends_traces_over_the_broker_that_the_sender_is_for() {
     with("spring.zipkin.sender.type: rabbit\n", "spring-cloud-starter-zipkin");
 
-    assertThat(EvidenceLines.by(new LinksDetector(), files))
+    assertThat(EvidenceLines.by(new SupportingServiceDetector(), files))
         .containsExactly(YML + ":1 path:orders -> tech:rabbitmq trace rabbitmq");
   }
 
@@ -471,7 +471,7 @@ class SpringDetectorsTest {
   void takes_the_machine_of_docker_machine_for_the_own_one() {
     with("bills.url: http://192.168.99.100:8090/\n").module("bills", "server.port: 8090\n");
 
-    assertThat(EvidenceLines.by(new LinksDetector(), files))
+    assertThat(EvidenceLines.by(new SupportingServiceDetector(), files))
         .containsExactly(YML + ":1 path:orders -> path:bills call http");
   }
 

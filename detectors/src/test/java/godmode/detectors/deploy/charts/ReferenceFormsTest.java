@@ -3,11 +3,11 @@ package godmode.detectors.deploy.charts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
-import godmode.core.fact.Place;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.fact.SourceLocation;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ParsedRepository;
-import godmode.formats.helm.AbsentChart;
+import godmode.formats.helm.ExternalChart;
 import godmode.formats.kubernetes.KubernetesObjects;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each form says the same: a Redis with one master and two replicas, whose master has no disk. */
 final class ReferenceFormsTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static final String VALUES =
       """
@@ -30,7 +30,7 @@ final class ReferenceFormsTest {
   private static List<String> servers(MemorySnapshot snapshot) {
     List<String> found = new ArrayList<>();
     for (KubernetesObjects unit : ParsedRepository.of(snapshot).of(KubernetesObjects.class)) {
-      for (AbsentChart chart : unit.absent()) {
+      for (ExternalChart chart : unit.absent()) {
         ChartServer.of(chart, KNOWN).ifPresent(server -> found.add(line(server, unit)));
       }
     }
@@ -38,8 +38,8 @@ final class ReferenceFormsTest {
   }
 
   private static String line(ChartServer server, KubernetesObjects unit) {
-    ResolvedValue<Integer> members = server.members();
-    ResolvedValue<Boolean> persistent = server.memberGroup().persistent();
+    ResolvedChartValue<Integer> members = server.members();
+    ResolvedChartValue<Boolean> persistent = server.memberGroup().persistent();
     return server.names().get(0)
         + " "
         + server.technology().id()
@@ -53,7 +53,7 @@ final class ReferenceFormsTest {
         + at(persistent.at());
   }
 
-  private static String at(Place place) {
+  private static String at(SourceLocation place) {
     return "@" + place.file().replaceFirst(".*/", "") + ":" + place.line();
   }
 

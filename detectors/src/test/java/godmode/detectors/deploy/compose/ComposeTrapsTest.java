@@ -3,9 +3,9 @@ package godmode.detectors.deploy.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.detectors.Detector;
-import godmode.detectors.Detectors;
+import godmode.detectors.DetectorRunner;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ParsedRepository;
 import godmode.formats.ReadProblem;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Features of Compose files that make naive readers see a system that nobody starts. */
 final class ComposeTrapsTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static List<String> services(MemorySnapshot snapshot) {
     return Detections.in(new ContainerDetector(), snapshot).stream()
@@ -29,7 +29,7 @@ final class ComposeTrapsTest {
   }
 
   private static List<String> members(String compose) {
-    return Detections.in(new MembersDetector(), compose);
+    return Detections.in(new ReplicaCountDetector(), compose);
   }
 
   private static List<String> unread(MemorySnapshot snapshot) {
@@ -94,7 +94,8 @@ final class ComposeTrapsTest {
                   b: !reset null
                 """);
 
-    assertThat(Detections.in(new MembersDetector(), snapshot)).containsExactly("2 a members=1");
+    assertThat(Detections.in(new ReplicaCountDetector(), snapshot))
+        .containsExactly("2 a members=1");
   }
 
   @Test
@@ -122,7 +123,7 @@ final class ComposeTrapsTest {
 
     assertThat(services(snapshot))
         .containsExactly("2 one cache redis", "parts/base.yaml:1 one cache redis");
-    assertThat(Detections.in(new MembersDetector(), snapshot))
+    assertThat(Detections.in(new ReplicaCountDetector(), snapshot))
         .containsExactly("parts/base.yaml:8 one members=2");
   }
 
@@ -144,7 +145,7 @@ final class ComposeTrapsTest {
                   g: {image: redis, scale: "$$INNER"}
                 """);
 
-    assertThat(Detections.in(new MembersDetector(), snapshot))
+    assertThat(Detections.in(new ReplicaCountDetector(), snapshot))
         .containsExactly(
             "2 a members=3",
             "3 b members? variable COUNT is required and not in the repository (say how many)",
@@ -163,7 +164,7 @@ final class ComposeTrapsTest {
             .with("compose.yaml", "services: {web: {image: redis, scale: \"${N}\"}}")
             .with("compose.override.yaml", "services: {\"${NAME}\": {image: redis}}");
 
-    assertThat(Detections.in(new MembersDetector(), snapshot))
+    assertThat(Detections.in(new ReplicaCountDetector(), snapshot))
         .containsExactly(".env:2 web members=2", "compose.override.yaml:1 ${NAME} members=1");
   }
 
@@ -257,7 +258,7 @@ final class ComposeTrapsTest {
                   image: mysql:5
                 """);
 
-    assertThat(Detections.in(new ConnectionDetector(), snapshot))
+    assertThat(Detections.in(new ComposeConnectionDetector(), snapshot))
         .containsExactly("docker-compose.yml:3 web -> db dependency");
   }
 
@@ -276,7 +277,7 @@ final class ComposeTrapsTest {
                       - KAFKA_MIN_INSYNC_REPLICAS=${MIN_ISR}
                 """);
 
-    assertThat(Detections.in(new SettingsDetector(), snapshot))
+    assertThat(Detections.in(new ComposeServerSettingsDetector(), snapshot))
         .containsExactly(
             "6 kafka min-insync-replicas? KAFKA_MIN_INSYNC_REPLICAS has no readable value",
             "5 kafka replication-factor? KAFKA_DEFAULT_REPLICATION_FACTOR has no readable value");
@@ -302,7 +303,7 @@ final class ComposeTrapsTest {
                     environment: {KAFKA_MIN_INSYNC_REPLICAS: 2}
                 """);
 
-    assertThat(Detections.in(new SettingsDetector(), snapshot))
+    assertThat(Detections.in(new ComposeServerSettingsDetector(), snapshot))
         .containsExactly("compose.override.yaml:3 kafka min-insync-replicas=2");
   }
 
@@ -364,9 +365,9 @@ final class ComposeTrapsTest {
               "services: " + shape,
               "include: " + shape + "\nservices: {}",
               "networks: " + shape + "\nvolumes: " + shape + "\nservices: {b: {image: redis}}")) {
-        List<Detector> all = Detectors.onClassPath();
+        List<Detector> all = DetectorRunner.onClassPath();
         try {
-          Detectors.run(
+          DetectorRunner.run(
               all, ParsedRepository.of(new MemorySnapshot().with("compose.yaml", text)), KNOWN);
         } catch (RuntimeException e) {
           failed.add(text + ": " + e.getMessage());

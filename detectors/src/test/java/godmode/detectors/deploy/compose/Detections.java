@@ -1,13 +1,13 @@
 package godmode.detectors.deploy.compose;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.ObservedValue;
-import godmode.core.fact.Directness;
+import godmode.core.fact.InferenceLevel;
 import godmode.detectors.Detector;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ParsedRepository;
@@ -16,7 +16,7 @@ import java.util.List;
 
 /** Runs one detector over Compose files and prints what it claims, one line each. */
 final class Detections {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private Detections() {}
 
@@ -53,7 +53,7 @@ final class Detections {
         + " "
         + print(evidence.claim())
         + (environment.equals(Environment.DEFAULT) ? "" : " in " + environment)
-        + (evidence.directness() == Directness.INFERRED ? " (inferred)" : "");
+        + (evidence.directness() == InferenceLevel.INFERRED ? " (inferred)" : "");
   }
 
   private static String print(Claim claim) {

@@ -6,7 +6,7 @@ import godmode.catalog.Catalog;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
-import godmode.detectors.Detectors;
+import godmode.detectors.DetectorRunner;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ParsedRepository;
 import java.util.List;
@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 /** It matters where a chart is installed from, and where that is written. */
 class ChartPlacesTest {
   private static List<Claim> claims(MemorySnapshot files) {
-    return Detectors.run(List.of(new ChartDetector()), ParsedRepository.of(files), Catalog.load())
+    return DetectorRunner.run(
+            List.of(new ThirdPartyChartDetector()), ParsedRepository.of(files), Catalog.load())
         .stream()
         .map(Evidence::claim)
         .toList();

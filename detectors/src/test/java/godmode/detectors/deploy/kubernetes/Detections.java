@@ -1,9 +1,9 @@
 package godmode.detectors.deploy.kubernetes;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Evidence;
-import godmode.core.fact.Directness;
+import godmode.core.fact.InferenceLevel;
 import godmode.detectors.Detector;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ParsedRepository;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** Runs one detector over manifests and prints what it claims, one line each. */
 final class Detections {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
   private static final Pattern SETTING = Pattern.compile("attribute=[a-z0-9-]+:");
 
   private Detections() {}
@@ -50,7 +50,7 @@ final class Detections {
                 "$1=$2 $3")
             .replace(", isDetail=false", "")
             .replaceAll("Optional\\[?([^],]*)]?", "$1");
-    String inferred = evidence.directness() == Directness.INFERRED ? " (inferred)" : "";
+    String inferred = evidence.directness() == InferenceLevel.INFERRED ? " (inferred)" : "";
     return evidence.at() + " " + claim + inferred;
   }
 }

@@ -3,8 +3,8 @@ package godmode.detectors.deploy.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
-import godmode.core.catalog.Technologies;
-import godmode.detectors.Detectors;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.detectors.DetectorRunner;
 import godmode.formats.MemorySnapshot;
 import godmode.formats.ParsedRepository;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Features of manifests, overlays and charts that make naive readers see another system. */
 final class KubernetesTrapsTest {
-  private static final Technologies KNOWN = Catalog.load();
+  private static final TechnologyLookup KNOWN = Catalog.load();
 
   private static String workload(String kind, String name, String image, String more) {
     return """
@@ -182,7 +182,7 @@ final class KubernetesTrapsTest {
                       volumes: [{name: c, configMap: {name: conf}}]
                 """);
 
-    assertThat(Detections.in(new SettingsDetector(), snapshot))
+    assertThat(Detections.in(new KubernetesServerSettingsDetector(), snapshot))
         .containsExactly(
             "k/server.properties:2 AttributeSeen[component=kafka,"
                 + " said=min-insync-replicas=2 STATED]");
@@ -220,7 +220,7 @@ final class KubernetesTrapsTest {
                             sources: [{secret: {name: s, items: [{key: conf, path: k}]}}]
                 """);
 
-    assertThat(Detections.in(new SettingsDetector(), snapshot))
+    assertThat(Detections.in(new KubernetesServerSettingsDetector(), snapshot))
         .containsExactly(
             "a.yaml:6 AttributeSeen[component=kafka, said=min-insync-replicas=3 STATED]");
   }
@@ -282,7 +282,8 @@ final class KubernetesTrapsTest {
                 """);
 
     assertThat(
-            Detectors.run(Detectors.onClassPath(), ParsedRepository.of(snapshot), KNOWN).stream()
+            DetectorRunner.run(DetectorRunner.onClassPath(), ParsedRepository.of(snapshot), KNOWN)
+                .stream()
                 .map(evidence -> evidence.at() + " " + evidence.claim()))
         .isEmpty();
   }
@@ -382,7 +383,7 @@ final class KubernetesTrapsTest {
                     .with("templates/a.yaml", text))) {
           tried++;
           try {
-            Detectors.run(Detectors.onClassPath(), ParsedRepository.of(snapshot), KNOWN);
+            DetectorRunner.run(DetectorRunner.onClassPath(), ParsedRepository.of(snapshot), KNOWN);
           } catch (RuntimeException e) {
             failed.add(text + ": " + e.getMessage());
           }

@@ -39,7 +39,7 @@ class LifecycleDetectorsTest {
 
   @Test
   void a_deployment_starts_the_new_pod_beside_the_old_one_by_default() {
-    assertThat(said(new SharedClaimDetector(), database("")))
+    assertThat(said(new SharedVolumeClaimDetector(), database("")))
         .containsExactly(
             "a.yaml:12 db shared-claim=db-data STATED",
             "a.yaml:17 db claim-access=one-node STATED",
@@ -57,7 +57,7 @@ class LifecycleDetectorsTest {
       String pinned =
           database("").replace("      volumes:", "      " + placed + "\n      volumes:");
 
-      assertThat(said(new SharedClaimDetector(), pinned))
+      assertThat(said(new SharedVolumeClaimDetector(), pinned))
           .as(placed)
           .containsExactly(
               "a.yaml:13 db shared-claim=db-data STATED",
@@ -70,23 +70,23 @@ class LifecycleDetectorsTest {
     String local =
         database("").replace("{accessModes", "{storageClassName: local-path, accessModes");
 
-    assertThat(said(new SharedClaimDetector(), local))
+    assertThat(said(new SharedVolumeClaimDetector(), local))
         .containsExactly(
             "a.yaml:12 db shared-claim=db-data STATED", "a.yaml:3 db update-order=overlap DEFAULT");
   }
 
   @Test
   void recreate_and_a_surge_of_none_stop_the_old_pod_first() {
-    assertThat(said(new SharedClaimDetector(), database("  strategy: {type: Recreate}\n")))
+    assertThat(said(new SharedVolumeClaimDetector(), database("  strategy: {type: Recreate}\n")))
         .contains("a.yaml:5 db update-order=stop-first STATED");
     assertThat(
             said(
-                new SharedClaimDetector(),
+                new SharedVolumeClaimDetector(),
                 database("  strategy: {rollingUpdate: {maxSurge: 0}}\n")))
         .contains("a.yaml:3 db update-order=stop-first STATED");
     assertThat(
             said(
-                new SharedClaimDetector(),
+                new SharedVolumeClaimDetector(),
                 database("  strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 1}}\n")))
         .contains("a.yaml:3 db update-order=swap STATED");
   }
@@ -169,9 +169,9 @@ class LifecycleDetectorsTest {
 
   @Test
   void budgets_limit_the_pods_that_they_select_and_are_idle_without() {
-    assertThat(said(new BudgetsDetector(), SERVICE.formatted("catalog")))
+    assertThat(said(new DisruptionBudgetDetector(), SERVICE.formatted("catalog")))
         .containsExactly("a.yaml:14 catalog min-available=2 STATED");
-    assertThat(said(new BudgetsDetector(), SERVICE.formatted("katalog")))
+    assertThat(said(new DisruptionBudgetDetector(), SERVICE.formatted("katalog")))
         .containsExactly("a.yaml:15 catalog idle-budget=catalog STATED");
   }
 

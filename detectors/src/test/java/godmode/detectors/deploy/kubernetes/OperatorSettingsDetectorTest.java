@@ -14,7 +14,7 @@ class OperatorSettingsDetectorTest {
     return Stream.concat(
             Detections.in(new OperatorSettingsDetector(), manifest).stream()
                 .filter(line -> !line.contains("said=voters-")),
-            Detections.in(new OperatorPlatformDetector(), manifest).stream()
+            Detections.in(new OperatorStorageAndPlacementDetector(), manifest).stream()
                 .filter(
                     line ->
                         line.matches(

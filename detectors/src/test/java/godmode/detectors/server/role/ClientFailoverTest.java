@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.catalog.Catalog;
 import godmode.core.catalog.Technology;
-import godmode.core.fact.Place;
-import godmode.formats.settings.WrittenSetting;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.settings.RawSetting;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,10 +30,10 @@ class ClientFailoverTest {
   void a_client_follows_the_primary_only_if_something_finds_it(
       String product, ClientFailover.Endpoint endpoint, String written, String follows) {
     Technology store = Catalog.load().byId(product).orElseThrow();
-    List<WrittenSetting> settings =
+    List<RawSetting> settings =
         Stream.of(written.split(" ", -1))
             .map(one -> one.split("=", 2))
-            .map(sides -> new WrittenSetting(sides[0], sides[1], Place.startOf("a.yaml")))
+            .map(sides -> new RawSetting(sides[0], sides[1], SourceLocation.startOf("a.yaml")))
             .toList();
 
     assertThat(

@@ -36,11 +36,12 @@ class CommandParserTest {
 
   @Test
   void a_sentinel_is_what_is_started_and_not_who_is_asked() {
-    assertThat(ServerPrograms.isSentinel(List.of("redis-server /etc/s.conf --sentinel"))).isTrue();
-    assertThat(ServerPrograms.isSentinel(List.of("/usr/bin/redis-sentinel", "/etc/s.conf")))
+    assertThat(ServerExecutables.isSentinel(List.of("redis-server /etc/s.conf --sentinel")))
         .isTrue();
-    assertThat(ServerPrograms.isSentinel(List.of("redis-cli -h redis-sentinel --sentinel")))
+    assertThat(ServerExecutables.isSentinel(List.of("/usr/bin/redis-sentinel", "/etc/s.conf")))
+        .isTrue();
+    assertThat(ServerExecutables.isSentinel(List.of("redis-cli -h redis-sentinel --sentinel")))
         .isFalse();
-    assertThat(ServerPrograms.isSentinel(List.of("wait.sh redis-sentinel:26379"))).isFalse();
+    assertThat(ServerExecutables.isSentinel(List.of("wait.sh redis-sentinel:26379"))).isFalse();
   }
 }

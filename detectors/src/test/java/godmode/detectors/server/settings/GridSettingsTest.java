@@ -2,22 +2,22 @@ package godmode.detectors.server.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.fact.Place;
-import godmode.formats.settings.WrittenSetting;
-import godmode.formats.settings.WrittenSettings;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.settings.RawSettingParser;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GridSettingsTest {
-  private static final Place START = new Place("f", 11, 5);
+  private static final SourceLocation START = new SourceLocation("f", 11, 5);
 
   private static List<String> read(String technology, String fileName, String text) {
-    return read(technology, WrittenSettings.ofFile(fileName, text, START));
+    return read(technology, RawSettingParser.ofFile(fileName, text, START));
   }
 
-  private static List<String> read(String technology, List<WrittenSetting> written) {
-    ExtractedSettings reading = ServerSettings.of(technology, written);
+  private static List<String> read(String technology, List<RawSetting> written) {
+    FactsFromSettings reading = ServerSettingsReader.of(technology, written);
     List<String> found = new ArrayList<>();
     reading.values().forEach(s -> found.add(s.at().line() + " " + s.attribute() + "=" + s.value()));
     reading.gaps().forEach(gap -> found.add(gap.at().line() + " " + gap.attribute() + "?"));
@@ -83,10 +83,10 @@ class GridSettingsTest {
                 "h.xml",
                 "<hazelcast><import resource=\"other.xml\"/>" + map + "</hazelcast>"))
         .isEmpty();
-    List<WrittenSetting> overridden =
+    List<RawSetting> overridden =
         new ArrayList<>(
-            WrittenSettings.ofFile("h.xml", "<hazelcast>" + map + "</hazelcast>", START));
-    overridden.add(new WrittenSetting("HZ_MAP_A_SPLITBRAINPROTECTIONREF", "most", START));
+            RawSettingParser.ofFile("h.xml", "<hazelcast>" + map + "</hazelcast>", START));
+    overridden.add(new RawSetting("HZ_MAP_A_SPLITBRAINPROTECTIONREF", "most", START));
     assertThat(read("hazelcast", overridden)).isEmpty();
     assertThat(read("hazelcast", "h.xml", "<hazelcast><topic name=\"a\"/></hazelcast>")).isEmpty();
     assertThat(read("hazelcast", "h.xml", "<hazelcast>" + map)).isEmpty();

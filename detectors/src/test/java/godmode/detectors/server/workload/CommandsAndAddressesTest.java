@@ -3,8 +3,8 @@ package godmode.detectors.server.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.evidence.ObservedValue;
-import godmode.core.fact.Place;
-import godmode.formats.settings.WrittenSetting;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.settings.RawSetting;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
  * What commands start in each instance, which addresses are advertised, how much memory is taken.
  */
 class CommandsAndAddressesTest {
-  private static final Place AT = Place.startOf("compose.yaml");
+  private static final SourceLocation AT = SourceLocation.startOf("compose.yaml");
 
   private static List<String> command(String text) {
     return List.of(text.split(" ", -1));
   }
 
-  private static List<WrittenSetting> settings(Map<String, String> values) {
+  private static List<RawSetting> settings(Map<String, String> values) {
     return new TreeMap<>(values)
-        .entrySet().stream().map(e -> new WrittenSetting(e.getKey(), e.getValue(), AT)).toList();
+        .entrySet().stream().map(e -> new RawSetting(e.getKey(), e.getValue(), AT)).toList();
   }
 
   @Test
@@ -45,30 +45,30 @@ class CommandsAndAddressesTest {
 
   @Test
   void only_the_listener_that_others_use_counts() {
-    List<WrittenSetting> kafka =
+    List<RawSetting> kafka =
         settings(
             Map.of(
                 "KAFKA_LISTENERS", "INTERNAL://:29092,HOST://:9092",
                 "KAFKA_ADVERTISED_LISTENERS", "INTERNAL://kafka:29092,HOST://localhost:9092"));
-    assertThat(AdvertisedAddresses.unreachable("kafka", kafka, Set.of(29092))).isEmpty();
-    assertThat(AdvertisedAddresses.unreachable("kafka", kafka, Set.of(9092)))
+    assertThat(LoopbackAdvertisedAddresses.unreachable("kafka", kafka, Set.of(29092))).isEmpty();
+    assertThat(LoopbackAdvertisedAddresses.unreachable("kafka", kafka, Set.of(9092)))
         .map(ObservedValue::value)
         .contains("localhost:9092");
-    assertThat(AdvertisedAddresses.unreachable("kafka", kafka, Set.of())).isEmpty();
+    assertThat(LoopbackAdvertisedAddresses.unreachable("kafka", kafka, Set.of())).isEmpty();
   }
 
   @Test
   void a_replica_set_of_localhost_sends_clients_to_themselves() {
     String script = "rs.initiate({_id: 'rs0', members: [{_id: 0, host: '%s:27017'}]})";
     assertThat(
-            AdvertisedAddresses.unreachable(
+            LoopbackAdvertisedAddresses.unreachable(
                 "mongodb",
                 settings(Map.of("init.js", script.formatted("localhost"))),
                 Set.of(27017)))
         .map(ObservedValue::value)
         .contains("localhost:27017");
     assertThat(
-            AdvertisedAddresses.unreachable(
+            LoopbackAdvertisedAddresses.unreachable(
                 "mongodb", settings(Map.of("init.js", script.formatted("mongo"))), Set.of(27017)))
         .isEmpty();
   }

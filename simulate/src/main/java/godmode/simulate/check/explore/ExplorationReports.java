@@ -2,7 +2,7 @@ package godmode.simulate.check.explore;
 
 import godmode.core.review.Counterexample;
 import godmode.core.review.CounterexampleFinder.Budget;
-import godmode.core.review.SearchResult;
+import godmode.core.review.CounterexampleSearchResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,25 +12,27 @@ public final class ExplorationReports {
   private ExplorationReports() {}
 
   /** Runs a search and describes its result. */
-  public static <W extends Record, A> SearchResult search(Scenario<W, A> scenario, Budget budget) {
+  public static <W extends Record, A> CounterexampleSearchResult search(
+      Scenario<W, A> scenario, Budget budget) {
     ScenarioNarrator<W, A> telling = scenario.telling();
-    Exploration<W, A> end =
+    ExplorationResult<W, A> end =
         scenario
             .packed()
             .map(packed -> PackedExplorer.explore(scenario, packed, budget))
             .orElseGet(() -> Explorer.explore(scenario, budget));
-    if (end instanceof Exploration.Counterexample<W, A> found) {
-      return new SearchResult.Found(
+    if (end instanceof ExplorationResult.Counterexample<W, A> found) {
+      return new CounterexampleSearchResult.Found(
           told(found, telling, telling.ending(found.last(), found.stuck()), found.states()));
     }
-    if (end instanceof Exploration.Exhausted<W, A> all) {
+    if (end instanceof ExplorationResult.Exhausted<W, A> all) {
       List<String> reached =
           new ArrayList<>(scenario.goals().stream().map(ReachabilityGoal::name).toList());
       reached.removeAll(all.missed());
-      return new SearchResult.Exhausted(telling.claim(), telling.bounds(), all.states(), reached);
+      return new CounterexampleSearchResult.Exhausted(
+          telling.claim(), telling.bounds(), all.states(), reached);
     }
-    Exploration.BudgetSpent<W, A> spent = (Exploration.BudgetSpent<W, A>) end;
-    return new SearchResult.BudgetSpent(
+    ExplorationResult.BudgetSpent<W, A> spent = (ExplorationResult.BudgetSpent<W, A>) end;
+    return new CounterexampleSearchResult.BudgetSpent(
         telling.claim(), telling.bounds(), spent.states(), spent.depth(), spent.limit());
   }
 
@@ -56,7 +58,7 @@ public final class ExplorationReports {
   }
 
   private static <W extends Record, A> Counterexample told(
-      Exploration.Counterexample<W, A> found,
+      ExplorationResult.Counterexample<W, A> found,
       ScenarioNarrator<W, A> telling,
       String ending,
       int states) {

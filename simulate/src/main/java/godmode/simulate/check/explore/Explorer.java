@@ -26,7 +26,7 @@ public final class Explorer<W extends Record, A> {
   }
 
   /** Explores a scenario. */
-  public static <W extends Record, A> Exploration<W, A> explore(
+  public static <W extends Record, A> ExplorationResult<W, A> explore(
       Scenario<W, A> scenario, Budget budget) {
     return new Explorer<>(scenario).run(budget);
   }
@@ -37,13 +37,13 @@ public final class Explorer<W extends Record, A> {
    * @param token choices, as {@code 0.2.1}
    * @return empty if the token is malformed or has an invalid choice
    */
-  public static <W extends Record, A> Optional<Exploration.Counterexample<W, A>> replay(
+  public static <W extends Record, A> Optional<ExplorationResult.Counterexample<W, A>> replay(
       Scenario<W, A> scenario, String token) {
     if (!token.matches("\\d{1,6}(\\.\\d{1,6})*")) {
       return Optional.empty();
     }
     Offered<W, A> offered = new Offered<>();
-    List<Exploration.Transition<W, A>> schedule = new ArrayList<>();
+    List<ExplorationResult.Transition<W, A>> schedule = new ArrayList<>();
     W world = scenario.model().start();
     for (String digits : token.split("\\.", -1)) {
       int choice = Integer.parseInt(digits);
@@ -56,10 +56,11 @@ public final class Explorer<W extends Record, A> {
     }
     offered.fill(scenario.model(), world);
     boolean stuck = !offered.moves && scenario.property().waits().test(world);
-    return Optional.of(new Exploration.Counterexample<>(schedule, stuck, schedule.size() + 1));
+    return Optional.of(
+        new ExplorationResult.Counterexample<>(schedule, stuck, schedule.size() + 1));
   }
 
-  private Exploration<W, A> run(Budget budget) {
+  private ExplorationResult<W, A> run(Budget budget) {
     W start = scenario.model().start();
     if (!scenario.property().holds().test(start)) {
       throw new IllegalStateException("the property does not hold at the start: " + start);
@@ -74,7 +75,7 @@ public final class Explorer<W extends Record, A> {
       }
       Optional<Limit> spent = spent(budget, at, depth);
       if (spent.isPresent()) {
-        return new Exploration.BudgetSpent<>(visited.size(), depth, spent.get());
+        return new ExplorationResult.BudgetSpent<>(visited.size(), depth, spent.get());
       }
       if (isStuck(at)) {
         return counterexample(at, true);
@@ -84,7 +85,7 @@ public final class Explorer<W extends Record, A> {
         return earlierStuck(at, levelEnd).orElseGet(() -> counterexample(broken, false));
       }
     }
-    return new Exploration.Exhausted<>(visited.size(), transitions, depth, missed());
+    return new ExplorationResult.Exhausted<>(visited.size(), transitions, depth, missed());
   }
 
   private Optional<Limit> spent(Budget budget, int at, int depth) {
@@ -124,7 +125,7 @@ public final class Explorer<W extends Record, A> {
   }
 
   /** A deadlock on the parent's level is one step closer than a violating child. */
-  private Optional<Exploration<W, A>> earlierStuck(int parent, int levelEnd) {
+  private Optional<ExplorationResult<W, A>> earlierStuck(int parent, int levelEnd) {
     for (int at = parent + 1; at < levelEnd; at++) {
       if (isStuck(at)) {
         return Optional.of(counterexample(at, true));
@@ -134,13 +135,13 @@ public final class Explorer<W extends Record, A> {
   }
 
   /** Reconstructs the path to a state, or to a symmetric equivalent if only one was kept. */
-  private Exploration<W, A> counterexample(int end, boolean stuck) {
+  private ExplorationResult<W, A> counterexample(int end, boolean stuck) {
     List<W> path = new ArrayList<>();
     for (int at = end; at != 0; at = visited.parent(at)) {
       path.add(visited.get(at));
     }
     Collections.reverse(path);
-    List<Exploration.Transition<W, A>> schedule = new ArrayList<>();
+    List<ExplorationResult.Transition<W, A>> schedule = new ArrayList<>();
     W world = scenario.model().start();
     for (W wanted : path) {
       offered.fill(scenario.model(), world);
@@ -151,7 +152,7 @@ public final class Explorer<W extends Record, A> {
       schedule.add(offered.taken(world, choice));
       world = offered.next(choice);
     }
-    return new Exploration.Counterexample<>(schedule, stuck, visited.size());
+    return new ExplorationResult.Counterexample<>(schedule, stuck, visited.size());
   }
 
   private List<String> missed() {
@@ -204,8 +205,8 @@ public final class Explorer<W extends Record, A> {
       return worlds.get(choice);
     }
 
-    Exploration.Transition<W, A> taken(W before, int choice) {
-      return new Exploration.Transition<>(
+    ExplorationResult.Transition<W, A> taken(W before, int choice) {
+      return new ExplorationResult.Transition<>(
           before, actions.get(choice), worlds.get(choice), faults.get(choice), choice);
     }
   }

@@ -19,7 +19,7 @@ public final class PackedExplorer<W extends Record, A> {
   private final Scenario<W, A> scenario;
   private final PackedModel<W> model;
   private final int longs;
-  private final PackedWorlds worlds;
+  private final PackedStateSet worlds;
   private final boolean[] reached;
   private final long[] world;
   private final Expansion expansion;
@@ -30,7 +30,7 @@ public final class PackedExplorer<W extends Record, A> {
     this.scenario = scenario;
     this.model = model;
     this.longs = model.longs();
-    this.worlds = new PackedWorlds(longs);
+    this.worlds = new PackedStateSet(longs);
     this.world = new long[longs];
     this.reached = new boolean[scenario.goals().size()];
     this.missing = reached.length;
@@ -38,18 +38,18 @@ public final class PackedExplorer<W extends Record, A> {
   }
 
   /** Explores a scenario through its packed model. */
-  public static <W extends Record, A> Exploration<W, A> explore(
+  public static <W extends Record, A> ExplorationResult<W, A> explore(
       Scenario<W, A> scenario, PackedModel<W> model, Budget budget) {
     return new PackedExplorer<>(scenario, model).run(budget);
   }
 
-  private Exploration<W, A> run(Budget budget) {
+  private ExplorationResult<W, A> run(Budget budget) {
     long[] start = new long[longs];
     model.pack(scenario.model().start(), start);
     if (!model.holds(start)) {
       throw new IllegalStateException("the property does not hold at the start");
     }
-    worlds.add(start, 0, PackedWorlds.hash(start, 0, longs), 0);
+    worlds.add(start, 0, PackedStateSet.hash(start, 0, longs), 0);
     reach(start);
     int levelEnd = 1;
     int depth = 0;
@@ -60,7 +60,7 @@ public final class PackedExplorer<W extends Record, A> {
       }
       Optional<Limit> spent = spent(budget, at, depth);
       if (spent.isPresent()) {
-        return new Exploration.BudgetSpent<>(worlds.size(), depth, spent.get());
+        return new ExplorationResult.BudgetSpent<>(worlds.size(), depth, spent.get());
       }
       if (expansion.isStuck(at)) {
         return counterexample(at, true);
@@ -71,7 +71,7 @@ public final class PackedExplorer<W extends Record, A> {
         return counterexample(end, end != broken);
       }
     }
-    return new Exploration.Exhausted<>(worlds.size(), transitions, depth, missed());
+    return new ExplorationResult.Exhausted<>(worlds.size(), transitions, depth, missed());
   }
 
   private Optional<Limit> spent(Budget budget, int at, int depth) {
@@ -102,7 +102,7 @@ public final class PackedExplorer<W extends Record, A> {
   }
 
   /** Finds the choices that lead to a state; the scenario replays and describes them. */
-  private Exploration<W, A> counterexample(int end, boolean stuck) {
+  private ExplorationResult<W, A> counterexample(int end, boolean stuck) {
     List<Integer> path = new ArrayList<>();
     for (int at = end; at != 0; at = worlds.parent(at)) {
       path.add(at);
@@ -118,14 +118,14 @@ public final class PackedExplorer<W extends Record, A> {
       System.arraycopy(towards.found, 0, present, 0, longs);
     }
     if (choices.isEmpty()) {
-      return new Exploration.Counterexample<>(List.of(), stuck, worlds.size());
+      return new ExplorationResult.Counterexample<>(List.of(), stuck, worlds.size());
     }
     String token = choices.stream().map(Object::toString).collect(Collectors.joining("."));
-    Exploration.Counterexample<W, A> told =
+    ExplorationResult.Counterexample<W, A> told =
         Explorer.replay(scenario, token)
             .orElseThrow(
                 () -> new IllegalStateException("packed and plain model differ: " + token));
-    return new Exploration.Counterexample<>(told.schedule(), stuck, worlds.size());
+    return new ExplorationResult.Counterexample<>(told.schedule(), stuck, worlds.size());
   }
 
   private List<String> missed() {
@@ -142,7 +142,7 @@ public final class PackedExplorer<W extends Record, A> {
    * Adds the successors of a state. They are collected first, so that their table cells can be
    * prefetched together.
    */
-  private final class Expansion implements PackedMoves {
+  private final class Expansion implements PackedSuccessors {
     private final long[] next = new long[longs];
     private long[] found = new long[longs << 6];
     private long[] hashes = new long[1 << 6];
@@ -157,7 +157,7 @@ public final class PackedExplorer<W extends Record, A> {
       worlds.fetch(hashes, count);
       for (int i = 0; i < count; i++) {
         int index = worlds.add(found, i * longs, hashes[i], at);
-        if (index != PackedWorlds.KNOWN) {
+        if (index != PackedStateSet.KNOWN) {
           System.arraycopy(found, i * longs, next, 0, longs);
           if (missing > 0) {
             reach(next);
@@ -212,7 +212,7 @@ public final class PackedExplorer<W extends Record, A> {
           hashes = Arrays.copyOf(hashes, 2 * count);
           found = Arrays.copyOf(found, 2 * found.length);
         }
-        hashes[count] = PackedWorlds.hash(next, 0, longs);
+        hashes[count] = PackedStateSet.hash(next, 0, longs);
         for (int i = 0; i < longs; i++) {
           found[count * longs + i] = next[i];
         }
@@ -225,7 +225,7 @@ public final class PackedExplorer<W extends Record, A> {
   }
 
   /** Finds the transition to a known state or a symmetric equivalent. */
-  private final class Towards implements PackedMoves {
+  private final class Towards implements PackedSuccessors {
     private final long[] next = new long[longs];
     private final long[] found = new long[longs];
     private final long[] folded = new long[longs];

@@ -15,7 +15,7 @@ public interface PackedModel<W extends Record> {
   W unpack(long[] from);
 
   /** Lists all enabled transitions. */
-  void moves(long[] world, PackedMoves out);
+  void moves(long[] world, PackedSuccessors out);
 
   /** Whether the state is safe. */
   boolean holds(long[] world);

@@ -1,7 +1,7 @@
 package godmode.simulate.check.model;
 
 import godmode.simulate.check.explore.PackedModel;
-import godmode.simulate.check.explore.PackedMoves;
+import godmode.simulate.check.explore.PackedSuccessors;
 import godmode.simulate.check.model.QuorumRegister.Reader;
 import godmode.simulate.check.model.QuorumRegister.World;
 import java.util.ArrayList;
@@ -132,7 +132,7 @@ public final class PackedQuorumRegister implements PackedModel<World> {
   }
 
   @Override
-  public void moves(long[] w, PackedMoves out) {
+  public void moves(long[] w, PackedSuccessors out) {
     long write = w[0];
     int newest = (int) (write >> begun & 3);
     int safe = (int) (write >> acknowledged & 3);
@@ -151,7 +151,7 @@ public final class PackedQuorumRegister implements PackedModel<World> {
     }
   }
 
-  private void store(long w, int version, int node, int safe, PackedMoves out) {
+  private void store(long w, int version, int node, int safe, PackedSuccessors out) {
     int takers = took + nodes * (version - 1);
     long next = newer(w, node, version) | 1L << (takers + node);
     if (version > safe && Long.bitCount(next >> takers & everyNode) >= model.write()) {
@@ -167,7 +167,7 @@ public final class PackedQuorumRegister implements PackedModel<World> {
     return present >= version ? w : w + ((version - present) << shift);
   }
 
-  private void reader(long write, long readers, int i, PackedMoves out) {
+  private void reader(long write, long readers, int i, PackedSuccessors out) {
     int shift = reader(i);
     long bits = readers >> shift;
     if ((bits >> floor & 7) == 0) {

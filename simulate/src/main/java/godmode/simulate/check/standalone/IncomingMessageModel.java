@@ -4,7 +4,7 @@ import com.google.auto.service.AutoService;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioText;
 import godmode.simulate.check.explore.ScenarioText.StepText;
-import godmode.simulate.check.model.IncomingMessage;
+import godmode.simulate.check.model.MessageConsumption;
 import java.util.List;
 
 /** A consumer of messages that come at least once, with and without an inbox. */
@@ -22,13 +22,13 @@ public final class IncomingMessageModel implements NamedModel {
 
   @Override
   public Scenario<?, ?> scenario(ModelParameters numbers) {
-    IncomingMessage model =
-        new IncomingMessage(
+    MessageConsumption model =
+        new MessageConsumption(
             numbers.flag("acknowledges-first", false), numbers.flag("inbox", false));
     return new Scenario<>(
         model,
-        IncomingMessage.ONCE,
-        IncomingMessage.GOALS,
+        MessageConsumption.ONCE,
+        MessageConsumption.GOALS,
         new ScenarioText<>(
             "A message takes effect once.",
             List.of(
@@ -43,7 +43,7 @@ public final class IncomingMessageModel implements NamedModel {
                     : "The message took effect twice."));
   }
 
-  private static StepText told(IncomingMessage.Act act) {
+  private static StepText told(MessageConsumption.Act act) {
     return switch (act) {
       case DELIVER -> StepText.to("the broker", "delivers the message", "the consumer");
       case APPLY -> StepText.to("the consumer", "applies its effect and commits", "the database");

@@ -4,8 +4,8 @@ import com.google.auto.service.AutoService;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioText;
 import godmode.simulate.check.explore.ScenarioText.StepText;
-import godmode.simulate.check.model.OutgoingMessage;
-import godmode.simulate.check.model.OutgoingMessage.Strategy;
+import godmode.simulate.check.model.DualWrite;
+import godmode.simulate.check.model.DualWrite.Strategy;
 import java.util.List;
 
 /** A database write and its message, with and without an outbox. */
@@ -26,11 +26,11 @@ public final class OutgoingMessageModel implements NamedModel {
     boolean outbox = numbers.flag("outbox", false);
     boolean brokerFirst = numbers.flag("broker-first", false);
     Strategy other = brokerFirst ? Strategy.BROKER_THEN_DATABASE : Strategy.DATABASE_THEN_BROKER;
-    OutgoingMessage model = new OutgoingMessage(outbox ? Strategy.OUTBOX : other);
+    DualWrite model = new DualWrite(outbox ? Strategy.OUTBOX : other);
     return new Scenario<>(
         model,
-        OutgoingMessage.BOTH_OR_NEITHER,
-        OutgoingMessage.GOALS,
+        DualWrite.BOTH_OR_NEITHER,
+        DualWrite.GOALS,
         new ScenarioText<>(
             "Eventually, the change is in the database and the message at the broker, or neither"
                 + " is.",
@@ -42,7 +42,7 @@ public final class OutgoingMessageModel implements NamedModel {
                     : "The message describes a change that was never made."));
   }
 
-  private static StepText told(OutgoingMessage.Act act) {
+  private static StepText told(DualWrite.Act act) {
     return switch (act) {
       case ASK -> StepText.to("a client", "requests a change", "the service");
       case CHANGE -> StepText.to("the service", "commits the change", "the database");

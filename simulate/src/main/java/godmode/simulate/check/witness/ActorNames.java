@@ -1,12 +1,12 @@
 package godmode.simulate.check.witness;
 
 import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
-import godmode.core.design.Link;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
-import godmode.core.fact.Origin;
+import godmode.core.fact.FactOrigin;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,14 +38,14 @@ final class ActorNames {
     List<String> names =
         design.linksTo(cluster.id()).stream()
             .sorted(Comparator.comparing(link -> rank(design, link)))
-            .map(Link::source)
+            .map(DependencyLink::source)
             .filter(source -> !source.equals(cluster.id()))
             .distinct()
             .toList();
     return names.isEmpty() ? List.of("a client") : names;
   }
 
-  private static int rank(Design design, Link link) {
+  private static int rank(Design design, DependencyLink link) {
     boolean service = design.service(link.source()).isPresent();
     boolean writes = link.kind() == ConnectionKind.PUBLISH || link.kind() == ConnectionKind.DATA;
     return (service ? 0 : 2) + (writes ? 0 : 1);
@@ -79,7 +79,8 @@ final class ActorNames {
   /** Whether it is stated by a file or a person, and not just the vendor's default. */
   static boolean isWritten(Fact<?> fact) {
     return fact.value().isPresent()
-        && fact.origins().stream().anyMatch(origin -> !(origin instanceof Origin.VendorDefault));
+        && fact.origins().stream()
+            .anyMatch(origin -> !(origin instanceof FactOrigin.VendorDefault));
   }
 
   /** A name at the start of a sentence. Only an article is capitalized, never a name. */

@@ -1,7 +1,7 @@
 package godmode.simulate.check.witness;
 
 import godmode.core.design.Cluster;
-import godmode.core.failure.Derived;
+import godmode.core.failure.DerivedValue;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.quorum.Majority;
 import godmode.simulate.check.explore.Scenario;
@@ -24,7 +24,7 @@ final class FailureDomains {
   }
 
   /** The worst placement: as many voters in each node or zone as the files allow. */
-  static Optional<List<Integer>> places(StoreAnalysis store, Derived<Integer> most) {
+  static Optional<List<Integer>> places(StoreAnalysis store, DerivedValue<Integer> most) {
     return voters(store).flatMap(n -> most.value().map(each -> fill(n, Math.max(1, each))));
   }
 

@@ -1,8 +1,8 @@
 package godmode.simulate.check.witness;
 
+import godmode.core.catalog.FencingTokenUsability;
 import godmode.core.catalog.Technology;
-import godmode.core.catalog.TokenUsability;
-import godmode.core.design.Guard;
+import godmode.core.design.MutualExclusionGuard;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.fact.PlaceholderAnswers;
@@ -31,7 +31,8 @@ final class StaleHolderScenarios {
    * @param what {@code lock} or {@code leadership}
    * @param slowClocks how many holders may have a slow clock
    */
-  static Optional<Scenario<?, ?>> scenario(Guard guard, String what, int slowClocks) {
+  static Optional<Scenario<?, ?>> scenario(
+      MutualExclusionGuard guard, String what, int slowClocks) {
     return fence(guard)
         .map(
             fence -> {
@@ -42,7 +43,7 @@ final class StaleHolderScenarios {
   }
 
   /** Empty where the design does not say. */
-  private static Optional<Fence> fence(Guard guard) {
+  private static Optional<Fence> fence(MutualExclusionGuard guard) {
     Optional<String> token = guard.fact(Attributes.FENCING_TOKEN).value();
     Optional<String> checkedBy = guard.fact(Attributes.TOKEN_CHECKED_BY).value();
     if (token.filter(PlaceholderAnswers::isPlaceholder).isPresent()) {
@@ -65,11 +66,12 @@ final class StaleHolderScenarios {
         .fencing()
         .filter(
             known ->
-                known.token().startsWith("none") || known.usableByResource() == TokenUsability.NO)
+                known.token().startsWith("none")
+                    || known.usableByResource() == FencingTokenUsability.NO)
         .isPresent();
   }
 
-  private record Story(Lease model, Guard guard, String what)
+  private record Story(Lease model, MutualExclusionGuard guard, String what)
       implements ScenarioNarrator<World, Action> {
     private List<String> holders() {
       return ActorNames.counted(

@@ -1,7 +1,7 @@
 package godmode.simulate.timed.experiment;
 
 import godmode.simulate.timed.kernel.ClientJournal;
-import godmode.simulate.timed.kernel.Kernel;
+import godmode.simulate.timed.kernel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +12,12 @@ public final class EndOfRunChecks<M> {
   /** The client history is linearizable. */
   public static final String LINEARIZABLE = "linearizability";
 
-  private final ProtocolSetup setup;
-  private final Kernel<M> kernel;
+  private final ProtocolRunConfiguration setup;
+  private final EventLoop<M> kernel;
   private final MetricRecorder measures;
   private final List<Violation> violations = new ArrayList<>();
 
-  EndOfRunChecks(ProtocolSetup setup, Kernel<M> kernel, MetricRecorder measures) {
+  EndOfRunChecks(ProtocolRunConfiguration setup, EventLoop<M> kernel, MetricRecorder measures) {
     this.setup = setup;
     this.kernel = kernel;
     this.measures = measures;

@@ -4,7 +4,7 @@ import godmode.core.simulation.EventTimeline;
 import godmode.core.simulation.EventTimeline.Event;
 import godmode.core.simulation.EventTimeline.Kind;
 import godmode.simulate.timed.fault.Fault;
-import godmode.simulate.timed.fault.FaultText;
+import godmode.simulate.timed.fault.FaultScheduleFormatter;
 import godmode.simulate.timed.kernel.Observer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ public final class EventRecorder implements Observer<Object> {
   private static final int AFTERWARDS = 40;
 
   private final Experiment experiment;
-  private final ProtocolSetup setup;
+  private final ProtocolRunConfiguration setup;
   private final List<String> names;
   private final int messagesMax;
   private final Deque<Event> messages = new ArrayDeque<>();
@@ -32,7 +32,7 @@ public final class EventRecorder implements Observer<Object> {
    * @param messagesMax how many messages it keeps: the last ones of a run that went wrong, else
    *     those around the last change or fault
    */
-  public EventRecorder(Experiment experiment, ProtocolSetup setup, int messagesMax) {
+  public EventRecorder(Experiment experiment, ProtocolRunConfiguration setup, int messagesMax) {
     this.experiment = experiment;
     this.setup = setup;
     this.names = setup.nodeNames();
@@ -67,7 +67,7 @@ public final class EventRecorder implements Observer<Object> {
   @Override
   public void fault(long now, Fault fault, boolean begins) {
     int node = fault.nodes().get(0);
-    String text = FaultText.describe(fault, names);
+    String text = FaultScheduleFormatter.describe(fault, names);
     changed(new Event(Kind.FAULT, now, node, node, now, begins ? text : "ends: " + text));
   }
 

@@ -15,12 +15,12 @@ public interface Experiment {
    *
    * @throws IllegalArgumentException with a message for users if the plan is invalid
    */
-  SimulationRun<?> course(ProtocolSetup setup);
+  SimulationRun<?> course(ProtocolRunConfiguration setup);
 
   /**
    * The effective values of unspecified options, for the summary: {@code type} is {@code or-set}.
    */
-  default Map<String, String> chosen(ProtocolSetup setup) {
+  default Map<String, String> chosen(ProtocolRunConfiguration setup) {
     return Map.of();
   }
 
@@ -31,7 +31,8 @@ public interface Experiment {
   }
 
   /** Describes a notable state change: {@code leads in term 3}. */
-  default Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  default Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     return Optional.empty();
   }
 
@@ -43,7 +44,7 @@ public interface Experiment {
    */
   default RunResult run(
       ExperimentPlan plan, FaultSchedule schedule, long seed, Observer<Object> watcher) {
-    ProtocolSetup setup = new ProtocolSetup(card(), plan);
+    ProtocolRunConfiguration setup = new ProtocolRunConfiguration(card(), plan);
     return course(setup).run(setup, schedule, seed, watcher);
   }
 }

@@ -20,7 +20,7 @@ import java.util.Map;
 public record ProtocolMetadata(
     String name,
     String about,
-    SupportingNodes others,
+    NonServerNodes others,
     List<String> properties,
     List<Mutant> lacks,
     List<ProtocolParameter> knobs,

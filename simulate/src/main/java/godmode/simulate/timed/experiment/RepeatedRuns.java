@@ -63,7 +63,7 @@ public final class RepeatedRuns {
         () ->
             FaultSchedule.random(
                 plan.faults(),
-                new ProtocolSetup(experiment.card(), plan).faultTargets(),
+                new ProtocolRunConfiguration(experiment.card(), plan).faultTargets(),
                 plan.duration(),
                 new SplitMix64(seed).split(SCHEDULE_STREAM)));
   }

@@ -1,7 +1,7 @@
 package godmode.simulate.timed.experiment;
 
 import godmode.simulate.timed.fault.FaultSchedule;
-import godmode.simulate.timed.kernel.Kernel;
+import godmode.simulate.timed.kernel.EventLoop;
 import godmode.simulate.timed.kernel.Observer;
 import godmode.simulate.timed.kernel.Protocol;
 import godmode.simulate.timed.kernel.SimulatedCluster;
@@ -32,10 +32,11 @@ public record SimulationRun<M>(
   }
 
   /** Executes the run. The metrics of a run that ended early are discarded. */
-  RunResult run(ProtocolSetup setup, FaultSchedule schedule, long seed, Observer<Object> watcher) {
+  RunResult run(
+      ProtocolRunConfiguration setup, FaultSchedule schedule, long seed, Observer<Object> watcher) {
     ExperimentPlan plan = setup.plan();
-    Kernel<M> kernel =
-        new Kernel<>(
+    EventLoop<M> kernel =
+        new EventLoop<>(
             new SimulatedCluster<>(nodes, plan.nodes(), plan.conditions(nodes.size())),
             schedule,
             seed,
@@ -54,7 +55,7 @@ public record SimulationRun<M>(
   }
 
   private RunResult trial(
-      Kernel<M> kernel,
+      EventLoop<M> kernel,
       FaultSchedule schedule,
       long seed,
       List<Violation> violations,

@@ -8,13 +8,13 @@ import java.util.List;
  * @param every the mean time between faults, in nanoseconds
  * @param lasts the mean duration of a fault
  */
-public record FaultMix(List<FaultSource> sources, long every, long lasts) {
+public record FaultMix(List<RandomFaultGenerator> sources, long every, long lasts) {
   public FaultMix {
     sources = List.copyOf(sources);
   }
 
   /** The general source of each kind. */
   public static FaultMix of(List<FaultKind> kinds, long every, long lasts) {
-    return new FaultMix(kinds.stream().map(FaultSource::of).toList(), every, lasts);
+    return new FaultMix(kinds.stream().map(RandomFaultGenerator::of).toList(), every, lasts);
   }
 }

@@ -17,8 +17,8 @@ public record FaultSchedule(List<Fault> faults) {
   /** Draws a random schedule up to the horizon. Crashes and partitions end by then. */
   public static FaultSchedule random(
       FaultMix mix, FaultTargets scene, long horizon, SplitMix64 chance) {
-    List<FaultSource> sources = new ArrayList<>();
-    List<FaultSource> fromStart = new ArrayList<>();
+    List<RandomFaultGenerator> sources = new ArrayList<>();
+    List<RandomFaultGenerator> fromStart = new ArrayList<>();
     mix.sources().stream()
         .filter(source -> source.fits(scene))
         .forEach(source -> (source.fromStart() ? fromStart : sources).add(source));
@@ -27,12 +27,12 @@ public record FaultSchedule(List<Fault> faults) {
     while (at < horizon) {
       long takes = Math.max(1, (long) (mix.lasts() * (0.2 + chance.exponential())));
       takes = Math.min(takes, horizon - at);
-      FaultSource source = sources.get(chance.below(sources.size()));
+      RandomFaultGenerator source = sources.get(chance.below(sources.size()));
       int node = chance.below(scene.servers());
       faults.add(source.drawing().draw(scene, node, at, takes, chance));
       at += 1 + (long) (mix.every() * chance.exponential());
     }
-    for (FaultSource source : fromStart) {
+    for (RandomFaultGenerator source : fromStart) {
       for (int node = 0; node < scene.servers(); node++) {
         faults.add(source.drawing().draw(scene, node, 0, mix.lasts(), chance));
       }

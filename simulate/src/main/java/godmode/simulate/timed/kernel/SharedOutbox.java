@@ -2,11 +2,11 @@ package godmode.simulate.timed.kernel;
 
 /** A single outbox that all nodes reuse, so that a step allocates none. */
 final class SharedOutbox<M> implements Outbox<M> {
-  private final Kernel<M> kernel;
+  private final EventLoop<M> kernel;
   int self;
   boolean flushes;
 
-  SharedOutbox(Kernel<M> kernel) {
+  SharedOutbox(EventLoop<M> kernel) {
     this.kernel = kernel;
   }
 

@@ -33,14 +33,14 @@ class ExplorerTest {
     }
   }
 
-  private static Exploration<Hands.Time, String> explore(Invariant<Hands.Time> property) {
+  private static ExplorationResult<Hands.Time, String> explore(Invariant<Hands.Time> property) {
     return Explorer.explore(Plain.scenario(new Hands(4), property, List.of()), PLENTY);
   }
 
   @Test
   void looks_at_every_world_once() {
     assertThat(explore(Invariant.always(now -> true)))
-        .isEqualTo(new Exploration.Exhausted<>(16, 24, 6, List.of()));
+        .isEqualTo(new ExplorationResult.Exhausted<>(16, 24, 6, List.of()));
   }
 
   @Test
@@ -54,7 +54,7 @@ class ExplorerTest {
                 new ReachabilityGoal<>("noon", now -> now.small == 12)));
 
     assertThat(Explorer.explore(scenario, PLENTY))
-        .isEqualTo(new Exploration.Exhausted<>(4, 4, 2, List.of("noon")));
+        .isEqualTo(new ExplorationResult.Exhausted<>(4, 4, 2, List.of("noon")));
   }
 
   @Test
@@ -62,11 +62,11 @@ class ExplorerTest {
     Scenario<Hands.Time, String> scenario =
         Plain.scenario(
             new Hands(4), Invariant.always(now -> now.small + 2 * now.large < 4), List.of());
-    Exploration<Hands.Time, String> end = Explorer.explore(scenario, PLENTY);
+    ExplorationResult<Hands.Time, String> end = Explorer.explore(scenario, PLENTY);
 
-    assertThat(end).isInstanceOf(Exploration.Counterexample.class);
-    Exploration.Counterexample<Hands.Time, String> found =
-        (Exploration.Counterexample<Hands.Time, String>) end;
+    assertThat(end).isInstanceOf(ExplorationResult.Counterexample.class);
+    ExplorationResult.Counterexample<Hands.Time, String> found =
+        (ExplorationResult.Counterexample<Hands.Time, String>) end;
     assertThat(found.token()).isEqualTo("1.1");
     assertThat(found.last()).isEqualTo(new Hands.Time(0, 2));
     assertThat(Explorer.replay(scenario, "1.1").orElseThrow().schedule())
@@ -78,22 +78,23 @@ class ExplorerTest {
 
   @Test
   void somebody_who_waits_cannot_count_on_a_fault() {
-    Exploration<Hands.Time, String> end = explore(Invariant.neverStuck(now -> now.large < 3));
+    ExplorationResult<Hands.Time, String> end = explore(Invariant.neverStuck(now -> now.large < 3));
 
-    assertThat(end).isInstanceOf(Exploration.Counterexample.class);
-    Exploration.Counterexample<Hands.Time, String> found =
-        (Exploration.Counterexample<Hands.Time, String>) end;
+    assertThat(end).isInstanceOf(ExplorationResult.Counterexample.class);
+    ExplorationResult.Counterexample<Hands.Time, String> found =
+        (ExplorationResult.Counterexample<Hands.Time, String>) end;
     assertThat(found.stuck()).isTrue();
     assertThat(found.token()).isEqualTo("0.0.0");
   }
 
   @Test
   void of_a_broken_world_and_a_nearer_stuck_one_the_nearer_is_told() {
-    Exploration<Hands.Time, String> end =
+    ExplorationResult<Hands.Time, String> end =
         explore(new Invariant<>(now -> now.small + now.large < 4, now -> now.small == 3));
 
-    assertThat(end).isInstanceOf(Exploration.Counterexample.class);
-    assertThat(((Exploration.Counterexample<Hands.Time, String>) end).token()).isEqualTo("0.0.0");
+    assertThat(end).isInstanceOf(ExplorationResult.Counterexample.class);
+    assertThat(((ExplorationResult.Counterexample<Hands.Time, String>) end).token())
+        .isEqualTo("0.0.0");
   }
 
   @Test
@@ -102,12 +103,12 @@ class ExplorerTest {
         Plain.scenario(new Hands(4), Invariant.always(now -> true), List.of());
 
     assertThat(Explorer.explore(scenario, Budget.ofStates(5)))
-        .isEqualTo(new Exploration.BudgetSpent<>(6, 2, Limit.STATES));
+        .isEqualTo(new ExplorationResult.BudgetSpent<>(6, 2, Limit.STATES));
     assertThat(
             Explorer.explore(scenario, new Budget(1_000, Long.MAX_VALUE, (states, depth) -> true)))
-        .isEqualTo(new Exploration.BudgetSpent<>(1, 0, Limit.WATCH));
+        .isEqualTo(new ExplorationResult.BudgetSpent<>(1, 0, Limit.WATCH));
     assertThat(Explorer.explore(scenario, new Budget(1_000, 12_440, Monitor.NOBODY)))
-        .isEqualTo(new Exploration.BudgetSpent<>(6, 2, Limit.MEMORY));
+        .isEqualTo(new ExplorationResult.BudgetSpent<>(6, 2, Limit.MEMORY));
   }
 
   @Test

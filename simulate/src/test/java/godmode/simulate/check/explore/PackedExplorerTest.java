@@ -52,7 +52,7 @@ class PackedExplorerTest {
     }
 
     @Override
-    public void moves(long[] now, PackedMoves out) {
+    public void moves(long[] now, PackedSuccessors out) {
       if ((int) now[0] < hours - 1) {
         out.next()[0]++;
         out.step();
@@ -89,7 +89,7 @@ class PackedExplorerTest {
                   new Invariant<>(t -> t.small() + t.large() < sum, t -> t.small() == at),
                   List.of(new ReachabilityGoal<>("noon", t -> t.small() == 3)));
           for (Budget budget : List.of(PLENTY, Budget.ofStates(4))) {
-            Exploration<Hands.Time, String> plain = Explorer.explore(scenario, budget);
+            ExplorationResult<Hands.Time, String> plain = Explorer.explore(scenario, budget);
             assertThat(PackedExplorer.explore(scenario, new Hands(hours, below, waitsAt), budget))
                 .isEqualTo(plain);
             ends.add(plain.getClass());
@@ -133,13 +133,13 @@ class PackedExplorerTest {
   }
 
   private static String counted(PackedQuorumRegister packed) {
-    Exploration<QuorumRegister.World, QuorumRegister.Action> end =
+    ExplorationResult<QuorumRegister.World, QuorumRegister.Action> end =
         PackedExplorer.explore(
             Plain.scenario(packed.model(), QuorumRegister.FRESH, QuorumRegister.GOALS),
             packed,
             Budget.ofStates(1_000_000));
-    assertThat(end).isInstanceOf(Exploration.Exhausted.class);
-    Exploration.Exhausted<?, ?> all = (Exploration.Exhausted<?, ?>) end;
+    assertThat(end).isInstanceOf(ExplorationResult.Exhausted.class);
+    ExplorationResult.Exhausted<?, ?> all = (ExplorationResult.Exhausted<?, ?>) end;
     assertThat(all.missed()).isEmpty();
     return all.states() + " states, " + all.transitions() + " moves, " + all.depth() + " deep";
   }
@@ -192,7 +192,7 @@ class PackedExplorerTest {
   }
 
   /** Unpacks what a packed model says can happen next. */
-  private static final class Unpacking implements PackedMoves {
+  private static final class Unpacking implements PackedSuccessors {
     private final PackedQuorumRegister packed;
     private final long[] from;
     private final long[] next;

@@ -3,7 +3,7 @@ package godmode.simulate.check.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.review.CounterexampleFinder.Budget;
-import godmode.simulate.check.explore.Exploration;
+import godmode.simulate.check.explore.ExplorationResult;
 import godmode.simulate.check.explore.Explorer;
 import godmode.simulate.check.explore.Invariant;
 import godmode.simulate.check.history.HistoryEvent.Edge;
@@ -71,7 +71,7 @@ class RecordingModelTest {
                                   ClientGuarantee.LINEARIZABLE),
                               List.of()),
                           PLENTY)
-                      instanceof Exploration.Exhausted;
+                      instanceof ExplorationResult.Exhausted;
               assertThat(byHistory).as(model.toString()).isEqualTo(fresh);
               linearizable += fresh ? 1 : 0;
               checked++;
@@ -86,13 +86,13 @@ class RecordingModelTest {
 
   private static boolean holds(QuorumRegister model, Invariant<QuorumRegister.World> property) {
     return Explorer.explore(Plain.scenario(model, property, List.of()), PLENTY)
-        instanceof Exploration.Exhausted;
+        instanceof ExplorationResult.Exhausted;
   }
 
   /** Overlapping quorums are linearizable for one reader, and for two only with write-back. */
   @Test
   void the_shortest_new_old_inversion_takes_eight_moves() {
-    Exploration<RecordingModel.World<QuorumRegister.World>, QuorumRegister.Action> end =
+    ExplorationResult<RecordingModel.World<QuorumRegister.World>, QuorumRegister.Action> end =
         Explorer.explore(
             Plain.scenario(
                 recorded(new QuorumRegister(3, 2, 2, 1, 2, false)),
@@ -100,8 +100,8 @@ class RecordingModelTest {
                 List.of()),
             PLENTY);
 
-    assertThat(end).isInstanceOf(Exploration.Counterexample.class);
-    assertThat(((Exploration.Counterexample<?, ?>) end).schedule()).hasSize(8);
+    assertThat(end).isInstanceOf(ExplorationResult.Counterexample.class);
+    assertThat(((ExplorationResult.Counterexample<?, ?>) end).schedule()).hasSize(8);
   }
 
   @Test
@@ -112,15 +112,15 @@ class RecordingModelTest {
       kept.put(reads, EnumSet.noneOf(ClientGuarantee.class));
       for (ClientGuarantee guarantee : ClientGuarantee.values()) {
         ReplicaReads model = new ReplicaReads(2, reads, true);
-        Exploration<RecordingModel.World<ReplicaReads.World>, ReplicaReads.Action> end =
+        ExplorationResult<RecordingModel.World<ReplicaReads.World>, ReplicaReads.Action> end =
             Explorer.explore(
                 Plain.scenario(
                     new RecordingModel<>(model, model::events, UnaryOperator.identity()),
                     RecordingModel.<ReplicaReads.World>keeps(guarantee),
                     List.of()),
                 PLENTY);
-        assertThat(end).isNotInstanceOf(Exploration.BudgetSpent.class);
-        if (end instanceof Exploration.Exhausted) {
+        assertThat(end).isNotInstanceOf(ExplorationResult.BudgetSpent.class);
+        if (end instanceof ExplorationResult.Exhausted) {
           kept.get(reads).add(guarantee);
           states.add(end.states());
         }

@@ -3,7 +3,7 @@ package godmode.simulate.check.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.quorum.Majority;
-import godmode.simulate.check.explore.Exploration;
+import godmode.simulate.check.explore.ExplorationResult;
 import org.junit.jupiter.api.Test;
 
 class MajorityVotersTest {
@@ -50,7 +50,7 @@ class MajorityVotersTest {
                     new MajorityVoters(voters, Majority.of(voters), 0, failures),
                     MajorityVoters.SOME_LEADER,
                     MajorityVoters.GOALS)
-                instanceof Exploration.Exhausted;
+                instanceof ExplorationResult.Exhausted;
         assertThat(holds)
             .as("%d voters, %d down", voters, failures)
             .isEqualTo(failures <= Majority.tolerates(voters));

@@ -2,7 +2,7 @@ package godmode.simulate.check.model;
 
 import godmode.core.review.Counterexample;
 import godmode.core.review.CounterexampleFinder.Budget;
-import godmode.simulate.check.explore.Exploration;
+import godmode.simulate.check.explore.ExplorationResult;
 import godmode.simulate.check.explore.Explorer;
 import godmode.simulate.check.explore.Invariant;
 import godmode.simulate.check.explore.Model;
@@ -26,7 +26,7 @@ public final class Plain {
   }
 
   /** Explores until the end. */
-  public static <W extends Record, A> Exploration<W, A> explore(
+  public static <W extends Record, A> ExplorationResult<W, A> explore(
       Model<W, A> model, Invariant<W> property, List<ReachabilityGoal<W>> goals) {
     return Explorer.explore(scenario(model, property, goals), Budget.ofStates(STATES_MAX));
   }
@@ -34,11 +34,11 @@ public final class Plain {
   /** How it ends, in one line: states, moves and depth, or the actions that lead astray. */
   public static <W extends Record, A> String outcome(
       Model<W, A> model, Invariant<W> property, List<ReachabilityGoal<W>> goals) {
-    Exploration<W, A> end = explore(model, property, goals);
-    if (end instanceof Exploration.Exhausted<W, A> all) {
+    ExplorationResult<W, A> end = explore(model, property, goals);
+    if (end instanceof ExplorationResult.Exhausted<W, A> all) {
       return "exhausted: " + all.states() + " states, missed " + all.missed();
     }
-    if (end instanceof Exploration.Counterexample<W, A> found) {
+    if (end instanceof ExplorationResult.Counterexample<W, A> found) {
       return (found.stuck() ? "stuck: " : "broken: ")
           + found.schedule().stream()
               .map(taken -> taken.action().toString().replaceAll("^Action", ""))

@@ -3,7 +3,7 @@ package godmode.simulate.check.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import godmode.simulate.check.explore.Exploration;
+import godmode.simulate.check.explore.ExplorationResult;
 import org.junit.jupiter.api.Test;
 
 class QuorumRegisterTest {
@@ -47,14 +47,14 @@ class QuorumRegisterTest {
     for (int read = 1; read <= 3; read++) {
       for (int write = 1; write <= 3; write++) {
         QuorumRegister folded = new QuorumRegister(3, read, write, 2, 1, false);
-        Exploration<QuorumRegister.World, QuorumRegister.Action> few =
+        ExplorationResult<QuorumRegister.World, QuorumRegister.Action> few =
             Plain.explore(folded, QuorumRegister.FRESH, QuorumRegister.GOALS);
-        Exploration<QuorumRegister.World, QuorumRegister.Action> many =
+        ExplorationResult<QuorumRegister.World, QuorumRegister.Action> many =
             Plain.explore(new Plain.Unfolded<>(folded), QuorumRegister.FRESH, QuorumRegister.GOALS);
         assertThat(few.getClass()).isEqualTo(many.getClass());
         assertThat(few.states()).isLessThan(many.states());
-        if (few instanceof Exploration.Counterexample<?, ?> shortest
-            && many instanceof Exploration.Counterexample<?, ?> other) {
+        if (few instanceof ExplorationResult.Counterexample<?, ?> shortest
+            && many instanceof ExplorationResult.Counterexample<?, ?> other) {
           assertThat(shortest.schedule()).hasSameSizeAs(other.schedule());
         }
         answers++;

@@ -3,7 +3,7 @@ package godmode.simulate.check.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.review.CounterexampleFinder.Budget;
-import godmode.simulate.check.explore.Exploration;
+import godmode.simulate.check.explore.ExplorationResult;
 import godmode.simulate.check.explore.Explorer;
 import godmode.simulate.check.explore.Invariant;
 import godmode.simulate.check.explore.Model;
@@ -56,7 +56,7 @@ class TlcTest {
         register(3, "r1, r2", 2, false));
     add(
         counts,
-        new IncomingMessage(false, false),
+        new MessageConsumption(false, false),
         "IncomingMessage",
         "AckFirst = FALSE\n Inbox = FALSE");
     add(counts, new Redlock(3, 2, 1, false, 0), "Redlock", "N = 3\n Needed = 2\n Restarts = 1");
@@ -88,7 +88,7 @@ class TlcTest {
   @Test
   void tlc_folds_as_many_states() throws Exception {
     QuorumRegister model = new QuorumRegister(3, 2, 2, 2, 2, false, false);
-    Exploration<QuorumRegister.World, QuorumRegister.Action> ours =
+    ExplorationResult<QuorumRegister.World, QuorumRegister.Action> ours =
         Plain.explore(model, QuorumRegister.FRESH, QuorumRegister.GOALS);
 
     int theirs = tlc("QuorumRegister", register(3, "r1, r2", 2, false) + "\nSYMMETRY Equals");
@@ -110,11 +110,11 @@ class TlcTest {
   private <W extends Record, A> void add(
       List<String> counts, Model<W, A> model, String module, String constants)
       throws IOException, InterruptedException {
-    Exploration<W, A> ours =
+    ExplorationResult<W, A> ours =
         Explorer.explore(
             Plain.scenario(new Plain.Unfolded<>(model), Invariant.always(w -> true), List.of()),
             Budget.ofStates(100_000));
-    assertThat(ours).isInstanceOf(Exploration.Exhausted.class);
+    assertThat(ours).isInstanceOf(ExplorationResult.Exhausted.class);
     counts.add(module + " " + ours.states() + " " + tlc(module, constants));
   }
 

@@ -2,7 +2,7 @@ package godmode.simulate.check.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.simulate.check.explore.Exploration;
+import godmode.simulate.check.explore.ExplorationResult;
 import godmode.simulate.check.explore.ReachabilityGoal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class TwoPhaseCommitTest {
   @Test
   void has_as_many_states_as_the_published_specification() {
     assertThat(Plain.explore(new TwoPhaseCommit(3, 0), TwoPhaseCommit.ATOMIC, GOALS))
-        .isEqualTo(new Exploration.Exhausted<>(288, 761, 10, List.of()));
+        .isEqualTo(new ExplorationResult.Exhausted<>(288, 761, 10, List.of()));
     assertThat(Plain.explore(new TwoPhaseCommit(5, 0), TwoPhaseCommit.ATOMIC, List.of()).states())
         .isEqualTo(8_832);
   }

@@ -6,11 +6,11 @@ import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.fault.Fault;
 import godmode.simulate.timed.fault.FaultKind;
 import java.util.BitSet;
@@ -28,7 +28,7 @@ public final class ElectionExperiment implements Experiment {
       new ProtocolMetadata(
           "election",
           "the highest running member leads (bully algorithm)",
-          SupportingNodes.NOBODY,
+          NonServerNodes.NOBODY,
           List.of(AGREEMENT),
           List.of(new ProtocolMetadata.Mutant("meek", "members follow any leader")),
           List.of(
@@ -42,7 +42,8 @@ public final class ElectionExperiment implements Experiment {
   }
 
   @Override
-  public Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  public Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     if (before instanceof Bully.State was
         && after instanceof Bully.State is
         && was.isLeader() != is.isLeader()) {
@@ -92,7 +93,7 @@ public final class ElectionExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     long heartbeat = setup.number("heartbeat");
     long patience = setup.number("patience");
     if (heartbeat < 1 || patience <= heartbeat) {
@@ -110,7 +111,7 @@ public final class ElectionExperiment implements Experiment {
         });
   }
 
-  private static void judge(ProtocolSetup setup, EndOfRunChecks<BullyMessage> ending) {
+  private static void judge(ProtocolRunConfiguration setup, EndOfRunChecks<BullyMessage> ending) {
     int highest = setup.nodes() - 1;
     while (highest >= 0 && !ending.isUp(highest)) {
       highest--;

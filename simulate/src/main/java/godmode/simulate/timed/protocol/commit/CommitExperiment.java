@@ -6,11 +6,11 @@ import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class CommitExperiment implements Experiment {
       new ProtocolMetadata(
           "2pc",
           "transactions over several databases with a coordinator",
-          SupportingNodes.NOBODY,
+          NonServerNodes.NOBODY,
           List.of(ATOMIC, ENDED),
           List.of(
               new ProtocolMetadata.Mutant(
@@ -58,7 +58,8 @@ public final class CommitExperiment implements Experiment {
   }
 
   @Override
-  public Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  public Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     if (before instanceof Participant.State was
         && after instanceof Participant.State is
         && is.ended().size() > was.ended().size()) {
@@ -101,7 +102,7 @@ public final class CommitExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     long patience = setup.number("patience");
     long asks = setup.number("asks-every");
     long between = setup.number("between");
@@ -123,7 +124,7 @@ public final class CommitExperiment implements Experiment {
   }
 
   private static void judge(
-      ProtocolSetup setup, Decisions decisions, EndOfRunChecks<CommitMessage> ending) {
+      ProtocolRunConfiguration setup, Decisions decisions, EndOfRunChecks<CommitMessage> ending) {
     ending
         .states(Participant.State.class)
         .forEach(

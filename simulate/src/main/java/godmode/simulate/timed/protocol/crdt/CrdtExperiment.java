@@ -6,11 +6,11 @@ import godmode.simulate.timed.crdt.CrdtWorkloads;
 import godmode.simulate.timed.experiment.EndOfRunChecks;
 import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class CrdtExperiment implements Experiment {
       new ProtocolMetadata(
           "crdt",
           "CRDT replicas with concurrent changes and delta replication",
-          SupportingNodes.only("users"),
+          NonServerNodes.only("users"),
           List.of(CONVERGENCE, MEANING),
           List.of(
               new ProtocolMetadata.Mutant(
@@ -79,7 +79,8 @@ public final class CrdtExperiment implements Experiment {
   }
 
   @Override
-  public Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  public Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     return before instanceof DeltaReplica.State<?> was
             && after instanceof DeltaReplica.State<?> is
             && was.made() < is.made()
@@ -88,12 +89,12 @@ public final class CrdtExperiment implements Experiment {
   }
 
   @Override
-  public Map<String, String> chosen(ProtocolSetup setup) {
+  public Map<String, String> chosen(ProtocolRunConfiguration setup) {
     return Map.of(TYPE, type(setup));
   }
 
   /** The type that was asked for, or else one that the mutant is of. */
-  private static String type(ProtocolSetup setup) {
+  private static String type(ProtocolRunConfiguration setup) {
     Optional<String> mutant = setup.plan().mutant();
     if (setup.isSet(TYPE) || mutant.isEmpty()) {
       return setup.word(TYPE);
@@ -111,7 +112,7 @@ public final class CrdtExperiment implements Experiment {
         : TYPES.stream().filter(type -> CrdtWorkloads.mutants(type).containsKey(mutant)).toList();
   }
 
-  private static CrdtWorkload<?> workload(ProtocolSetup setup) {
+  private static CrdtWorkload<?> workload(ProtocolRunConfiguration setup) {
     String type = type(setup);
     String mutant = setup.plan().mutant().orElse(SEND_ONCE);
     if (!typesOf(mutant).contains(type)) {
@@ -127,7 +128,8 @@ public final class CrdtExperiment implements Experiment {
     return workload;
   }
 
-  private static <C> DeltaReplica<C> replica(CrdtWorkload<C> workload, ProtocolSetup setup) {
+  private static <C> DeltaReplica<C> replica(
+      CrdtWorkload<C> workload, ProtocolRunConfiguration setup) {
     int nodes = setup.nodes();
     long changes = setup.number("changes");
     long every = setup.number("every");
@@ -155,12 +157,12 @@ public final class CrdtExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     return course(workload(setup), setup);
   }
 
   private static <C> SimulationRun<CrdtMessage<C>> course(
-      CrdtWorkload<C> workload, ProtocolSetup setup) {
+      CrdtWorkload<C> workload, ProtocolRunConfiguration setup) {
     DeltaReplica<C> replica = replica(workload, setup);
     SizeRecorder<C> growth = new SizeRecorder<>(replica);
     int changes = setup.count("changes");
@@ -176,7 +178,9 @@ public final class CrdtExperiment implements Experiment {
   }
 
   private static <C> void judge(
-      SizeRecorder<C> growth, ProtocolSetup setup, EndOfRunChecks<CrdtMessage<C>> ending) {
+      SizeRecorder<C> growth,
+      ProtocolRunConfiguration setup,
+      EndOfRunChecks<CrdtMessage<C>> ending) {
     Map<Integer, DeltaReplica.State<?>> up = new TreeMap<>();
     ending.running(DeltaReplica.State.class).forEach(up::put);
     Optional<Map.Entry<Integer, DeltaReplica.State<?>>> other =

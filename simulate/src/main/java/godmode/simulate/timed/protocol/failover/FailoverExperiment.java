@@ -6,11 +6,11 @@ import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public final class FailoverExperiment implements Experiment {
       new ProtocolMetadata(
           "failover",
           "a primary with standbys, and a monitor that replaces it",
-          SupportingNodes.CLIENTS,
+          NonServerNodes.CLIENTS,
           List.of(LINEARIZABLE),
           List.of(
               new ProtocolMetadata.Mutant(
@@ -52,7 +52,8 @@ public final class FailoverExperiment implements Experiment {
   }
 
   @Override
-  public Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  public Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     if (before instanceof Monitor.State was
         && after instanceof Monitor.State is
         && was.view().number() != is.view().number()) {
@@ -66,7 +67,7 @@ public final class FailoverExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     long beat = setup.number("beat");
     long patience = setup.number("patience");
     if (beat < 1 || patience <= beat) {

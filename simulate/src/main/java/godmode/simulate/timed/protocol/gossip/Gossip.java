@@ -39,7 +39,10 @@ public record Gossip(
    * @param suspects whom it takes for down
    */
   public record State(
-      int self, Map<Integer, Long> counts, Map<Integer, Heartbeats> heard, List<Integer> suspects) {
+      int self,
+      Map<Integer, Long> counts,
+      Map<Integer, PhiAccrualHeartbeatHistory> heard,
+      List<Integer> suspects) {
     public State {
       counts = new TreeMap<>(counts);
       heard = new TreeMap<>(heard);
@@ -87,18 +90,18 @@ public record Gossip(
   @Override
   public State receive(State state, int from, Counts message, Outbox<Counts> out) {
     Map<Integer, Long> counts = new TreeMap<>(state.counts);
-    Map<Integer, Heartbeats> heard = new TreeMap<>(state.heard);
+    Map<Integer, PhiAccrualHeartbeatHistory> heard = new TreeMap<>(state.heard);
     message
         .counts()
         .forEach(
             (node, count) -> {
               if (node != state.self && count > counts.getOrDefault(node, 0L)) {
                 counts.put(node, count);
-                Heartbeats before = heard.get(node);
+                PhiAccrualHeartbeatHistory before = heard.get(node);
                 heard.put(
                     node,
                     before == null
-                        ? new Heartbeats(List.of(2 * every / NANOS), out.clock())
+                        ? new PhiAccrualHeartbeatHistory(List.of(2 * every / NANOS), out.clock())
                         : before.heard(out.clock()));
               } else if (node == state.self && count > counts.getOrDefault(node, 0L)) {
                 counts.put(node, count); // it has lost its disk: others know more of it

@@ -6,11 +6,11 @@ import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.fault.Fault;
 import godmode.simulate.timed.fault.FaultKind;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ public final class GossipExperiment implements Experiment {
       new ProtocolMetadata(
           "gossip",
           "membership by gossip, with a phi accrual failure detector",
-          SupportingNodes.NOBODY,
+          NonServerNodes.NOBODY,
           List.of(COMPLETE, ACCURATE),
           List.of(
               new ProtocolMetadata.Mutant(UNFORGIVING, "suspected members stay suspected"),
@@ -57,7 +57,8 @@ public final class GossipExperiment implements Experiment {
   }
 
   @Override
-  public Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  public Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     if (before instanceof Gossip.State was
         && after instanceof Gossip.State is
         && !was.suspects().equals(is.suspects())) {
@@ -106,7 +107,7 @@ public final class GossipExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     long every = setup.number("every");
     int fanout = setup.count("fanout");
     long phi = setup.number("phi");
@@ -127,7 +128,7 @@ public final class GossipExperiment implements Experiment {
         });
   }
 
-  private static void judge(ProtocolSetup setup, EndOfRunChecks<Gossip.Counts> ending) {
+  private static void judge(ProtocolRunConfiguration setup, EndOfRunChecks<Gossip.Counts> ending) {
     for (Map.Entry<Integer, Gossip.State> one : ending.running(Gossip.State.class).entrySet()) {
       int node = one.getKey();
       for (int other = 0; other < setup.nodes(); other++) {

@@ -3,11 +3,11 @@ package godmode.simulate.timed.protocol.lock;
 import com.google.auto.service.AutoService;
 import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ public final class LockExperiment implements Experiment {
       new ProtocolMetadata(
           "lock",
           "a lock with a lease, and the store that it protects",
-          SupportingNodes.NOBODY,
+          NonServerNodes.NOBODY,
           List.of(LockChecks.IN_TURN, LockChecks.ONE_GRANT, LockChecks.ALONE),
           List.of(
               new ProtocolMetadata.Mutant("no-fencing", "the store accepts writes with any token"),
@@ -46,7 +46,8 @@ public final class LockExperiment implements Experiment {
   }
 
   @Override
-  public Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  public Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     if (before instanceof LeaseLock.State was
         && after instanceof LeaseLock.State is
         && was.token() != is.token()) {
@@ -64,7 +65,7 @@ public final class LockExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     int holders = setup.nodes() - LockOptions.HOLDERS;
     if (holders < 1) {
       throw new IllegalArgumentException(

@@ -6,11 +6,11 @@ import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.fault.FaultKind;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class PaxosExperiment implements Experiment {
       new ProtocolMetadata(
           "paxos",
           "values chosen by majorities",
-          SupportingNodes.NOBODY,
+          NonServerNodes.NOBODY,
           List.of(AGREEMENT, CONVERGENCE),
           List.of(
               new ProtocolMetadata.Mutant(
@@ -53,7 +53,8 @@ public final class PaxosExperiment implements Experiment {
   }
 
   @Override
-  public Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  public Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     if (before instanceof PaxosState was
         && after instanceof PaxosState is
         && is.chosen().size() > was.chosen().size()) {
@@ -92,19 +93,19 @@ public final class PaxosExperiment implements Experiment {
   }
 
   /** Retrying before a response can arrive only preempts other proposers. */
-  private static long retry(ProtocolSetup setup) {
+  private static long retry(ProtocolRunConfiguration setup) {
     return setup.number("retry", RETRY_ROUND_TRIPS);
   }
 
   @Override
-  public Map<String, String> chosen(ProtocolSetup setup) {
+  public Map<String, String> chosen(ProtocolRunConfiguration setup) {
     return retry(setup) == setup.number("retry")
         ? Map.of()
         : Map.of("retry", retry(setup) / ExperimentPlan.MILLI + "ms");
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     int slots = setup.count("slots");
     long retry = retry(setup);
     if (slots < 1 || retry < 1) {
@@ -122,7 +123,8 @@ public final class PaxosExperiment implements Experiment {
         });
   }
 
-  private static void judge(ProtocolSetup setup, int slots, EndOfRunChecks<PaxosMessage> ending) {
+  private static void judge(
+      ProtocolRunConfiguration setup, int slots, EndOfRunChecks<PaxosMessage> ending) {
     ending.running(PaxosState.class).entrySet().stream()
         .filter(one -> one.getValue().chosen().size() < slots)
         .findFirst()

@@ -6,11 +6,11 @@ import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.MetricRecorder;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class QuorumExperiment implements Experiment {
       new ProtocolMetadata(
           "quorum",
           "a leaderless store: reads and writes wait for some replicas",
-          SupportingNodes.CLIENTS,
+          NonServerNodes.CLIENTS,
           List.of(FRESH, CONVERGENCE, DURABLE, EndOfRunChecks.LINEARIZABLE),
           List.of(
               new ProtocolMetadata.Mutant(
@@ -66,7 +66,7 @@ public final class QuorumExperiment implements Experiment {
     return CARD;
   }
 
-  private static QuorumOptions options(ProtocolSetup setup) {
+  private static QuorumOptions options(ProtocolRunConfiguration setup) {
     Optional<QuorumMutant> mutant = setup.lacking(QuorumMutant.class);
     boolean bare = mutant.equals(Optional.of(QuorumMutant.NO_REPAIR));
     boolean answersAtOnce = mutant.equals(Optional.of(QuorumMutant.NO_WRITE_BACK));
@@ -82,7 +82,8 @@ public final class QuorumExperiment implements Experiment {
         mutant);
   }
 
-  private static int quorum(ProtocolSetup setup, Optional<QuorumMutant> mutant, String name) {
+  private static int quorum(
+      ProtocolRunConfiguration setup, Optional<QuorumMutant> mutant, String name) {
     if (mutant.equals(Optional.of(QuorumMutant.DISJOINT_QUORUMS))) {
       return 1;
     }
@@ -93,7 +94,7 @@ public final class QuorumExperiment implements Experiment {
   /**
    * Linearizability is promised with write-back reads, and the mutant without them must be caught.
    */
-  private static boolean isLinearizable(ProtocolSetup setup, QuorumOptions options) {
+  private static boolean isLinearizable(ProtocolRunConfiguration setup, QuorumOptions options) {
     return setup.isOn(LINEARIZABLE) || options.lacks(QuorumMutant.NO_WRITE_BACK);
   }
 
@@ -109,7 +110,7 @@ public final class QuorumExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     QuorumOptions options = options(setup);
     List<Protocol<?, QuorumMessage>> nodes = new ArrayList<>();
     nodes.addAll(SimulationRun.equal(setup.nodes(), new Replica(options)));
@@ -146,7 +147,7 @@ public final class QuorumExperiment implements Experiment {
   }
 
   private static void apart(
-      ProtocolSetup setup,
+      ProtocolRunConfiguration setup,
       Map<Integer, Replica.State> replicas,
       EndOfRunChecks<QuorumMessage> ending) {
     Replica.State first = replicas.values().iterator().next();

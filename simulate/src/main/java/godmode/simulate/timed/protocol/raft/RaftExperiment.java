@@ -5,11 +5,11 @@ import godmode.simulate.timed.experiment.EndOfRunChecks;
 import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.Metric;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.ClientJournal;
 import godmode.simulate.timed.kernel.Protocol;
@@ -32,7 +32,7 @@ public final class RaftExperiment implements Experiment {
       new ProtocolMetadata(
           "raft",
           "a replicated log with an elected leader",
-          SupportingNodes.CLIENTS,
+          NonServerNodes.CLIENTS,
           List.of(
               RaftChecks.ELECTION_SAFETY,
               RaftChecks.LOG_MATCHING,
@@ -73,7 +73,7 @@ public final class RaftExperiment implements Experiment {
     return CARD;
   }
 
-  private static RaftOptions options(ProtocolSetup setup) {
+  private static RaftOptions options(ProtocolRunConfiguration setup) {
     RaftOptions options =
         RaftOptions.of(setup.nodes())
             .withTimeouts(
@@ -106,7 +106,8 @@ public final class RaftExperiment implements Experiment {
   }
 
   @Override
-  public Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  public Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     if (!(before instanceof RaftState was) || !(after instanceof RaftState is)) {
       return Optional.empty();
     }
@@ -123,7 +124,7 @@ public final class RaftExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     RaftOptions options = options(setup);
     List<Protocol<?, RaftMessage>> nodes = new ArrayList<>();
     nodes.addAll(SimulationRun.equal(setup.nodes(), new Raft(options)));

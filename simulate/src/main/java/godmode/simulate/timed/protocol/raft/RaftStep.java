@@ -16,7 +16,7 @@ final class RaftStep {
   final Outbox<RaftMessage> out;
   final Election election;
   final Replication replication;
-  final Requests requests;
+  final ClientRequestHandling requests;
   final MembershipChanges membership;
 
   final int self;
@@ -39,7 +39,7 @@ final class RaftStep {
     this.out = out;
     this.election = new Election(this);
     this.replication = new Replication(this);
-    this.requests = new Requests(this);
+    this.requests = new ClientRequestHandling(this);
     this.membership = new MembershipChanges(this);
     this.self = state.self();
     this.term = state.term();

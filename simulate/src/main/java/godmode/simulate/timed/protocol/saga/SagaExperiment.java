@@ -6,11 +6,11 @@ import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
+import godmode.simulate.timed.experiment.NonServerNodes;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.SimulationRun;
-import godmode.simulate.timed.experiment.SupportingNodes;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class SagaExperiment implements Experiment {
       new ProtocolMetadata(
           "saga",
           "transactions in steps that are compensated if one is refused",
-          SupportingNodes.NOBODY,
+          NonServerNodes.NOBODY,
           List.of(WHOLE),
           List.of(
               new ProtocolMetadata.Mutant(NOT_IDEMPOTENT, "a repeated request is executed again"),
@@ -54,7 +54,8 @@ public final class SagaExperiment implements Experiment {
   }
 
   @Override
-  public Optional<String> describeChange(ProtocolSetup setup, Object before, Object after) {
+  public Optional<String> describeChange(
+      ProtocolRunConfiguration setup, Object before, Object after) {
     if (before instanceof SagaParticipant.State was && after instanceof SagaParticipant.State is) {
       for (Map.Entry<Integer, SagaParticipant.Phase> one : is.phases().entrySet()) {
         if (was.phases().get(one.getKey()) != one.getValue()) {
@@ -71,7 +72,7 @@ public final class SagaExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolSetup setup) {
+  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
     boolean orchestrated = setup.isOn("orchestrated");
     long every = setup.number("every");
     long retry = setup.number("retry");

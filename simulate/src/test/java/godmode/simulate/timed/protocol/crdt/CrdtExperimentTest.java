@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import godmode.simulate.timed.crdt.CrdtWorkloads;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.Metric;
-import godmode.simulate.timed.experiment.ProtocolSetup;
+import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
 import godmode.simulate.timed.experiment.RepeatedRuns;
 import godmode.simulate.timed.experiment.RunResult;
 import godmode.simulate.timed.fault.Fault;
@@ -180,7 +180,7 @@ class CrdtExperimentTest {
   }
 
   private static Map<String, String> chosen(ExperimentPlan plan) {
-    return CRDT.chosen(new ProtocolSetup(CRDT.card(), plan));
+    return CRDT.chosen(new ProtocolRunConfiguration(CRDT.card(), plan));
   }
 
   @Test

@@ -31,7 +31,7 @@ class GossipExperimentTest {
     };
     int compared = 0;
     for (double[] row : published) {
-      assertThat(Heartbeats.phi(row[0], 1000, 100)).isCloseTo(row[1], within(0.1));
+      assertThat(PhiAccrualHeartbeatHistory.phi(row[0], 1000, 100)).isCloseTo(row[1], within(0.1));
       compared++;
     }
     assertThat(compared).isEqualTo(7);

@@ -8,7 +8,7 @@ import godmode.simulate.timed.experiment.MetricSample;
 import godmode.simulate.timed.fault.Fault;
 import godmode.simulate.timed.fault.Fault.Disk;
 import godmode.simulate.timed.fault.FaultSchedule;
-import godmode.simulate.timed.kernel.Kernel;
+import godmode.simulate.timed.kernel.EventLoop;
 import godmode.simulate.timed.kernel.SimulatedCluster;
 import godmode.simulate.timed.network.Latency;
 import godmode.simulate.timed.network.NetworkConditions;
@@ -35,8 +35,8 @@ class SplitVotesTest {
     }
     RaftChecks checks =
         new RaftChecks(ExperimentPlan.of(options.servers()).names(), 2 * options.electionMost());
-    Kernel<RaftMessage> kernel =
-        new Kernel<>(
+    EventLoop<RaftMessage> kernel =
+        new EventLoop<>(
             new SimulatedCluster<>(
                 Collections.nCopies(options.servers(), new Raft(options)),
                 options.servers(),

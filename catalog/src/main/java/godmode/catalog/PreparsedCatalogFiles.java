@@ -1,0 +1,141 @@
+package godmode.catalog;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The catalog's files as maps, lists and strings. The build stores them in one file in the jar,
+ * which loads ten times faster than parsing the YAML at every start.
+ */
+final class PreparsedCatalogFiles {
+  private static final String NAME = "catalog.parsed";
+  private static final String TECHNOLOGIES = "technologies";
+  private static final String REPLICATION = "replication";
+  private static final String RULES = "rules";
+
+  /**
+   * Files by folder and id. Read when it is first asked for; empty unless the program runs from a
+   * jar.
+   */
+  private static final class Jar {
+    static final Map<String, Map<String, Map<String, Object>>> FILES = read();
+
+    private static Map<String, Map<String, Map<String, Object>>> read() {
+      try (InputStream in = BundledFiles.inJar(NAME)) {
+        return PreparsedCatalogFiles.read(in);
+      } catch (IOException e) {
+        throw new UncheckedIOException("the catalog cannot be read from the class path", e);
+      }
+    }
+  }
+
+  /** Reads what was written. */
+  private interface Reading<T> {
+    T from(DataInputStream in) throws IOException;
+  }
+
+  private PreparsedCatalogFiles() {}
+
+  /** Writes the file into the folder of classes that is given. */
+  public static void main(String[] args) throws IOException {
+    try (DataOutputStream out =
+        new DataOutputStream(
+            new BufferedOutputStream(Files.newOutputStream(Path.of(args[0], NAME))))) {
+      write(Map.of(TECHNOLOGIES, technologies(), REPLICATION, replication(), RULES, rules()), out);
+    }
+  }
+
+  /** Technologies by id. */
+  static Map<String, Map<String, Object>> technologies() throws IOException {
+    Map<String, Map<String, Object>> parsed = Jar.FILES.get(TECHNOLOGIES);
+    return parsed == null ? Catalog.parse(BundledFiles.technologies().all()) : parsed;
+  }
+
+  /** How products replicate, by family. */
+  static Map<String, Map<String, Object>> replication() throws IOException {
+    Map<String, Map<String, Object>> parsed = Jar.FILES.get(REPLICATION);
+    return parsed == null ? Catalog.parse(BundledFiles.replication().all()) : parsed;
+  }
+
+  /** Heads and pages of rules by name. */
+  static Map<String, Map<String, Object>> rules() throws IOException {
+    Map<String, Map<String, Object>> parsed = Jar.FILES.get(RULES);
+    return parsed == null ? DeclarativeRuleLoader.parse(BundledFiles.rules().all()) : parsed;
+  }
+
+  private static void write(Object value, DataOutputStream out) throws IOException {
+    if (value instanceof Map<?, ?> mapping) {
+      out.writeByte('{');
+      out.writeInt(mapping.size());
+      for (Map.Entry<?, ?> entry : mapping.entrySet()) {
+        out.writeUTF(String.valueOf(entry.getKey()));
+        write(entry.getValue(), out);
+      }
+    } else if (value instanceof List<?> sequence) {
+      out.writeByte('[');
+      out.writeInt(sequence.size());
+      for (Object element : sequence) {
+        write(element, out);
+      }
+    } else {
+      out.writeByte('"');
+      out.writeUTF(String.valueOf(value));
+    }
+  }
+
+  /** What {@link #main} wrote. */
+  static Map<String, Map<String, Map<String, Object>>> read(InputStream file) throws IOException {
+    try (DataInputStream in = new DataInputStream(new BufferedInputStream(file))) {
+      return in.read() < 0
+          ? Map.of()
+          : entries(
+              in,
+              folder ->
+                  entries(
+                      marked(folder), one -> entries(marked(one), PreparsedCatalogFiles::value)));
+    }
+  }
+
+  private static DataInputStream marked(DataInputStream in) throws IOException {
+    in.readByte();
+    return in;
+  }
+
+  private static Object value(DataInputStream in) throws IOException {
+    return switch (in.readByte()) {
+      case '{' -> entries(in, PreparsedCatalogFiles::value);
+      case '[' -> sequence(in);
+      default -> in.readUTF();
+    };
+  }
+
+  private static <T> Map<String, T> entries(DataInputStream in, Reading<T> value)
+      throws IOException {
+    int size = in.readInt();
+    Map<String, T> values = new LinkedHashMap<>();
+    for (int i = 0; i < size; i++) {
+      values.put(in.readUTF(), value.from(in));
+    }
+    return values;
+  }
+
+  private static List<Object> sequence(DataInputStream in) throws IOException {
+    int size = in.readInt();
+    List<Object> values = new ArrayList<>(size);
+    for (int i = 0; i < size; i++) {
+      values.add(value(in));
+    }
+    return values;
+  }
+}

@@ -1,0 +1,44 @@
+package godmode.catalog;
+
+import godmode.core.catalog.PublicChart;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/**
+ * The Helm charts that the catalog describes: one file per name, with a section per publisher.
+ * Files are loaded on demand to keep startup fast.
+ */
+final class PublicChartCatalog {
+  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,100}");
+
+  private final Map<String, List<PublicChart>> read = new ConcurrentHashMap<>();
+
+  /** The charts of that name, sorted by publisher; empty if the catalog has none. */
+  List<PublicChart> named(String name) {
+    return NAME.matcher(name).matches()
+        ? read.computeIfAbsent(name, PublicChartCatalog::read)
+        : List.of();
+  }
+
+  private static List<PublicChart> read(String name) {
+    try {
+      Optional<String> text = BundledFiles.charts().text(name);
+      return text.isEmpty() ? List.of() : read(name, text.get());
+    } catch (IOException | IllegalArgumentException e) {
+      throw new IllegalStateException("charts/" + name + ".yaml: " + e.getMessage(), e);
+    }
+  }
+
+  /** Binds the text of a file. */
+  static List<PublicChart> read(String name, String text) throws IOException {
+    return new TreeMap<>(CatalogYaml.read(text))
+        .entrySet().stream()
+            .map(part -> PublicChartParser.chart(name, part.getKey(), part.getValue()))
+            .toList();
+  }
+}

@@ -1,0 +1,106 @@
+package godmode.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import godmode.core.catalog.ChartVersion;
+import godmode.core.catalog.PublicChart;
+import godmode.core.catalog.SettingNameIndex;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** What descriptions of charts have to keep. */
+class PublicChartCatalogTest {
+  private static final Path FOLDER = Path.of("src/main/resources/charts");
+  private static final TechnologyLookup KNOWN = Catalog.load();
+
+  private static List<PublicChart> all() throws IOException {
+    List<PublicChart> all = new ArrayList<>();
+    try (var listed = Files.list(FOLDER)) {
+      for (Path file : listed.sorted().toList()) {
+        String name = String.valueOf(file.getFileName()).replaceFirst("\\.yaml$", "");
+        assertThat(KNOWN.charts(name)).as(name).isNotEmpty();
+        all.addAll(KNOWN.charts(name));
+      }
+    }
+    return all;
+  }
+
+  @Test
+  void each_runs_a_technology_of_the_catalog_and_names_what_was_read() throws IOException {
+    for (PublicChart chart : all()) {
+      String name = chart.maker() + "/" + chart.name();
+      chart.technology().ifPresent(id -> assertThat(KNOWN.byId(id)).as(name).isPresent());
+      assertThat(chart.servers().isEmpty()).as(name).isEqualTo(chart.technology().isEmpty());
+      assertThat(chart.provenance().sources()).as(name).isNotEmpty();
+      assertThat(chart.repositories()).as(name).noneMatch(address -> address.contains("://"));
+    }
+  }
+
+  /** A version of which nobody knows how many members it has says so in words. */
+  @Test
+  void the_version_that_was_read_has_a_default_for_each_number_and_switch() throws IOException {
+    Set<String> open = new TreeSet<>();
+    int numbers = 0;
+    for (PublicChart chart : all()) {
+      for (PublicChart.Servers servers : chart.servers()) {
+        if (servers.from().compareTo(chart.read()) > 0) {
+          continue;
+        }
+        List<String> asked = new ArrayList<>(servers.members());
+        servers.when().forEach(one -> asked.add(one.replaceFirst("=.*", "")));
+        for (String path : asked) {
+          numbers++;
+          boolean newest = servers.equals(chart.servers().get(0));
+          if (newest && !path.matches("\\d+") && chart.defaultAt(path, chart.read()).isEmpty()) {
+            open.add(chart.maker() + "/" + chart.name() + " " + path);
+          }
+        }
+      }
+    }
+    assertThat(numbers).isGreaterThan(100);
+    assertThat(open).containsExactly("grafana-community/loki write.replicas");
+  }
+
+  @Test
+  void settings_are_those_of_the_technology() throws IOException {
+    for (PublicChart chart : all()) {
+      for (String setting : chart.settings().values()) {
+        Technology technology = KNOWN.byId(chart.technology().orElseThrow()).orElseThrow();
+        assertThat(SettingNameIndex.of(technology).key(setting)).as(chart + setting).isPresent();
+      }
+    }
+  }
+
+  @Test
+  void defaults_belong_to_versions() {
+    PublicChart kafka = KNOWN.charts("kafka").get(0);
+
+    assertThat(kafka.defaultAt("replicaCount", ChartVersion.of("23.9.9"))).contains("1");
+    assertThat(kafka.defaultAt("replicaCount", ChartVersion.of("24"))).isEmpty();
+    assertThat(kafka.defaultAt("controller.replicaCount", ChartVersion.of("v24.0.1")))
+        .contains("3");
+    assertThat(kafka.changeVersions()).contains(ChartVersion.FIRST, ChartVersion.of("24.0.0"));
+  }
+
+  @Test
+  void names_that_no_file_has_are_charts_nobody_described() {
+    assertThat(KNOWN.charts("shop")).isEmpty();
+    assertThat(KNOWN.charts("../technologies/redis")).isEmpty();
+  }
+
+  @Test
+  void a_wrong_key_is_named() {
+    assertThatThrownBy(
+            () -> PublicChartCatalog.read("shop", "acme: {read: 1.0.0, source: x, repositry: y}"))
+        .hasMessage("'acme.repositry' is no key we know");
+  }
+}

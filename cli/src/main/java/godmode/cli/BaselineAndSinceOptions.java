@@ -1,0 +1,139 @@
+package godmode.cli;
+
+import godmode.core.evidence.Environment;
+import godmode.core.review.MergeGate;
+import godmode.core.review.Review;
+import godmode.engine.BaselineFile;
+import godmode.engine.MergeCheck;
+import godmode.engine.Phase;
+import godmode.engine.Session;
+import godmode.engine.UserError;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options that compare a review with a baseline or an earlier revision. */
+@SuppressWarnings("NullAway.Init") // picocli fills the fields
+final class BaselineAndSinceOptions {
+  @Option(
+      names = "--baseline",
+      paramLabel = "FILE",
+      description = {
+        "File with known findings, which do not fail the run (default: from .godmode/config.yaml)."
+            + " Outside CI, runs that write a design remove resolved findings from it."
+      })
+  private Optional<Path> baseline = Optional.empty();
+
+  @Option(
+      names = "--write-baseline",
+      description = {
+        "Write all current findings to the baseline (default file: .godmode/baseline.json)."
+      })
+  private boolean writeBaseline;
+
+  @Option(
+      names = "--since",
+      paramLabel = "REF",
+      description = {
+        "Compare with this Git revision: show what got worse or better, and fail only on new findings."
+      })
+  private Optional<String> since = Optional.empty();
+
+  /** Rejects conflicting options before any work is done. */
+  void check(
+      boolean automated,
+      boolean mayWrite,
+      Optional<Environment> environment,
+      boolean wholeRepository) {
+    if (!writeBaseline) {
+      return;
+    }
+    if (automated) {
+      throw new UserError(
+          "--write-baseline does not work with CI=true; write the baseline outside CI and commit"
+              + " it");
+    }
+    if (!mayWrite) {
+      throw new UserError("--write-baseline cannot be combined with --dry-run or --check");
+    }
+    if (!wholeRepository && baseline.isEmpty()) {
+      throw new UserError(
+          "--write-baseline would drop the findings of the rest of the repository; name a separate file with --baseline FILE");
+    }
+    if (environment.isPresent()) {
+      throw new UserError(
+          "--write-baseline covers all environments; remove --env " + environment.get().name());
+    }
+  }
+
+  /** The baseline that is asked for, or else the one that the configuration names, read. */
+  Optional<BaselineFile> known(Session session) throws IOException {
+    if (writeBaseline) {
+      return Optional.empty();
+    }
+    return baseline.isPresent()
+        ? Optional.of(BaselineFile.read(baseline.get()))
+        : BaselineFile.configured(session);
+  }
+
+  /** Whether an earlier revision is reviewed, too. */
+  boolean hasRevision() {
+    return since.isPresent();
+  }
+
+  /** Writes the baseline if that is asked for, then compares the review with what is known. */
+  MergeCheck compare(
+      Session session,
+      Review review,
+      Optional<BaselineFile> known,
+      ReportOptions report,
+      Progress progress,
+      PrintWriter err)
+      throws IOException {
+    Optional<BaselineFile> before = known;
+    if (writeBaseline) {
+      Path file = baseline.isPresent() ? baseline.get() : BaselineFile.place(session);
+      Review all = session.reviewForBaseline();
+      BaselineFile.write(file, all);
+      before = Optional.of(BaselineFile.read(file));
+      StandardErrorMessages.say("wrote " + findings(all.findings().size()) + " to " + file, err);
+    }
+    MergeCheck.Options options =
+        new MergeCheck.Options(report.failOn(), before, since, report.isPreview());
+    return progress.during(Phase.COMPARE, () -> MergeCheck.of(session, review, options));
+  }
+
+  /** Reports how many findings are known, and removes resolved ones from the baseline. */
+  void settle(
+      Session session,
+      MergeCheck check,
+      Optional<BaselineFile> known,
+      boolean mayWrite,
+      boolean whole,
+      PrintWriter err)
+      throws IOException {
+    MergeGate gate = check.gate();
+    int silent = gate.known(check.review().findings()).size();
+    if (silent > 0 && gate.comparison().isPresent()) {
+      StandardErrorMessages.say(
+          findings(silent)
+              + (silent == 1 ? " is" : " are")
+              + " known ("
+              + gate.comparison().get().with()
+              + ") and not counted",
+          err);
+    }
+    if (known.isPresent()) {
+      known
+          .get()
+          .shrink(session.reviewForBaseline(), mayWrite, whole)
+          .ifPresent(done -> StandardErrorMessages.say(done, err));
+    }
+  }
+
+  private static String findings(int n) {
+    return n + (n == 1 ? " finding" : " findings");
+  }
+}

@@ -1,0 +1,96 @@
+package godmode.cli;
+
+import godmode.core.review.CounterexampleFinder.Budget;
+import godmode.core.review.CounterexampleFinder.Monitor;
+import godmode.engine.UserError;
+import java.io.PrintWriter;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Where a search through all schedules gives up. */
+@SuppressWarnings("NullAway.Init") // picocli fills the fields
+final class ModelCheckLimitOptions {
+  private static final String TOO_SMALL = " is too small; use 1 or more";
+
+  @Option(
+      names = "--states",
+      paramLabel = "N",
+      defaultValue = "5000000",
+      description = "Stop after N states (default: ${DEFAULT-VALUE}).")
+  private int statesMax;
+
+  @Option(
+      names = "--memory",
+      paramLabel = "MB",
+      description = "Stop after MB megabytes of states (default: three quarters of the Java heap).")
+  private Optional<Integer> megabytesMax = Optional.empty();
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      description = "Stop after N seconds (default: no limit).")
+  private Optional<Integer> secondsMax = Optional.empty();
+
+  /**
+   * @throws UserError if a search could not even begin
+   */
+  void check() {
+    if (statesMax < 1) {
+      throw new UserError("--states " + statesMax + TOO_SMALL);
+    }
+    atLeastOne("--memory", megabytesMax);
+    atLeastOne("--seconds", secondsMax);
+  }
+
+  private static void atLeastOne(String option, Optional<Integer> given) {
+    if (given.filter(n -> n < 1).isPresent()) {
+      throw new UserError(option + " " + given.get() + TOO_SMALL);
+    }
+  }
+
+  /** What a search may take; it says now and then how far it is. */
+  Budget budget(InterruptSignal interrupt, Godmode.Surroundings around, PrintWriter err) {
+    long bytesMax =
+        megabytesMax.map(n -> (long) n << 20).orElse(Runtime.getRuntime().maxMemory() / 4 * 3);
+    return new Budget(statesMax, bytesMax, new Progress(interrupt, around, err, secondsMax));
+  }
+
+  /** Says now and then how far a search is, less and less often. */
+  private static final class Progress implements Monitor {
+    private static final long MILLIS_MIN = 2_000;
+    private static final long MILLIS_MAX = 60_000;
+
+    private final InterruptSignal interrupt;
+    private final Godmode.Surroundings around;
+    private final PrintWriter err;
+    private final long end;
+    private long last;
+    private long pause = MILLIS_MIN;
+
+    Progress(
+        InterruptSignal interrupt,
+        Godmode.Surroundings around,
+        PrintWriter err,
+        Optional<Integer> secondsMax) {
+      this.interrupt = interrupt;
+      this.around = around;
+      this.err = err;
+      this.last = around.clock().millis();
+      this.end = secondsMax.map(n -> last + 1_000L * n).orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public boolean stops(int states, int depth) {
+      long now = around.clock().millis();
+      if (now - last >= pause) {
+        last = now;
+        pause = Math.min(2 * pause, MILLIS_MAX);
+        err.println(
+            String.format(
+                Locale.ROOT, "godmode: %,d states checked, executions of %d steps", states, depth));
+      }
+      return interrupt.isHeard() || now >= end;
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package godmode.cli;
+
+import godmode.core.report.ReviewSection;
+import godmode.templates.document.DocumentRequest;
+import godmode.templates.document.OptionalDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** What is written, and where. */
+@SuppressWarnings("NullAway.Init") // picocli fills the fields
+final class OutputFileOptions {
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      defaultValue = "docs/distributed",
+      description = "Directory for documents, relative to PATH (default: ${DEFAULT-VALUE}).")
+  private String out;
+
+  @Option(
+      names = "--also-write",
+      paramLabel = "LIST",
+      split = ",",
+      description =
+          "Write further documents: decisions (one page per decision), experiments (chaos scripts"
+              + " and a health check).")
+  private List<OptionalDocument> extras = new ArrayList<>();
+
+  @Option(names = "--dry-run", description = "Write nothing.")
+  private boolean dryRun;
+
+  @Option(names = "--log", description = "Add a log entry even if nothing else is written.")
+  private boolean log;
+
+  @Option(
+      names = "--check",
+      description = "Write nothing; fail if the committed documents are out of date.")
+  private boolean check;
+
+  /** Which documents are written, and where. */
+  DocumentRequest documents(List<ReviewSection> parts) {
+    return new DocumentRequest(out, parts, Set.copyOf(extras));
+  }
+
+  boolean isDryRun() {
+    return dryRun;
+  }
+
+  /** Whether committed documents are compared and nothing is written. */
+  boolean isCheck() {
+    return check;
+  }
+
+  /** Whether the session's row is asked for even where nothing is written. */
+  boolean isLogged() {
+    return log && !check;
+  }
+
+  boolean mayWrite() {
+    return !dryRun && !check;
+  }
+}

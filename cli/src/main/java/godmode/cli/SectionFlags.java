@@ -1,0 +1,70 @@
+package godmode.cli;
+
+import godmode.core.report.ReviewSection;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** One flag for each part of a design. */
+final class SectionFlags {
+  @Option(
+      names = "--cap",
+      description = "Decide CAP, PACELC and the consistency of each operation.")
+  private boolean cap;
+
+  @Option(
+      names = "--consensus",
+      description = "Decide the consensus protocol and its configuration.")
+  private boolean consensus;
+
+  @Option(names = "--lock", description = "Design distributed locks.")
+  private boolean lock;
+
+  @Option(names = "--shard", description = "Decide whether and how to shard the data.")
+  private boolean shard;
+
+  @Option(
+      names = "--consistency",
+      description = "Design eventual consistency and conflict resolution.")
+  private boolean consistency;
+
+  @Option(names = "--leader", description = "Design leader election.")
+  private boolean leader;
+
+  @Option(
+      names = "--partition",
+      description = "Plan for before, during and after a network partition.")
+  private boolean partition;
+
+  @Option(names = "--topology", description = "Print the detected topology.")
+  private boolean topology;
+
+  @Option(
+      names = "--failures",
+      description = "Show what happens to each store when a member, a node or the network fails.")
+  private boolean failures;
+
+  @Option(names = "--validate", description = "Check the repository and its design record, for CI.")
+  private boolean validate;
+
+  List<ReviewSection> asked() {
+    List<ReviewSection> asked = new ArrayList<>();
+    add(asked, cap, ReviewSection.CAP);
+    add(asked, consensus, ReviewSection.CONSENSUS);
+    add(asked, lock, ReviewSection.LOCK);
+    add(asked, shard, ReviewSection.SHARD);
+    add(asked, consistency, ReviewSection.CONSISTENCY);
+    add(asked, leader, ReviewSection.LEADER);
+    add(asked, partition, ReviewSection.PARTITION);
+    add(asked, topology, ReviewSection.TOPOLOGY);
+    add(asked, failures, ReviewSection.FAILURES);
+    add(asked, validate, ReviewSection.VALIDATE);
+    return asked;
+  }
+
+  private static void add(List<ReviewSection> asked, boolean flag, ReviewSection part) {
+    if (flag) {
+      asked.add(part);
+    }
+  }
+}

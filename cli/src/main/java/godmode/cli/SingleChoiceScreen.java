@@ -1,0 +1,146 @@
+package godmode.cli;
+
+import godmode.core.report.ReportRequest;
+import godmode.interview.AnswerConsequences;
+import godmode.interview.AnswerSource.Progress;
+import godmode.interview.Question;
+import godmode.interview.QuestionField;
+import godmode.interview.Reply;
+import godmode.templates.text.AnswerOptionsText;
+import godmode.templates.text.QuestionText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A question that one option answers as a whole, followed by an optional reason. */
+final class SingleChoiceScreen {
+  private final Question question;
+  private final Progress progress;
+  private final Prompt prompt;
+  private final ReportRequest page;
+  private final Consumer<String> out;
+  private final List<AnswerConsequences.Option> options;
+  private boolean isLast;
+
+  SingleChoiceScreen(
+      Question question,
+      Progress progress,
+      Prompt prompt,
+      ReportRequest page,
+      Consumer<String> out) {
+    this.question = question;
+    this.progress = progress;
+    this.prompt = prompt;
+    this.page = page;
+    this.out = out;
+    this.options = question.consequences().options();
+  }
+
+  /** What the person does; empty if they want to set each value themselves. */
+  Optional<Reply> reply() {
+    int proposed = question.consequences().proposed();
+    String name = options.get(proposed).name();
+    for (int skips = 0; skips < QuestionScreen.SKIPS_MAX; ) {
+      Prompt.Input heard =
+          prompt.choose(
+              AnswerOptionsText.items(options, page),
+              proposed,
+              "",
+              QuestionText.prompt(Optional.of(name)));
+      if (heard.command().isEmpty()) {
+        int index = heard.text().isEmpty() ? proposed : index(heard.text());
+        if (index == options.size()) {
+          return Optional.empty();
+        }
+        Optional<Reply> reply =
+            index < 0
+                ? refuse("Type a number from 1 to " + (options.size() + 1) + ".")
+                : take(options.get(index), index == proposed);
+        if (reply.isPresent()) {
+          return reply;
+        }
+        continue;
+      }
+      switch (heard.command().get()) {
+        case EXPLAIN -> out.accept(QuestionText.why(question, page));
+        case BACK -> {
+          return Optional.of(Reply.BACK);
+        }
+        case ENOUGH -> {
+          return Optional.of(Reply.ENOUGH);
+        }
+        case LEAVE, NOT_KNOWN -> {
+          if (!question.gate()) {
+            return Optional.of(Reply.LEFT);
+          }
+          skips++;
+          refuse(QuestionScreen.REQUIRED);
+        }
+      }
+    }
+    return Optional.of(Reply.ENOUGH);
+  }
+
+  private int index(String text) {
+    List<String> names =
+        new ArrayList<>(options.stream().map(AnswerConsequences.Option::name).toList());
+    names.add("other");
+    if (text.matches("\\d{1,2}")) {
+      int number = Integer.parseInt(text);
+      return number <= names.size() ? number - 1 : -1;
+    }
+    return names.indexOf(text.equalsIgnoreCase("y") ? "yes" : text.toLowerCase(Locale.ROOT));
+  }
+
+  private Optional<Reply> refuse(String why) {
+    out.accept(QuestionText.remark(why, page));
+    return Optional.empty();
+  }
+
+  /** Empty if the option contradicts other answers, or the person goes back to the options. */
+  private Optional<Reply> take(AnswerConsequences.Option option, boolean isProposed) {
+    Optional<String> problem = progress.check().problem(option.values());
+    if (problem.isPresent()) {
+      return refuse(problem.get());
+    }
+    out.accept(AnswerOptionsText.taken(option, page));
+    Map<String, Reply.FieldValue> said = new LinkedHashMap<>();
+    Optional<String> path =
+        question.fields().stream()
+            .map(QuestionField::path)
+            .filter(it -> it.endsWith(".because"))
+            .findFirst();
+    while (path.isPresent()) {
+      Prompt.Input heard = prompt.line("    Why? One line, or Enter to skip > ", "");
+      if (heard.command().equals(Optional.of(Prompt.Command.BACK))) {
+        return Optional.empty();
+      }
+      if (heard.text().isEmpty()) {
+        isLast = heard.command().equals(Optional.of(Prompt.Command.ENOUGH));
+        break;
+      }
+      problem = progress.check().problem(path.get(), heard.text());
+      if (problem.isEmpty()) {
+        said.put(path.get(), new Reply.FieldValue(heard.text(), Reply.Provenance.ANSWERED, ""));
+        out.accept(prompt.marks() ? QuestionText.plain("  > " + heard.text(), page) : "");
+        break;
+      }
+      refuse(problem.get());
+    }
+    Reply.Provenance how =
+        isProposed && said.isEmpty() ? Reply.Provenance.CONFIRMED : Reply.Provenance.ANSWERED;
+    option
+        .values()
+        .forEach((field, value) -> said.put(field, new Reply.FieldValue(value, how, "")));
+    return Optional.of(new Reply.Answered(said));
+  }
+
+  /** Whether the person asked to finish after this answer. */
+  boolean isLast() {
+    return isLast;
+  }
+}

@@ -1,0 +1,119 @@
+package godmode.cli;
+
+import godmode.core.review.OpenDecision;
+import godmode.core.review.Review;
+import godmode.engine.Session;
+import godmode.engine.UserError;
+import godmode.interview.AllowedAnswers;
+import godmode.interview.QuestionField;
+import godmode.interview.Reply;
+import godmode.templates.UntrustedTextEscaper;
+import godmode.templates.text.WrappedMessage;
+import java.io.PrintWriter;
+import java.util.List;
+
+/** What standard error says beside a report. */
+final class StandardErrorMessages {
+  /** Where a setting begins, behind its flag. */
+  private static final int SETTING = 8;
+
+  private StandardErrorMessages() {}
+
+  /** One line, in which names from a repository can do nothing. */
+  static void say(String text, PrintWriter err) {
+    err.println("godmode: " + UntrustedTextEscaper.line(text));
+  }
+
+  /** Says what there is to say about the run. */
+  static void notices(Review review, PrintWriter err) {
+    review.notices().forEach(notice -> say(notice.text(), err));
+  }
+
+  /** Says what people can put right: one line, or several that each begin with our name. */
+  static void failed(UserError error, PrintWriter err) {
+    for (String line : String.valueOf(error.getMessage()).split("\ngodmode: ", -1)) {
+      say(line, err);
+    }
+  }
+
+  /** Says what was looked for and not found, and what could not be read. */
+  static ExitCode nothingFound(Session session, PrintWriter err) {
+    session
+        .analysis()
+        .topology()
+        .unread()
+        .forEach(unread -> say(unread.at() + ": " + unread.why(), err));
+    notices(session.review(), err);
+    boolean defect = session.review().notices().stream().anyMatch(notice -> notice.defect());
+    err.println(
+        "godmode: no components found: none of "
+            + session.analysis().filesRead()
+            + " files describes a service, a store or a broker; supported are Compose files,"
+            + " Kubernetes manifests, Helm charts, Terraform, build files and Spring configuration");
+    return defect ? ExitCode.DEFECT : ExitCode.NOTHING_FOUND;
+  }
+
+  /**
+   * Says how open decisions are answered without a terminal.
+   *
+   * @param gated whether they keep everything else from being designed
+   * @param shown which the report shows already
+   * @param further what no rule waits for, but recommendations do
+   * @param columns of the terminal
+   */
+  static void open(
+      List<OpenDecision> needed,
+      boolean gated,
+      List<OpenDecision> shown,
+      List<QuestionField> further,
+      int columns,
+      PrintWriter err) {
+    int open = needed.size() + further.size();
+    if (open == 0) {
+      return;
+    }
+    if (gated) {
+      err.print(
+          WrappedMessage.paragraph(
+              "godmode: no design was written: decide first how the data behaves in a network"
+                  + " partition",
+              columns));
+    }
+    List<OpenDecision> others = needed.stream().filter(one -> !isShown(one, shown)).toList();
+    err.print(
+        WrappedMessage.paragraph(
+            "godmode: "
+                + open
+                + (open == 1 ? " decision is" : " decisions are")
+                + " open; answer in a terminal, with --answers FILE, or with --set"
+                + listing(open, others.size() + further.size()),
+            columns));
+    for (OpenDecision decision : others) {
+      String setting = decision.path() + "=" + AllowedAnswers.hint(decision.attribute());
+      err.print(WrappedMessage.beside("  --set", SETTING, setting, columns));
+    }
+    for (QuestionField field : further) {
+      for (String path : field.paths()) {
+        String setting = path + "=" + AllowedAnswers.hint(field);
+        err.print(WrappedMessage.beside("  --set", SETTING, setting, columns));
+      }
+    }
+    if (!further.isEmpty()) {
+      err.print(
+          WrappedMessage.paragraph(
+              "godmode: =" + Reply.DONT_KNOW + " uses the safe value and records an open risk",
+              columns));
+    }
+  }
+
+  private static boolean isShown(OpenDecision decision, List<OpenDecision> shown) {
+    return shown.stream().anyMatch(other -> other.path().equals(decision.path()));
+  }
+
+  private static String listing(int needed, int others) {
+    if (others == 0) {
+      return ", as shown above";
+    }
+    return others == needed ? ":" : "; besides those shown above:";
+  }
+}

@@ -1,0 +1,132 @@
+package godmode.cli;
+
+import godmode.patterns.BuildFiles;
+import godmode.patterns.CodeGenerator;
+import godmode.templates.code.Flavour;
+import godmode.templates.code.Pattern;
+import godmode.templates.text.WrappedMessage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What is left to do when files were generated.
+ *
+ * @param flavour of what is code
+ * @param patterns in the order in which they were asked for
+ * @param files of all of them
+ */
+record StepsAfterGeneration(
+    GeneratedCodeFolder folder,
+    Flavour flavour,
+    List<Pattern> patterns,
+    List<CodeGenerator.SourceFile> files) {
+  private static final int COLUMNS = 80;
+
+  /** Libraries, tables, how to run it, and what must be known; a paragraph each. */
+  String told() throws IOException {
+    List<String> parts = new ArrayList<>();
+    libraries().ifPresent(parts::add);
+    paths(path -> path.endsWith(".sql"))
+        .forEach(path -> parts.add(path + " creates its table; add it to your migrations.\n"));
+    String commands = Stream.concat(tests().stream(), deployment()).collect(Collectors.joining());
+    if (!commands.isEmpty()) {
+      parts.add("Next:\n" + commands);
+    }
+    for (Pattern pattern : patterns) {
+      pattern
+          .caution()
+          .map(caution -> WrappedMessage.paragraph(pattern.name() + ": " + caution + ".", COLUMNS))
+          .ifPresent(parts::add);
+    }
+    return parts.stream().map(part -> "\n" + part).collect(Collectors.joining());
+  }
+
+  private List<Pattern> code() {
+    return patterns.stream().filter(each -> each.flavours().contains(flavour)).toList();
+  }
+
+  /** What the build file does not name; a parent or another module may have it all the same. */
+  private Optional<String> libraries() throws IOException {
+    if (!flavour.isJava() || code().isEmpty() || paths("pom.xml"::equals).findAny().isPresent()) {
+      return Optional.empty();
+    }
+    BuildFiles needed = BuildFiles.of(code(), flavour);
+    Optional<String> gradle = gradle();
+    if (gradle.isPresent()) {
+      return told(
+          needed.missingFrom(gradle.get()),
+          "dependencies of your Gradle build",
+          BuildFiles::gradle);
+    }
+    String pom = folder.text("pom.xml").orElse("");
+    return told(needed.missingFrom(pom), "<dependencies> of your pom.xml", BuildFiles::maven);
+  }
+
+  private static Optional<String> told(
+      BuildFiles lacked, String where, Function<BuildFiles, String> how) {
+    return lacked.libraries().isEmpty()
+        ? Optional.empty()
+        : Optional.of("Needed in the " + where + ":\n" + how.apply(lacked));
+  }
+
+  private Optional<String> gradle() throws IOException {
+    return folder.text("build.gradle", "build.gradle.kts");
+  }
+
+  /** The command that runs the tests that came along. */
+  private Optional<String> tests() throws IOException {
+    List<String> tests =
+        paths(path -> flavour.isTest(path.substring(path.lastIndexOf('/') + 1))).toList();
+    if (tests.isEmpty()) {
+      return Optional.empty();
+    }
+    String names =
+        tests.stream()
+            .map(path -> path.substring(path.lastIndexOf('/') + 1).replaceFirst("\\..*", ""))
+            .collect(Collectors.joining(flavour.isJava() ? "," : " "));
+    String command =
+        switch (flavour) {
+          case JAVA, SPRING -> gradle().isPresent() ? "gradle test" : "mvn test -Dtest=" + names;
+          case PYTHON -> "python3 -m unittest " + names;
+          case GO ->
+              tests.stream()
+                  .map(path -> "./" + path.substring(0, path.lastIndexOf('/')))
+                  .distinct()
+                  .collect(Collectors.joining(" ", "go test ", ""));
+          case DEPLOYMENT -> throw new IllegalStateException("it has no tests");
+        };
+    return Optional.of("  " + in() + command + "\n");
+  }
+
+  private String in() {
+    String path = folder.root().toString();
+    return path.isEmpty() ? "" : "cd " + path + " && ";
+  }
+
+  private Stream<String> deployment() {
+    return patterns.stream()
+        .filter(each -> each.flavours().contains(Flavour.DEPLOYMENT))
+        .map(
+            pattern -> {
+              List<String> its = pattern.in(Flavour.DEPLOYMENT).files();
+              String directory = folder.root().resolve("deploy/" + pattern.name()).toString();
+              String command =
+                  its.contains("experiment.sh")
+                      ? "head -n 9 " + directory + "/experiment.sh  # how to run it"
+                      : its.contains("compose.yaml")
+                          ? "docker compose -f " + directory + "/compose.yaml up -d --wait"
+                          : "kubectl apply -f " + directory;
+              return "  " + command + "\n";
+            });
+  }
+
+  private Stream<String> paths(Predicate<String> wanted) {
+    return files.stream().map(CodeGenerator.SourceFile::path).filter(wanted);
+  }
+}

@@ -1,0 +1,48 @@
+package godmode.cli.serve;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+
+/** A page to try requests on; one file without anything from elsewhere. */
+final class ApiPlaygroundPage {
+  static final String TEXT = read();
+
+  /** Only the script and the style of this page run, and it talks to this server only. */
+  static final String POLICY =
+      "default-src 'none'; connect-src 'self'; base-uri 'none'; form-action 'none';"
+          + " frame-ancestors 'none'; script-src '"
+          + hash("script")
+          + "'; style-src '"
+          + hash("style")
+          + "'";
+
+  private ApiPlaygroundPage() {}
+
+  private static String read() {
+    try (InputStream in = ApiPlaygroundPage.class.getResourceAsStream("trial.html")) {
+      if (in == null) {
+        throw new IllegalStateException("trial.html is missing");
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private static String hash(String element) {
+    int from = TEXT.indexOf("<" + element + ">") + element.length() + 2;
+    String text = TEXT.substring(from, TEXT.indexOf("</" + element + ">"));
+    try {
+      byte[] hash =
+          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+      return "sha256-" + Base64.getEncoder().encodeToString(hash);
+    } catch (NoSuchAlgorithmException missing) {
+      throw new IllegalStateException(missing);
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package godmode.code.hazards;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.code.syntax.AstNode;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Classifies the names in retry loops, using {@code retries.yaml}. */
+final class RetryNameClassifier {
+  private static final LibraryNames WORDS = LibraryNames.of("retries.yaml");
+
+  private RetryNameClassifier() {}
+
+  /** Whether a call sleeps or waits. */
+  static boolean isPause(AstNode piece) {
+    return speaksOfPause(piece) && !WORDS.matches("accessors", piece.text());
+  }
+
+  static boolean speaksOfPause(AstNode piece) {
+    return piece.is(AstNode.Kind.CALL) && WORDS.hasWord("pauses", piece.text());
+  }
+
+  /** Whether a node is a call that never returns. */
+  static boolean isEnd(AstNode piece) {
+    return piece.calls(WORDS.all("ends"));
+  }
+
+  /** Whether a name refers to the number or duration of attempts. */
+  static boolean isLimit(String name) {
+    return WORDS.hasWord("limits", name);
+  }
+
+  /** Whether a call gives the next of several. */
+  static boolean isNext(AstNode piece) {
+    return piece.is(AstNode.Kind.CALL) && WORDS.hasWord("others", piece.text());
+  }
+
+  /** Whether an exception signals a fault, as opposed to some other condition. */
+  static boolean isFault(String type) {
+    String name = type.substring(type.lastIndexOf('.') + 1);
+    return !WORDS.has("harmless", name)
+        && !WORDS.hasWord("conflicts", name)
+        && (name.endsWith("Exception") || name.endsWith("Error") || name.equals("Throwable"));
+  }
+
+  /** A caller that catches a timeout has already waited. */
+  static boolean catchesOnlyTimeouts(AstNode attempt) {
+    return caught(attempt)
+        .filter(RetryNameClassifier::isFault)
+        .allMatch(type -> WORDS.hasWord("timeouts", type));
+  }
+
+  /** Whether a try block catches connection failures. */
+  static boolean catchesOutages(AstNode attempt) {
+    return caught(attempt).anyMatch(type -> WORDS.has("outages", type));
+  }
+
+  private static Stream<String> caught(AstNode attempt) {
+    return attempt.parts(AstNode.Kind.CATCH).stream()
+        .flatMap(handler -> Stream.of(handler.type().split("\\|", -1)));
+  }
+
+  /** Whether a call runs a task on another thread without a delay. */
+  static boolean runsAtOnce(AstNode call) {
+    return WORDS.has("at-once", call.text());
+  }
+
+  static boolean isTold(AstNode call) {
+    return WORDS.has("tells", call.text())
+        || WORDS.hasWord(
+            "tells", call.receiver().root(AstNode.Kind.CALL, AstNode.Kind.FIELD).text());
+  }
+
+  /** A call with its own opaque logic may be counting attempts. */
+  static boolean mayLimit(AstNode piece) {
+    return piece.is(AstNode.Kind.CALL) && !WORDS.hasWord("lives", piece.text());
+  }
+
+  static boolean isOfPeople(AstNode loop) {
+    return loop.any(
+        piece ->
+            WORDS.has("people", piece.text())
+                || (piece.is(AstNode.Kind.NEW) && WORDS.has("people", piece.type())));
+  }
+
+  /** Whether a condition holds for the lifetime of a process or thread. */
+  static boolean isOfLife(AstNode condition) {
+    return condition.is(AstNode.Kind.LITERAL)
+        || condition.any(piece -> WORDS.hasWord("lives", piece.text()));
+  }
+
+  /** Whether an object may end its own work by a call: {@code stop()}. */
+  static boolean stops(AstNode call) {
+    return call.isOwnCall() && WORDS.hasWord("lives", call.text());
+  }
+
+  /** Whether a call does real work, as opposed to logging or waiting. */
+  static boolean isWork(AstNode piece, Predicate<AstNode> pauses) {
+    return piece.is(AstNode.Kind.CALL) && !pauses.test(piece) && !isTold(piece);
+  }
+}

@@ -1,0 +1,49 @@
+package godmode.code.program;
+
+import godmode.core.evidence.SourceFile;
+
+/**
+ * The result of scanning a source for keywords before parsing.
+ *
+ * @param folder of its module
+ * @param bound whether it mentions types that are bound to configuration
+ * @param connects whether it may connect to something
+ * @param isTelling whether it is worth parsing in its own right
+ */
+record KeywordScanResult(
+    SourceFile file, String folder, boolean bound, boolean connects, boolean isTelling) {
+
+  /** In characters. Larger files are generated, and parsing one would cost more than all others. */
+  private static final int LENGTH_MAX = 400_000;
+
+  private static final String SUFFIX = ".java";
+
+  static KeywordScanResult of(SourceFile file, String folder) {
+    String text = file.text().orElse("");
+    boolean written = text.length() <= LENGTH_MAX;
+    boolean connects = written && ParsePrefilter.CONNECTING.isIn(text);
+    return new KeywordScanResult(
+        file,
+        folder,
+        written && ConfigurationPropertyTypes.ANNOTATIONS.stream().anyMatch(text::contains),
+        connects,
+        connects || (written && (ParsePrefilter.TRACED.isIn(text) || mayRetry(text))));
+  }
+
+  /** Whether the text may contain a retry loop. */
+  private static boolean mayRetry(String text) {
+    return text.contains("catch") && ParsePrefilter.RETRIED.isIn(text);
+  }
+
+  /** The text of the file; empty if it is too long to be parsed. */
+  String text() {
+    String text = file.text().orElse("");
+    return text.length() <= LENGTH_MAX ? text : "";
+  }
+
+  /** The type that the file is named after. */
+  String type() {
+    String name = file.name();
+    return name.substring(0, name.length() - SUFFIX.length());
+  }
+}

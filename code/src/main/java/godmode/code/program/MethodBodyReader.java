@@ -1,0 +1,179 @@
+package godmode.code.program;
+
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.Declaration;
+import godmode.core.fact.SourceLocation;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Resolves the strings in a file's method bodies, and records the calls if the file may open
+ * connections.
+ */
+final class MethodBodyReader {
+  private static final Set<String> MEASURES =
+      Set.of("ofMillis", "ofSeconds", "ofMinutes", "ofHours", "acquire");
+
+  /** Methods that declare a RabbitMQ queue and take its name as the first argument. */
+  private static final Set<String> NAMING = Set.of("durable", "nonDurable", "queueDeclare");
+
+  /** The values of arguments that are durations, parts of one, or queue names, by location. */
+  final Map<SourceLocation, StringValue> values = new HashMap<>();
+
+  /** The calls, in the order of the file. */
+  final List<Invocation> invocations = new ArrayList<>();
+
+  /** Variable initializers that look like addresses. */
+  final List<StringValue> addresses = new ArrayList<>();
+
+  /** The types of variables. */
+  final Set<String> types = new TreeSet<>();
+
+  private final StringEvaluator texts;
+  private final boolean connects;
+
+  MethodBodyReader(StringEvaluator texts, boolean connects) {
+    this.texts = texts;
+    this.connects = connects;
+  }
+
+  /** Records the type of a variable, and its initializer if that is an address. */
+  void variable(Declaration variable, NameBindings names) {
+    if (connects) {
+      types.add(JavaNames.outermost(variable.type()));
+      Optional.of(text(variable.body(), names))
+          .filter(value -> value.text().contains("://"))
+          .ifPresent(addresses::add);
+    }
+  }
+
+  /** Reads a method body or field initializer. */
+  AstNode read(AstNode written, NameBindings names) {
+    return new Body(names).read(written);
+  }
+
+  private StringValue text(AstNode expression, NameBindings names) {
+    return new StringValue(texts.of(expression, names), expression.at());
+  }
+
+  /** One body, read from its beginning to its end. */
+  private final class Body {
+    private NameBindings names;
+
+    Body(NameBindings names) {
+      this.names = names;
+    }
+
+    AstNode read(AstNode code) {
+      if (code.is(AstNode.Kind.CALL, AstNode.Kind.NEW)) {
+        note(code);
+      }
+      return switch (code.kind()) {
+        case BINARY -> sum(code);
+        case LAMBDA, METHOD -> function(code);
+        case LOCAL -> local(code);
+        default -> inside(code);
+      };
+    }
+
+    private AstNode inside(AstNode code) {
+      if (code.parts().isEmpty()) {
+        return code;
+      }
+      List<AstNode> parts = new ArrayList<>(code.parts().size());
+      code.parts().forEach(part -> parts.add(read(part)));
+      return parts.equals(code.parts())
+          ? code
+          : new AstNode(code.kind(), code.text(), code.type(), parts, code.at());
+    }
+
+    private AstNode local(AstNode local) {
+      AstNode value = local.parts().isEmpty() ? AstNode.none(local.at()) : local.last();
+      Declaration variable = NameBindings.local(local.text(), local.type(), value);
+      variable(variable, names);
+      AstNode read = inside(local);
+      names = names.with(variable);
+      return read;
+    }
+
+    /** Variables declared in a lambda go out of scope after it. */
+    private AstNode function(AstNode function) {
+      NameBindings around = names;
+      String parameters = function.is(AstNode.Kind.LAMBDA) ? function.text() : function.type();
+      for (String name : parameters.split(",", -1)) {
+        names = names.with(NameBindings.local(name, "", AstNode.none(function.at())));
+      }
+      AstNode read = inside(function);
+      names = around;
+      return read;
+    }
+
+    private void note(AstNode call) {
+      if (connects) {
+        List<StringValue> given =
+            call.arguments().stream()
+                .filter(part -> !part.is(AstNode.Kind.METHOD))
+                .map(part -> text(part, names))
+                .toList();
+        String method = call.is(AstNode.Kind.NEW) ? "new" : call.text();
+        invocations.add(
+            new Invocation(receiver(call.root(AstNode.Kind.CALL)), method, given, call.at()));
+      }
+      if (isMeasured(call.text())) {
+        for (AstNode given : call.arguments()) {
+          texts
+              .measure(given, names)
+              .ifPresent(text -> values.put(given.at(), new StringValue(text, given.at())));
+        }
+      } else if (call.calls(NAMING) || (call.is(AstNode.Kind.NEW) && call.type().equals("Queue"))) {
+        call.argument(0).ifPresent(name -> values.put(name.at(), text(name, names)));
+      }
+    }
+
+    /** The type of the root of a call chain. */
+    private String receiver(AstNode root) {
+      boolean isType = root.is(AstNode.Kind.NAME) && Character.isUpperCase(root.text().charAt(0));
+      return root.is(AstNode.Kind.NEW)
+          ? JavaNames.outermost(root.type())
+          : names
+              .find(root)
+              .map(found -> JavaNames.outermost(found.variable().type()))
+              .orElse(isType ? root.text() : "");
+    }
+
+    /** Merges a string concatenation into one node whose parts are the non-literal operands. */
+    private AstNode sum(AstNode expression) {
+      ArrayDeque<AstNode> operands = new ArrayDeque<>();
+      AstNode at = expression;
+      for (; at.is(AstNode.Kind.BINARY); at = at.part(0)) {
+        operands.addFirst(at.last());
+      }
+      operands.addFirst(at);
+      if (operands.stream().anyMatch(operand -> operand.is(AstNode.Kind.TEXT))) {
+        StringValue text = text(expression, names);
+        if (text.isKnown()) {
+          operands.removeIf(operand -> operand.is(AstNode.Kind.TEXT, AstNode.Kind.LITERAL));
+          List<AstNode> parts = operands.stream().map(this::read).toList();
+          return new AstNode(AstNode.Kind.TEXT, text.text(), "", parts, text.at());
+        }
+      }
+      return inside(expression);
+    }
+  }
+
+  /** Whether a method takes a duration or part of one. */
+  private static boolean isMeasured(String method) {
+    String name = method.toLowerCase(Locale.ROOT);
+    return name.contains("lock")
+        || name.contains("timeout")
+        || name.contains("absent")
+        || MEASURES.contains(method);
+  }
+}

@@ -1,0 +1,118 @@
+package godmode.code.syntax;
+
+import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.expr.FieldAccessExpr;
+import com.github.javaparser.ast.type.ClassOrInterfaceType;
+import com.github.javaparser.ast.type.Type;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Normalizes type names such as {@code Optional<Order>} by dropping package prefixes as if the
+ * types were imported. A name that is ambiguous within its file keeps its package.
+ */
+final class TypeNameSimplifier {
+  /** A literal, or the first name of a chain with the dot behind it. */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "\"{3}(?s:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+\"{3}|\"(?:[^\"\\\\]++|\\\\.)*+\"|'\\\\?.'"
+              + "|(?<![\\w$.])[\\w$]++\\.?");
+
+  private static final Pattern QUALIFIED =
+      Pattern.compile("(([a-z][\\w$]*)(?:\\.[a-z][\\w$]*)*+)\\.([A-Z][\\w$]*)");
+
+  private final Map<String, String> meant = new TreeMap<>();
+
+  /** The tokens of the file; most files never need them. */
+  private final Set<String> tokens = new HashSet<>();
+
+  private final CommentStrippedSource source;
+  private final String packageName;
+  private final List<JavaFile.Import> imports;
+
+  TypeNameSimplifier(
+      CommentStrippedSource source, String packageName, List<JavaFile.Import> imports) {
+    this.source = source;
+    this.packageName = packageName;
+    this.imports = imports;
+  }
+
+  /** The full names that were met, by simple name. */
+  Map<String, String> all() {
+    return meant;
+  }
+
+  /** Records a qualified type name; false if it is not one, or must keep its package. */
+  boolean shorten(String name) {
+    Matcher full = QUALIFIED.matcher(name);
+    if (!full.matches() || has(full.group(2))) {
+      return false; // a name that also occurs alone is a variable, not a package
+    }
+    String simple = full.group(3);
+    return name.equals(
+        meant.computeIfAbsent(simple, unused -> means(full.group(1), simple) ? name : null));
+  }
+
+  /** Whether the simple name is unused in the file, or refers to the type of this package. */
+  private boolean means(String own, String simple) {
+    for (JavaFile.Import one : imports) {
+      if (!one.isStatic() && !one.isAsterisk() && one.simple().equals(simple)) {
+        return one.name().equals(own + "." + simple);
+      }
+    }
+    return !(has(simple) || has(simple + "."))
+        || packageName.equals(own)
+        || imports.contains(new JavaFile.Import(own, false, true));
+  }
+
+  private boolean has(String token) {
+    if (tokens.isEmpty()) {
+      TOKEN.matcher(source.text()).results().forEach(found -> tokens.add(found.group()));
+    }
+    return tokens.contains(token);
+  }
+
+  /** Whether a field access is really a qualified type name. */
+  boolean isType(FieldAccessExpr access) {
+    return Character.isUpperCase(access.getNameAsString().charAt(0)) && shorten(dotted(access));
+  }
+
+  private static String dotted(Expression name) {
+    if (name instanceof FieldAccessExpr access) {
+      return dotted(access.getScope()) + "." + access.getNameAsString();
+    }
+    return name.isNameExpr() ? name.asNameExpr().getNameAsString() : "";
+  }
+
+  /** A type as it is written; empty if it is left out. */
+  String of(Type type) {
+    if (type instanceof ClassOrInterfaceType named) {
+      String name = named.getNameAsString();
+      boolean isBare = named.getScope().isEmpty() || shorten(named.getNameWithScope());
+      return (isBare ? "" : of(named.getScope().get()) + ".")
+          + name
+          + named
+              .getTypeArguments()
+              .filter(arguments -> !arguments.isEmpty())
+              .map(arguments -> "<" + all(arguments, ",") + ">")
+              .orElse("");
+    }
+    if (type.isArrayType()) {
+      return of(type.asArrayType().getComponentType()) + "[]";
+    }
+    if (type.isWildcardType()) {
+      return type.asWildcardType().getExtendedType().map(this::of).orElse("?");
+    }
+    return type.isUnionType() ? all(type.asUnionType().getElements(), "|") : type.asString();
+  }
+
+  private String all(List<? extends Type> types, String between) {
+    return types.stream().map(this::of).collect(Collectors.joining(between));
+  }
+}

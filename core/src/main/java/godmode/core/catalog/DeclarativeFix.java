@@ -1,0 +1,47 @@
+package godmode.core.catalog;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The fix of a rule that is data. Texts are sentences, and may name values in braces.
+ *
+ * @param values literal values to set, by key of the setting or by name of the fact
+ * @param edits further values to set, which the action describes in its own words
+ * @param action what to do besides setting the values; may be empty
+ * @param steps what a running system needs, in order
+ * @param alternatives other ways out, each starting with "Or"
+ */
+public record DeclarativeFix(
+    Map<String, String> values,
+    Map<String, String> edits,
+    String action,
+    Safety safety,
+    List<String> steps,
+    List<String> alternatives) {
+
+  /** Whether the fix can be deployed to a running system as it is. */
+  public enum Safety {
+    SAFE,
+    NEEDS_STEPS,
+    NEEDS_DECISION
+  }
+
+  public DeclarativeFix {
+    values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    edits = Collections.unmodifiableMap(new LinkedHashMap<>(edits));
+    steps = List.copyOf(steps);
+    alternatives = List.copyOf(alternatives);
+    if (values.isEmpty() && action.isEmpty()) {
+      throw new IllegalArgumentException("'fix' or 'remedy' is missing");
+    }
+    if (safety == Safety.NEEDS_STEPS && steps.isEmpty()) {
+      throw new IllegalArgumentException("'safety' is needs-steps, but 'steps' is missing");
+    }
+    if (safety == Safety.SAFE && !steps.isEmpty()) {
+      throw new IllegalArgumentException("a fix with 'steps' is not safe");
+    }
+  }
+}

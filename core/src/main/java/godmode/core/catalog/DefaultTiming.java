@@ -1,8 +1,0 @@
-package godmode.core.catalog;
-
-/**
- * A default duration, or a relation between durations.
- *
- * @param key ends in {@code -ms} or {@code -s} when the value is a bare number
- */
-public record DefaultTiming(String key, String value, Provenance provenance) {}

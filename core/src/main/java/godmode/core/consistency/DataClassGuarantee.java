@@ -1,0 +1,98 @@
+package godmode.core.consistency;
+
+import godmode.core.design.Pacelc;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What one class of data guarantees: its stores, the decisions about it, and what follows from
+ * both.
+ *
+ * @param data name of the class
+ * @param stores with their replicas; empty if the repository has none of them
+ * @param reads {@code latest}, {@code stale-at-most 5s} or {@code any}; empty while undecided
+ * @param partition {@code refuse}, {@code serve} or {@code single-copy}; empty while undecided
+ * @param otherwise {@code latency} or {@code consistency}; empty while undecided
+ * @param conflicts how conflicting writes are resolved; empty while undecided
+ */
+public record DataClassGuarantee(
+    String data,
+    List<StoreReplicationSummary> stores,
+    String reads,
+    String partition,
+    String otherwise,
+    String conflicts) {
+
+  public DataClassGuarantee {
+    stores = List.copyOf(stores);
+  }
+
+  /** Whether no partition can separate replicas: there is only one, so CAP asks for no choice. */
+  public boolean isSingle() {
+    return stores.isEmpty()
+        ? partition.equals("single-copy")
+        : stores.stream().noneMatch(StoreReplicationSummary::canBeSeparated)
+            || partition.equals("single-copy");
+  }
+
+  /** {@code CP} or {@code AP}; empty while undecided, and where there is only one replica. */
+  public Optional<String> cap() {
+    if (isSingle()) {
+      return Optional.empty();
+    }
+    return switch (partition) {
+      case "refuse" -> Optional.of("CP");
+      case "serve" -> Optional.of("AP");
+      default -> Optional.empty();
+    };
+  }
+
+  /** The PACELC class; empty while undecided, and where there is only one replica. */
+  public Optional<Pacelc> pacelc() {
+    return cap()
+        .filter(side -> !normally().isEmpty())
+        .map(side -> Pacelc.of(side.equals("CP"), normally().equals("consistency")));
+  }
+
+  /**
+   * What has priority in normal operation, {@code latency} or {@code consistency}. Reads that
+   * always return the latest write put consistency first, however writes are replicated.
+   */
+  public String normally() {
+    return reads.equals("latest") ? "consistency" : otherwise;
+  }
+
+  /** Whether all CAP decisions have been made. */
+  public boolean isDecided() {
+    return isSingle() || (!reads.isEmpty() && !partition.isEmpty());
+  }
+
+  /** The same for one of its stores. */
+  public DataClassGuarantee of(String store) {
+    return new DataClassGuarantee(
+        data,
+        stores.stream().filter(it -> it.store().equals(store)).toList(),
+        reads,
+        partition,
+        otherwise,
+        conflicts);
+  }
+
+  /** Why the decisions about reads and partitions exclude each other, if they do. */
+  public Optional<ConflictingAnswers> contradiction() {
+    return new ContradictoryDecisionFinder(this).decisions();
+  }
+
+  /** The stores by name: {@code orders-db, kafka}. */
+  public String names() {
+    return stores.isEmpty()
+        ? data
+        : stores.stream().map(StoreReplicationSummary::store).collect(Collectors.joining(", "));
+  }
+
+  /** The first store whose replicas a partition can separate. */
+  Optional<StoreReplicationSummary> separable() {
+    return stores.stream().filter(StoreReplicationSummary::canBeSeparated).findFirst();
+  }
+}

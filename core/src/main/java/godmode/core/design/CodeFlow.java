@@ -1,0 +1,25 @@
+package godmode.core.design;
+
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
+import godmode.core.fact.Facts;
+import java.util.List;
+
+/**
+ * A path through the code, from its trigger to its effects.
+ *
+ * @param owner the component that runs it; empty if none does
+ * @param steps in the order in which they run
+ */
+public record CodeFlow(
+    String id, CodeFlowKind kind, String owner, List<CodeFlowStep> steps, Facts facts)
+    implements RuleSubject {
+  public CodeFlow {
+    steps = List.copyOf(steps);
+  }
+
+  @Override
+  public String component() {
+    return owner;
+  }
+}

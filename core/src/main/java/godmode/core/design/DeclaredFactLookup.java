@@ -1,0 +1,150 @@
+package godmode.core.design;
+
+import godmode.core.evidence.MutualExclusionKind;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.Facts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Looks up in the declarations what each attribute of each subject is said to be. */
+final class DeclaredFactLookup {
+  /** Lists of entries, of which the number is the fact. */
+  private static final List<Attribute<Integer>> COUNTED =
+      List.of(Attributes.OPERATIONS, Attributes.EXPERIMENTS, Attributes.ZONES);
+
+  private final DeclaredValues declarations;
+
+  DeclaredFactLookup(DeclaredValues declarations) {
+    this.declarations = declarations;
+  }
+
+  /** The class of data that names a store. */
+  Optional<String> dataClassOf(String store) {
+    return declarations.keys("data").stream()
+        .filter(
+            name -> declarations.list(DesignRecordKey.of("data.*.stores", name)).contains(store))
+        .findFirst();
+  }
+
+  /**
+   * What is declared of a store.
+   *
+   * @param id of the component
+   * @param store what the record calls it
+   */
+  Facts ofStore(String id, String store, String dataClass) {
+    Facts.Collector facts = Facts.about(id);
+    for (Attribute<?> attribute : Attributes.all()) {
+      if (attribute.record().startsWith("data.*.")) {
+        add(facts, attribute, DesignRecordKey.of(attribute.record(), dataClass));
+      } else if (attribute.record().startsWith("stores.*.")) {
+        add(facts, attribute, DesignRecordKey.of(attribute.record(), store));
+      }
+    }
+    return facts.facts();
+  }
+
+  Facts ofGuard(MutualExclusionKind kind, String guard) {
+    Facts.Collector facts = Facts.about(guard);
+    for (Attribute<?> attribute : Attributes.all()) {
+      if (attribute.record().startsWith("guard.*.")) {
+        String rest = attribute.record().substring("guard.*.".length());
+        add(facts, attribute, kind.section() + "." + DesignRecordKey.key(guard) + "." + rest);
+      }
+    }
+    return facts.facts();
+  }
+
+  /** The locks, leaders and schedules that the record names. */
+  List<MutualExclusionGuard> guards() {
+    List<MutualExclusionGuard> guards = new ArrayList<>();
+    for (MutualExclusionKind kind : MutualExclusionKind.values()) {
+      for (String name : declarations.keys(kind.section())) {
+        guards.add(new MutualExclusionGuard(name, kind, "", Optional.empty(), ofGuard(kind, name)));
+      }
+    }
+    return guards;
+  }
+
+  /** The operations that the record names. */
+  List<BusinessOperation> operations() {
+    List<BusinessOperation> operations = new ArrayList<>();
+    for (String name : declarations.keys("operations")) {
+      Facts.Collector facts = Facts.about(name);
+      add(facts, Attributes.CONSISTENCY, DesignRecordKey.of("operations.*.consistency", name));
+      String duplicates = DesignRecordKey.of(Attributes.DUPLICATES.record(), name);
+      if (DecisionOrigin.of(declarations, duplicates) == DecisionOrigin.ASSUMED) {
+        facts.unknown(Attributes.DUPLICATES, "nobody knew what a retry does");
+      } else {
+        add(facts, Attributes.DUPLICATES, duplicates);
+      }
+      String dataClass =
+          declarations.text(DesignRecordKey.of("operations.*.data", name)).orElse("");
+      operations.add(new BusinessOperation(name, dataClass, facts.facts()));
+    }
+    return operations;
+  }
+
+  Facts ofSystem(String system) {
+    Facts.Collector facts = Facts.about(system);
+    for (Attribute<?> attribute : Attributes.all()) {
+      String path = attribute.record();
+      if (!path.isEmpty() && path.indexOf('*') < 0 && !COUNTED.contains(attribute)) {
+        add(facts, attribute, path);
+      }
+    }
+    COUNTED.forEach(attribute -> count(facts, attribute));
+    return facts.facts();
+  }
+
+  private void count(Facts.Collector facts, Attribute<Integer> attribute) {
+    List<String> keys = declarations.keys(attribute.record());
+    if (keys.isEmpty()) {
+      declarations.at(attribute.record()).ifPresent(none -> facts.add(attribute, 0, none.origin()));
+    }
+    declarations.all().entrySet().stream()
+        .filter(entry -> entry.getKey().startsWith(attribute.record() + "."))
+        .findFirst()
+        .ifPresent(first -> facts.add(attribute, keys.size(), first.getValue().origin()));
+  }
+
+  private <T> void add(Facts.Collector facts, Attribute<T> attribute, String path) {
+    declarations
+        .at(path)
+        .ifPresent(
+            said ->
+                parse(attribute.type(), said.text())
+                    .or(() -> attribute.constant(said.text()))
+                    .ifPresentOrElse(
+                        value -> facts.add(attribute, value, said.origin()),
+                        () -> facts.unknown(attribute, unreadable(said.text(), said.origin()))));
+  }
+
+  private static String unreadable(String text, FactOrigin origin) {
+    return "'"
+        + text
+        + "'"
+        + origin.place().map(at -> " at " + at).orElse("")
+        + " is no value for it";
+  }
+
+  private static <T> Optional<T> parse(Class<T> type, String text) {
+    if (type == String.class) {
+      return Optional.of(type.cast(text));
+    }
+    if (type == Integer.class && text.matches("\\d{1,9}")) {
+      return Optional.of(type.cast(Integer.valueOf(text)));
+    }
+    if (type == Boolean.class && (text.equals("true") || text.equals("false"))) {
+      return Optional.of(type.cast(Boolean.valueOf(text)));
+    }
+    if (type == Duration.class) {
+      return QuantityWithUnitParser.duration(text).map(type::cast);
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,52 @@
+package godmode.core.design;
+
+import java.util.AbstractList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Indexes the links of a design by source and target, and finds the synchronous calls among them.
+ */
+final class DependencyLinkIndex extends AbstractList<DependencyLink> {
+  private final List<DependencyLink> links;
+  private final Map<String, List<DependencyLink>> bySource;
+  private final Map<String, List<DependencyLink>> byTarget;
+  private final Map<Boolean, CallGraph> graphs = new HashMap<>();
+
+  DependencyLinkIndex(Collection<DependencyLink> links) {
+    this.links = List.copyOf(links);
+    this.bySource = by(DependencyLink::source);
+    this.byTarget = by(DependencyLink::target);
+  }
+
+  private Map<String, List<DependencyLink>> by(Function<DependencyLink, String> end) {
+    return links.stream().collect(Collectors.groupingBy(end, Collectors.toUnmodifiableList()));
+  }
+
+  @Override
+  public DependencyLink get(int index) {
+    return links.get(index);
+  }
+
+  @Override
+  public int size() {
+    return links.size();
+  }
+
+  List<DependencyLink> from(String source) {
+    return bySource.getOrDefault(source, List.of());
+  }
+
+  List<DependencyLink> to(String target) {
+    return byTarget.getOrDefault(target, List.of());
+  }
+
+  /** The call graph, computed once. */
+  synchronized CallGraph calls(boolean seen, Function<Boolean, CallGraph> made) {
+    return graphs.computeIfAbsent(seen, made);
+  }
+}

@@ -1,0 +1,30 @@
+package godmode.core.design;
+
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Fact;
+import godmode.core.fact.Facts;
+
+/** Something that a rule can evaluate. Each rule evaluates one subject of one kind at a time. */
+public sealed interface RuleSubject
+    permits MessageChannel,
+        Cluster,
+        Design,
+        CodeFlow,
+        MutualExclusionGuard,
+        DependencyLink,
+        BusinessOperation,
+        Service {
+  /** Its name in reports; unique among the subjects of its kind. */
+  String id();
+
+  /** The component a finding about it belongs to. */
+  String component();
+
+  /** Everything known about it. */
+  Facts facts();
+
+  /** What is known about one attribute. */
+  default <T> Fact<T> fact(Attribute<T> attribute) {
+    return facts().get(attribute);
+  }
+}

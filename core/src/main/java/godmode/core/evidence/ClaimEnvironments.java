@@ -1,0 +1,43 @@
+package godmode.core.evidence;
+
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * Determines the environments in which a runtime claim holds.
+ *
+ * <p>A claim holds in its own environment. Application settings without a profile, or for a profile
+ * that no file deploys, hold wherever all the components that they mention run. Development and
+ * test profiles never apply to other environments.
+ */
+final class ClaimEnvironments {
+  private ClaimEnvironments() {}
+
+  /** Whether it comes from application settings without a specific environment. */
+  static boolean isGeneral(Evidence evidence) {
+    return evidence.source().platform() == SourceFileKind.APPLICATION
+        && evidence.source().environment().equals(Environment.DEFAULT);
+  }
+
+  /**
+   * The environments of a claim.
+   *
+   * @param common the environments in which all its components run
+   */
+  static NavigableSet<Environment> of(Evidence evidence, NavigableSet<Environment> common) {
+    Environment own = evidence.source().environment();
+    boolean spreads =
+        isGeneral(evidence)
+            || (evidence.source().platform() == SourceFileKind.APPLICATION
+                && !common.contains(own)
+                && !own.isForDevelopment());
+    NavigableSet<Environment> found = new TreeSet<>();
+    if (spreads) {
+      found.addAll(common);
+    }
+    if (common.contains(own) || found.isEmpty()) {
+      found.add(own);
+    }
+    return found;
+  }
+}

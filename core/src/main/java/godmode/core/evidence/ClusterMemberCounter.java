@@ -1,0 +1,117 @@
+package godmode.core.evidence;
+
+import godmode.core.fact.Attributes;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Counts the members of a cluster whose parts are deployed separately.
+ *
+ * <p>Parts from different files of one kind are summed only if no part appears in two of the files;
+ * otherwise the files are alternatives. Another deployment of the whole cluster is always an
+ * alternative.
+ */
+final class ClusterMemberCounter {
+  private ClusterMemberCounter() {}
+
+  /** The statements of the parts, with one number of members for the whole. */
+  static FactCollector of(ComponentDraft cluster, FactCollector ofParts) {
+    FactCollector statements = ofParts.without(Attributes.MEMBERS);
+    for (Environment environment : cluster.environments()) {
+      for (SourceFileKind platform : SourceFileKind.values()) {
+        count(cluster, environment, platform, statements);
+      }
+    }
+    return statements;
+  }
+
+  private static void count(
+      ComponentDraft cluster,
+      Environment environment,
+      SourceFileKind platform,
+      FactCollector statements) {
+    List<ComponentDraft> members = cluster.members();
+    NavigableMap<String, List<ComponentDraft>> deployedBy = new TreeMap<>();
+    List<List<String>> deployments = new ArrayList<>();
+    for (ComponentDraft part : cluster.parts()) {
+      deployments(part, environment, platform).stream()
+          .map(evidence -> evidence.source().unit())
+          .distinct()
+          .forEach(
+              unit -> {
+                if (members.contains(part)) {
+                  deployedBy.computeIfAbsent(unit, unused -> new ArrayList<>()).add(part);
+                } else {
+                  deployments.add(List.of(unit));
+                }
+              });
+    }
+    long parts = deployedBy.values().stream().flatMap(List::stream).distinct().count();
+    boolean pieces = deployedBy.values().stream().mapToInt(List::size).sum() == parts;
+    if (pieces) {
+      deployments.add(List.copyOf(deployedBy.keySet()));
+    } else {
+      deployedBy.keySet().forEach(unit -> deployments.add(List.of(unit)));
+    }
+    for (List<String> units : deployments) {
+      state(cluster, units, environment, platform, statements);
+    }
+  }
+
+  private static void state(
+      ComponentDraft cluster,
+      List<String> units,
+      Environment environment,
+      SourceFileKind platform,
+      FactCollector statements) {
+    int members = 0;
+    List<Count> counts = new ArrayList<>();
+    for (ComponentDraft part : cluster.dataParts()) {
+      for (String unit : units) {
+        List<Evidence> deployments =
+            deployments(part, environment, platform).stream()
+                .filter(evidence -> evidence.source().unit().equals(unit))
+                .toList();
+        if (deployments.isEmpty()) {
+          continue;
+        }
+        Evidence first = deployments.get(0);
+        List<String> unread = part.statements().membersUnread(unit, environment);
+        if (!unread.isEmpty()) {
+          statements.addGap(first, Attributes.MEMBERS, unread.get(0));
+          return;
+        }
+        ObservedValue<?> count =
+            part.statements()
+                .members(unit, environment)
+                .orElse(new ObservedValue<>(Attributes.MEMBERS, 1, first.at(), first.directness()));
+        members += (Integer) count.value();
+        counts.add(new Count(first, count.at(), count.directness()));
+      }
+    }
+    String all = String.join(" ", units);
+    for (Count count : counts) {
+      Evidence by = count.by();
+      Evidence.Source source = new Evidence.Source(all, platform, environment);
+      statements.add(
+          cluster.key().name(),
+          new Evidence(by.claim(), count.at(), by.detector(), count.directness(), source),
+          new ObservedValue<>(Attributes.MEMBERS, members, count.at(), count.directness()));
+    }
+  }
+
+  /** The evidence for the replica count of one part. */
+  private record Count(Evidence by, SourceLocation at, InferenceLevel directness) {}
+
+  private static List<Evidence> deployments(
+      ComponentDraft part, Environment environment, SourceFileKind platform) {
+    return part.seen(ExistenceEvidenceKind.DEPLOYED).stream()
+        .filter(evidence -> evidence.source().environment().equals(environment))
+        .filter(evidence -> evidence.source().platform() == platform)
+        .toList();
+  }
+}

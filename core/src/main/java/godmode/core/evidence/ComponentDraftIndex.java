@@ -1,0 +1,94 @@
+package godmode.core.evidence;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The components under construction, indexed by all their names. */
+final class ComponentDraftIndex {
+  private final List<ComponentDraft> all = new ArrayList<>();
+  private final SortedMap<ScopedComponentName, List<ComponentDraft>> byName = new TreeMap<>();
+
+  /** One for each group of names with enough evidence for a component. */
+  static ComponentDraftIndex of(
+      Collection<Evidence> evidence, ComponentAliasGroups groups, IndependentSystems systems) {
+    SortedMap<ScopedComponentName, ComponentDraft> byRoot = new TreeMap<>();
+    groups
+        .all()
+        .forEach(
+            (name, owners) ->
+                owners.forEach(
+                    owner -> byRoot.computeIfAbsent(owner, ComponentDraft::new).add(name)));
+    for (Evidence seen : evidence) {
+      Set<ScopedComponentName> about = new LinkedHashSet<>();
+      for (String name : subjects(seen.claim())) {
+        about.addAll(groups.owners(systems.key(name, seen)));
+      }
+      for (ScopedComponentName owner : about) {
+        byRoot.computeIfAbsent(owner, ComponentDraft::new).add(seen);
+      }
+    }
+    return new ComponentDraftIndex(
+        byRoot.values().stream().filter(ComponentDraft::exists).toList());
+  }
+
+  ComponentDraftIndex(Collection<ComponentDraft> drafts) {
+    drafts.forEach(this::add);
+  }
+
+  void add(ComponentDraft draft) {
+    all.add(draft);
+    for (ScopedComponentName key : draft.keys()) {
+      byName.computeIfAbsent(key, unused -> new ArrayList<>()).add(draft);
+    }
+  }
+
+  void addName(ComponentDraft draft, ScopedComponentName name) {
+    draft.add(name);
+    byName.computeIfAbsent(name, unused -> new ArrayList<>()).add(draft);
+  }
+
+  private static List<String> subjects(Claim claim) {
+    if (claim instanceof Claim.ComponentSeen seen) {
+      return List.of(seen.name());
+    }
+    if (claim instanceof Claim.SameAs tie) {
+      return List.of(tie.name(), tie.other());
+    }
+    if (claim instanceof Claim.RoleSeen role) {
+      return List.of(role.component());
+    }
+    if (claim instanceof Claim.CalledAlso called) {
+      return List.of(called.name());
+    }
+    if (claim instanceof Claim.AttributeSeen seen) {
+      return List.of(seen.component());
+    }
+    return claim instanceof Claim.AttributeUnread unread ? List.of(unread.component()) : List.of();
+  }
+
+  List<ComponentDraft> all() {
+    return Collections.unmodifiableList(all);
+  }
+
+  /** The components of that name; several only where they share it. */
+  List<ComponentDraft> named(ScopedComponentName name) {
+    return Collections.unmodifiableList(byName.getOrDefault(name, List.of()));
+  }
+
+  /** The components that a host name or another name stands for, as this evidence means it. */
+  List<ComponentDraft> addressed(String name, Evidence speaker, IndependentSystems systems) {
+    for (String candidate : HostNameClassifier.candidates(HostNameClassifier.withoutPort(name))) {
+      List<ComponentDraft> found = named(systems.key(candidate, speaker));
+      if (!found.isEmpty()) {
+        return found;
+      }
+    }
+    return List.of();
+  }
+}

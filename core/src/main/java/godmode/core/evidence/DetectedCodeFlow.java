@@ -1,0 +1,24 @@
+package godmode.core.evidence;
+
+import godmode.core.fact.Facts;
+import java.util.List;
+
+/**
+ * A path through the code that was traced, from its trigger to its effects.
+ *
+ * @param name the method it begins in: {@code OrderService.place}
+ * @param owner id of the component that runs it; empty if no component does
+ * @param steps in the order in which they run
+ */
+public record DetectedCodeFlow(
+    String name,
+    CodeFlowKind kind,
+    String owner,
+    List<Environment> environments,
+    List<CodeFlowStep> steps,
+    Facts facts) {
+  public DetectedCodeFlow {
+    environments = List.copyOf(environments);
+    steps = List.copyOf(steps);
+  }
+}

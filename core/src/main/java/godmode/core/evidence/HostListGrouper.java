@@ -1,0 +1,44 @@
+package godmode.core.evidence;
+
+import godmode.core.fact.SourceLocation;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Treats the hosts that one setting lists, such as {@code kafka-1:9092,kafka-2:9092}, as members of
+ * one cluster instead of separate stores.
+ */
+final class HostListGrouper {
+  private record Setting(
+      Evidence.Source source, SourceLocation at, String client, String protocol) {}
+
+  private final Map<Setting, SortedSet<String>> hosts = new HashMap<>();
+
+  HostListGrouper(Collection<Evidence> evidence, TechnologyTypeLookup types) {
+    for (Evidence seen : evidence) {
+      if (seen.claim() instanceof Claim.ConnectionSeen claim
+          && types.of(claim.protocol()).filter(ComponentType::keepsState).isPresent()
+          && !ScopedComponentName.isMade(HostNameClassifier.withoutPort(claim.target()))) {
+        hosts
+            .computeIfAbsent(setting(seen, claim), unused -> new TreeSet<>())
+            .add(HostNameClassifier.withoutPort(claim.target()));
+      }
+    }
+  }
+
+  private static Setting setting(Evidence seen, Claim.ConnectionSeen claim) {
+    return new Setting(seen.source(), seen.at(), claim.source(), claim.protocol());
+  }
+
+  /** All hosts of the setting that this evidence was read from, sorted. */
+  List<String> of(Evidence seen) {
+    return seen.claim() instanceof Claim.ConnectionSeen claim
+        ? List.copyOf(hosts.getOrDefault(setting(seen, claim), Collections.emptySortedSet()))
+        : List.of();
+  }
+}

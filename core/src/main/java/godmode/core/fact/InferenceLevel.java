@@ -1,0 +1,14 @@
+package godmode.core.fact;
+
+/** How a value follows from a file, from the most to the least direct. */
+public enum InferenceLevel {
+  /** Written in the file: {@code replicas: 3}. */
+  STATED,
+  /**
+   * Left out of a file that was read completely, so that the documented default of the platform,
+   * image, chart or operator applies: a Deployment without a strategy uses RollingUpdate.
+   */
+  DEFAULT,
+  /** An interpretation, such as a role from a name or a client from a dependency. */
+  INFERRED
+}

@@ -1,0 +1,20 @@
+package godmode.core.failure;
+
+import godmode.core.vocabulary.Storage;
+
+/**
+ * Where the members of a store, or its voters, run.
+ *
+ * @param onOneNode the most of them that the files allow on one node
+ * @param inOneZone the most of them that the files allow in one zone
+ * @param drainTakes how many of them node drains may evict at once
+ */
+public record MemberGroup(
+    DerivedValue<Integer> size,
+    DerivedValue<Integer> onOneNode,
+    DerivedValue<Integer> inOneZone,
+    DerivedValue<Integer> zones,
+    DerivedValue<SpreadStrictness> nodeSpread,
+    DerivedValue<SpreadStrictness> zoneSpread,
+    DerivedValue<Integer> drainTakes,
+    DerivedValue<Storage> storage) {}

@@ -1,0 +1,74 @@
+package godmode.core.failure;
+
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import java.util.Map;
+
+/** Says which fact an unknown outcome lacks, and how to supply it. */
+final class MissingFactHints {
+  private record Hint(String subject, String remedy) {}
+
+  private static final String RECORD = "";
+
+  private static final Map<Attribute<?>, Hint> HINTS =
+      Map.ofEntries(
+          hint(
+              Attributes.MAX_UNAVAILABLE,
+              "how many members a drain may take",
+              "add a disruption budget"),
+          hint(Attributes.MEMBERS, "the number of members", RECORD),
+          hint(Attributes.REPLICATION_FACTOR, "the number of copies", RECORD),
+          hint(Attributes.REPLICATION_FAMILY, "how the members replicate", RECORD),
+          hint(
+              Attributes.JOINED,
+              "whether the members form one cluster",
+              "add their peer list to the repository"),
+          hint(Attributes.ZONES, "the number of zones", RECORD),
+          hint(Attributes.STORAGE, "where it keeps its data", "add its volumes to the repository"),
+          hint(
+              Attributes.NODE_SPREAD,
+              "which members can share a node",
+              "set an anti-affinity or a spread constraint"),
+          hint(
+              Attributes.ZONE_SPREAD,
+              "which members can share a zone",
+              "set a spread constraint for zones"),
+          hint(
+              Attributes.FENCED,
+              "whether an isolated member stops writing",
+              "add its failover settings"),
+          hint(
+              Attributes.RESTARTS_UNAIDED,
+              "whether it starts without a person",
+              "add its unseal or bootstrap settings"));
+
+  private MissingFactHints() {}
+
+  private static Map.Entry<Attribute<?>, Hint> hint(
+      Attribute<?> attribute, String subject, String remedy) {
+    return Map.entry(attribute, new Hint(subject, remedy));
+  }
+
+  static String describe(Fact<?> fact, EffectiveFacts facts) {
+    Attribute<?> attribute = fact.attribute();
+    Hint hint = HINTS.getOrDefault(attribute, new Hint(facts.nameOf(attribute), RECORD));
+    String why =
+        fact instanceof Fact.Unknown<?> unknown
+            ? fact.isAbsent() ? "" : " (" + unknown.why() + ")"
+            : " (the files disagree)";
+    String remedy = hint.remedy().equals(RECORD) ? remedy(attribute, facts) : hint.remedy();
+    return hint.subject() + " is unknown" + why + ": " + remedy;
+  }
+
+  private static String remedy(Attribute<?> attribute, EffectiveFacts facts) {
+    Attribute<?> declared =
+        attribute.equals(Attributes.REPLICATION_FAMILY) ? Attributes.REPLICATION_STYLE : attribute;
+    if (!declared.record().isEmpty()) {
+      return "declare "
+          + declared.record().replace("*", facts.store().id())
+          + " in the design record";
+    }
+    return "set " + facts.settingOf(attribute).orElse("it") + " in the repository";
+  }
+}

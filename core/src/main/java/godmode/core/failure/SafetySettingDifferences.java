@@ -1,0 +1,193 @@
+package godmode.core.failure;
+
+import static godmode.core.failure.SafetyMarginDifferences.compare;
+import static godmode.core.failure.SafetyMarginDifferences.count;
+
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.Storage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Compares the settings that guard a store against faults which the outcomes do not show. */
+final class SafetySettingDifferences {
+  private final StoreBeforeAndAfter store;
+
+  SafetySettingDifferences(StoreBeforeAndAfter store) {
+    this.store = store;
+  }
+
+  /** What protects acknowledged writes, usually at the cost of availability. */
+  List<StoreDifference> protections() {
+    if (!store.isReplicated()) {
+      return List.of();
+    }
+    return Stream.of(
+            toggle(
+                "acknowledgments",
+                it -> it.replication().acknowledgments().map(copies -> copies > 1),
+                "now acknowledges a write only when a second copy has it",
+                "may now acknowledge a write that only one copy has"),
+            toggle(
+                "fencing",
+                it -> it.replication().fenced(),
+                "now stops writes on an isolated member",
+                "no longer stops writes on an isolated member"),
+            toggle(
+                "unclean-election",
+                it -> it.facts().most(Attributes.UNCLEAN_LEADER_ELECTION).map(on -> !on),
+                "no longer elects a replica that lags",
+                "may now elect a replica that lags"))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  List<StoreDifference> others() {
+    List<Optional<StoreDifference>> found = new ArrayList<>();
+    found.add(
+        toggle(
+            "update-overlap",
+            it -> FaultEffects.updateOverlaps(it.facts()).map(overlap -> !overlap),
+            "no longer runs two instances on one volume during an update",
+            "runs two instances on one volume during an update"));
+    found.add(
+        compare(
+            store,
+            "shutdown",
+            it -> it.facts().least(Attributes.SHUTDOWN_GRACE),
+            Comparator.<Duration>naturalOrder(),
+            (was, now) ->
+                "is killed "
+                    + now.toSeconds()
+                    + " s after it is asked to stop; it had "
+                    + was.toSeconds()
+                    + " s"));
+    if (!store.isCache()) {
+      found.addAll(ofData());
+    }
+    if (store.isReplicated()) {
+      found.addAll(ofCluster());
+    }
+    return found.stream().flatMap(Optional::stream).toList();
+  }
+
+  private List<Optional<StoreDifference>> ofData() {
+    return List.of(
+        toggle(
+            "backups",
+            it -> it.backups().orElse(false),
+            "now has backups",
+            "no longer has backups"),
+        toggle(
+            "eviction",
+            it ->
+                it.facts()
+                    .least(Attributes.EVICTION)
+                    .map(policy -> !policy.startsWith("allkeys"))
+                    .orElse(true),
+            "no longer evicts keys without an expiry when its memory is full",
+            "may now evict any key when its memory is full"),
+        compare(
+            store,
+            "flush",
+            it -> DataLossCalculator.flush(it.facts()),
+            Comparator.comparing(DataLossCalculator.FLUSHES::indexOf),
+            (was, now) -> "flushes writes to disk " + when(now) + "; it did so " + when(was)),
+        compare(
+                store,
+                "volatile-members",
+                it -> it.facts().most(Attributes.VOLATILE_MEMBERS).orElse(0),
+                Comparator.<Integer>reverseOrder(),
+                (was, now) ->
+                    "has " + count(now, "member", "members") + " without a volume; it had " + was)
+            .filter(
+                it ->
+                    store.before().storage().matches(Storage::survivesRestart)
+                        && store.after().storage().matches(Storage::survivesRestart)));
+  }
+
+  private static String when(String flush) {
+    return switch (flush) {
+      case "each-write" -> "before it acknowledges them";
+      case "each-second" -> "periodically";
+      default -> "when the operating system or a snapshot does";
+    };
+  }
+
+  private List<Optional<StoreDifference>> ofCluster() {
+    // Replicas of a primary do not wait for each other, unless they vote.
+    Replication now = store.after().replication();
+    boolean meet = !now.voters().is(0) || now.family().is(ReplicationFamily.SHARDS);
+    return List.of(
+        toggle(
+                "start-order",
+                it -> it.facts().least(Attributes.START_ORDER).map("parallel"::equals),
+                "starts its members together",
+                "starts its members one by one, so one that waits for its peers blocks the others")
+            .filter(it -> meet),
+        toggle(
+            "unready-addresses",
+            it -> it.facts().least(Attributes.UNREADY_ADDRESSES),
+            "lets members find each other before they are ready",
+            "hides members from each other until they are ready"),
+        toggle(
+            "bootstrap",
+            it -> it.facts().least(Attributes.BOOTSTRAP_SETTING).map(set -> false).orElse(true),
+            "no longer lets a member start a cluster of its own",
+            "lets a member start a cluster of its own whenever it starts"),
+        toggle(
+            "clients",
+            it -> it.replication().clientsFollow(),
+            "is now reached by clients that follow a failover",
+            "is now reached by a client that does not follow a failover"),
+        compare(
+            store,
+            "update",
+            it -> it.placement().updateTakes().map(n -> Math.max(1, n)),
+            Comparator.<Integer>reverseOrder(),
+            (was, takes) ->
+                "stops "
+                    + count(takes, "member", "members")
+                    + " at once in an update; it stopped "
+                    + was),
+        compare(
+                store,
+                "failover-time",
+                it -> it.facts().most(Attributes.FAILOVER_TIME),
+                Comparator.<Duration>reverseOrder(),
+                (was, time) ->
+                    "fails over in " + time.toSeconds() + " s; it took " + was.toSeconds() + " s")
+            .map(it -> it.as(ChangeDirection.NEUTRAL)),
+        copiesOf("consumer offsets", Attributes.OFFSETS_REPLICATION_FACTOR),
+        copiesOf("transaction state", Attributes.TRANSACTIONS_REPLICATION_FACTOR));
+  }
+
+  private Optional<StoreDifference> copiesOf(String what, Attribute<Integer> factor) {
+    return compare(
+        store,
+        factor.name(),
+        it -> it.facts().least(factor),
+        Comparator.<Integer>naturalOrder(),
+        (was, now) ->
+            "keeps " + count(now, "copy", "copies") + " of its " + what + "; it kept " + was);
+  }
+
+  private Optional<StoreDifference> toggle(
+      String topic,
+      Function<StoreAnalysis, DerivedValue<Boolean>> isSafe,
+      String gained,
+      String lost) {
+    return compare(
+        store,
+        topic,
+        isSafe,
+        Comparator.<Boolean>naturalOrder(),
+        (was, now) -> now ? gained : lost);
+  }
+}

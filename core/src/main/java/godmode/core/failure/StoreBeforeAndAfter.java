@@ -1,0 +1,150 @@
+package godmode.core.failure;
+
+import godmode.core.catalog.Technology;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.fact.SourceLocation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One store before and after a change. */
+record StoreBeforeAndAfter(StoreAnalysis before, StoreAnalysis after) {
+  /** A service with one of these has data or peers, so a change can harm it like a store. */
+  private static final List<Attribute<?>> SIGNS_OF_STATE =
+      List.of(Attributes.SHARED_CLAIM, Attributes.START_ORDER, Attributes.UNREADY_ADDRESSES);
+
+  /** The stores of two revisions: those that both have, and the rest. */
+  record Matching(
+      List<StoreBeforeAndAfter> pairs, List<StoreAnalysis> removed, List<StoreAnalysis> added) {}
+
+  /** A workload, with what identifies it across revisions. */
+  private record Candidate(
+      Design design, RuleSubject subject, String product, String values, Set<String> files) {
+    static Candidate of(Design design, RuleSubject subject) {
+      List<Fact<?>> facts = subject.facts().all();
+      return new Candidate(
+          design,
+          subject,
+          EffectiveFacts.productOf(subject).map(Technology::id).orElse(""),
+          facts.stream()
+              .filter(fact -> fact.attribute().type() != String.class)
+              .map(fact -> fact.attribute() + "=" + fact.value())
+              .sorted()
+              .collect(Collectors.joining(" ")),
+          DerivedValue.places(List.of(subject.fact(Attributes.MEMBERS))).stream()
+              .map(SourceLocation::file)
+              .collect(Collectors.toSet()));
+    }
+
+    String environment() {
+      return design.environment().name();
+    }
+
+    Set<String> fileNames() {
+      return files.stream()
+          .map(file -> file.substring(file.lastIndexOf('/') + 1))
+          .collect(Collectors.toSet());
+    }
+
+    boolean isStore() {
+      return design.cluster(subject.id()).isPresent() || FailureModel.isStateful(subject);
+    }
+
+    boolean hasState() {
+      return isStore() || SIGNS_OF_STATE.stream().anyMatch(subject.facts()::mentions);
+    }
+
+    StoreAnalysis analysis() {
+      return FailureModel.of(design, subject);
+    }
+  }
+
+  /**
+   * What must be equal for two workloads to be the same, from the strongest evidence to the
+   * weakest. Ids alone are not enough: stores of one name swap their ids or environments when a
+   * file moves.
+   */
+  private static final List<Function<Candidate, List<?>>> IDENTITIES =
+      List.of(
+          it -> List.of(it.environment(), it.subject.id(), it.values),
+          it -> List.of(it.environment(), it.subject.id(), it.files),
+          it -> List.of(it.environment(), it.product, it.values),
+          it -> List.of(it.subject.id(), it.values, it.fileNames()),
+          it -> List.of(it.environment(), it.subject.id()),
+          it -> List.of(it.environment(), it.product, it.files),
+          it -> List.of(it.subject.id(), it.values),
+          it -> List.of(it.subject.id(), it.files));
+
+  /** Finds each store again, also if it was renamed or its file was moved. */
+  static Matching match(List<Design> before, List<Design> after) {
+    List<Candidate> old = candidates(before);
+    List<Candidate> current = candidates(after);
+    List<StoreBeforeAndAfter> pairs = new ArrayList<>();
+    for (Function<Candidate, List<?>> identity : IDENTITIES) {
+      Map<List<?>, List<Candidate>> unmatched = new LinkedHashMap<>();
+      old.forEach(
+          it -> unmatched.computeIfAbsent(identity.apply(it), k -> new ArrayList<>()).add(it));
+      List<Candidate> rest = new ArrayList<>();
+      for (Candidate now : current) {
+        Optional<Candidate> then =
+            take(unmatched.getOrDefault(identity.apply(now), List.of()), now);
+        if (then.isEmpty()) {
+          rest.add(now);
+        } else if (now.hasState() || then.get().hasState()) {
+          pairs.add(new StoreBeforeAndAfter(then.get().analysis(), now.analysis()));
+        }
+      }
+      old = unmatched.values().stream().flatMap(List::stream).toList();
+      current = rest;
+    }
+    return new Matching(pairs, stores(old), stores(current));
+  }
+
+  /**
+   * Removes the first match. A workload of another name matches only if both or neither has state.
+   */
+  private static Optional<Candidate> take(List<Candidate> equal, Candidate now) {
+    for (int i = 0; i < equal.size(); i++) {
+      Candidate then = equal.get(i);
+      if (then.subject.id().equals(now.subject.id()) || then.hasState() == now.hasState()) {
+        return Optional.of(equal.remove(i));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<Candidate> candidates(List<Design> designs) {
+    return designs.stream()
+        .flatMap(
+            design ->
+                Stream.<RuleSubject>concat(
+                        design.clusters().stream().filter(it -> !FailureModel.isSentinels(it)),
+                        design.services().stream())
+                    .map(subject -> Candidate.of(design, subject)))
+        .toList();
+  }
+
+  private static List<StoreAnalysis> stores(List<Candidate> candidates) {
+    return candidates.stream().filter(Candidate::isStore).map(Candidate::analysis).toList();
+  }
+
+  /** Whether it has several members before and after, so that their placement matters. */
+  boolean isReplicated() {
+    return before.members().matches(n -> n > 1) && after.members().matches(n -> n > 1);
+  }
+
+  /** Whether it holds only a cache, and did so before. */
+  boolean isCache() {
+    return before.isCache() && after.isCache();
+  }
+}

@@ -1,0 +1,110 @@
+package godmode.core.requirement;
+
+import godmode.core.consistency.SystemConsistency;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.requirement.Requirement.Status;
+import godmode.core.review.RequirementEnvironments;
+import godmode.core.review.Review;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The consistency level that the design needs, and how far the stores provide it.
+ *
+ * @param needed the level of the operations, or else of the data classes; {@code mixed} for several
+ * @param status the worst result among the stores behind those levels
+ */
+public record ConsistencyRequirement(String needed, Status status) {
+  private static final String EVENTUAL = "eventual";
+
+  private record Need(String data, String level) {}
+
+  /** Empty if nobody decided on a level. Brokers have delivery guarantees instead. */
+  public static Optional<ConsistencyRequirement> of(Review review) {
+    SystemConsistency model = SystemConsistency.of(review.designs(), review.declared());
+    List<Need> needs =
+        model.operations().stream()
+            .filter(it -> !it.level().isEmpty())
+            .map(it -> new Need(it.data(), it.level()))
+            .toList();
+    if (needs.isEmpty()) {
+      needs = ofData(review);
+    }
+    Set<String> levels = needs.stream().map(Need::level).collect(Collectors.toSet());
+    return needs.stream()
+        .map(need -> status(need, review.designs()))
+        .min(Comparator.naturalOrder())
+        .map(
+            status ->
+                new ConsistencyRequirement(
+                    levels.size() == 1 ? levels.iterator().next() : "mixed", status));
+  }
+
+  private static List<Need> ofData(Review review) {
+    List<Need> needs = new ArrayList<>();
+    for (String data : review.declared().keys("data")) {
+      List<Cluster> stores =
+          review.designs().stream()
+              .flatMap(design -> design.clusters().stream())
+              .filter(store -> store.dataClass().equals(data))
+              .toList();
+      boolean brokers =
+          !stores.isEmpty() && stores.stream().allMatch(it -> it.type() == ComponentType.BROKER);
+      review
+          .declared()
+          .text(DesignRecordKey.of(Attributes.READS.record(), data))
+          .filter(unused -> !brokers)
+          .ifPresent(reads -> needs.add(new Need(data, level(reads))));
+    }
+    return needs;
+  }
+
+  /** The level that a value of {@code data.*.reads} stands for. */
+  public static String level(String reads) {
+    return switch (reads) {
+      case "latest" -> "linearizable";
+      case "any" -> EVENTUAL;
+      default -> "bounded-staleness";
+    };
+  }
+
+  private static Status status(Need need, List<Design> designs) {
+    if (need.level().equals(EVENTUAL)) {
+      return Status.MET;
+    }
+    RequirementEnvironments scope = new RequirementEnvironments(designs);
+    List<Status> stores = new ArrayList<>();
+    for (Design design : designs) {
+      design.clusters().stream()
+          .filter(store -> store.dataClass().equals(need.data()) && scope.covers(design, store))
+          .forEach(store -> stores.add(new StoreRequirements(design, store).readStatus()));
+    }
+    Status worst = stores.stream().min(Comparator.naturalOrder()).orElse(Status.UNKNOWN);
+    // Clients can build the levels in between on top of a store that lags.
+    return worst.isGap() && !need.level().equals("linearizable") ? Status.NOT_CHECKED : worst;
+  }
+
+  /** The needed level, or the weaker one that the files are known to provide. */
+  public String level() {
+    return status.isGap() ? EVENTUAL : needed;
+  }
+
+  /** The level for the summary; it names both sides where they differ. */
+  public String phrase() {
+    return switch (status) {
+      case MET -> needed;
+      case BROKEN, AT_RISK ->
+          (needed.equals("mixed") ? "up to linearizable" : needed) + " needed, eventual provided";
+      case UNKNOWN, NOT_CHECKED ->
+          needed + (needed.equals("mixed") ? "" : " needed") + ", not verified";
+    };
+  }
+}

@@ -1,0 +1,199 @@
+package godmode.core.requirement;
+
+import godmode.core.design.Cluster;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.failure.FailureOutcome;
+import godmode.core.failure.Fault;
+import godmode.core.failure.Loss;
+import godmode.core.failure.Reads;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.failure.Writes;
+import godmode.core.review.RequirementEnvironments;
+import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.ReplicationFamily;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The outcome of a fault, in the words that questions, reports and documents share.
+ *
+ * @param condition the fault as a clause: {@code a member fails}
+ * @param hasReplicas whether other members can keep the writes of one that fails
+ */
+public record FaultDescription(String condition, FailureOutcome outcome, boolean hasReplicas) {
+
+  /** The scenario of a fault; empty if the fault does not apply to the store. */
+  public static Optional<FaultDescription> of(StoreAnalysis store, Fault fault) {
+    return store
+        .outcome(fault)
+        .filter(unused -> !isOnlyProtocol(store))
+        .map(
+            outcome ->
+                new FaultDescription(
+                    condition(store, fault), outcome, !store.replication().copies().is(1)));
+  }
+
+  /** Every scenario of a store. The loss of the one Compose host is the same for all stores. */
+  public static List<FaultDescription> all(StoreAnalysis store) {
+    Stream<FaultDescription> faults =
+        Stream.of(Fault.values())
+            .filter(fault -> !store.isOnOneHost() || (fault != Fault.NODE && fault != Fault.ZONE))
+            .flatMap(fault -> of(store, fault).stream());
+    return Stream.concat(faults, RegionLoss.of(store).stream()).toList();
+  }
+
+  /**
+   * A client of a cloud API may talk to any compatible server, unless a file creates the service.
+   */
+  private static boolean isOnlyProtocol(StoreAnalysis store) {
+    return store.replication().family().is(ReplicationFamily.SERVERLESS)
+        && store.subject().fact(Attributes.ORCHESTRATOR).isAbsent()
+        && !RequirementEnvironments.isPlanned(store.subject());
+  }
+
+  /** What clients must do for the outcomes of a store to hold; empty for most stores. */
+  public static Optional<String> caveat(Cluster store) {
+    boolean storesEverything =
+        store.runs("kafka") || store.runs("redpanda") || store.runs("pulsar");
+    return Optional.of(
+            "Only messages that clients send as persistent, to durable queues or streams, reach its disk.")
+        .filter(
+            unused ->
+                store.type() == ComponentType.BROKER
+                    && !storesEverything
+                    && store.fact(Attributes.MANAGED_SERVICE).isAbsent());
+  }
+
+  private static String condition(StoreAnalysis store, Fault fault) {
+    boolean single = store.members().is(1);
+    return switch (fault) {
+      case MEMBER -> single ? "it fails" : "a member fails";
+      case NODE ->
+          store.isOnOneHost() ? "the host is lost" : single ? "its node is lost" : "a node is lost";
+      case ZONE -> single ? "its zone is lost" : "a zone is lost";
+      case PARTITION -> "the network splits";
+      case RESTART -> recreation(store, single);
+      case MAINTENANCE ->
+          isOnKubernetes(store) ? "it is updated or evicted by a node drain" : "it is updated";
+    };
+  }
+
+  private static String recreation(StoreAnalysis store, boolean single) {
+    if (isOnKubernetes(store)) {
+      return single ? "its pod is recreated" : "all pods are recreated";
+    }
+    // "docker compose up" alone keeps anonymous volumes when it recreates a container.
+    return single
+        ? "its container is removed and recreated"
+        : "all containers are removed and recreated";
+  }
+
+  /** Whether Kubernetes runs the members of a store. */
+  public static boolean isOnKubernetes(StoreAnalysis store) {
+    return store
+        .subject()
+        .fact(Attributes.ORCHESTRATOR)
+        .value()
+        .equals(Optional.of(Orchestrator.KUBERNETES));
+  }
+
+  /** Whether writes stop or conflict, or acknowledged ones are lost. */
+  public boolean isBad() {
+    return stopsWrites() || outcome.writes() == Writes.SPLIT || losesData();
+  }
+
+  /** Whether neither the effect on writes nor that on data is known. */
+  public boolean isUnknown() {
+    return outcome.writes() == Writes.UNKNOWN && outcome.loss() == Loss.UNKNOWN;
+  }
+
+  public boolean stopsWrites() {
+    return outcome.writes() == Writes.STOP;
+  }
+
+  public boolean losesData() {
+    return outcome.loss() == Loss.RECENT || outcome.loss() == Loss.ALL;
+  }
+
+  /** What happens to writes, reads and data, as a clause; it says "may" where chance decides. */
+  public String effect() {
+    String may = outcome.certain() ? "" : "may ";
+    List<String> clauses = new ArrayList<>();
+    boolean readsStop = outcome.reads() == Reads.STOP;
+    switch (outcome.writes()) {
+      case CONTINUE -> {
+        if (outcome.fault() != Fault.RESTART) {
+          clauses.add("writes continue" + pause());
+        } else if (outcome.loss() != Loss.ALL) {
+          clauses.add(
+              outcome.loss() == Loss.NONE
+                  ? "it starts again with the data on its disk"
+                  : "it starts again");
+        }
+      }
+      case STOP -> clauses.add((readsStop ? "reads and writes " : "writes ") + may + "stop");
+      case SPLIT -> clauses.add("both sides can accept conflicting writes");
+      case UNKNOWN -> clauses.add("the effect on writes is unknown");
+    }
+    if (outcome.reads() == Reads.STALE) {
+      clauses.add("reads can be stale");
+    } else if (stopsWrites()
+        && outcome.reads() == Reads.CONTINUE
+        && outcome.fault() != Fault.RESTART) {
+      clauses.add("reads continue");
+    }
+    if (outcome.loss() != Loss.NONE || replicasKeepWrites()) {
+      clauses.add(loss());
+    }
+    return isUnknown() ? "the outcome is unknown" : joined(clauses);
+  }
+
+  /** Only replicas that take over are evidence that nothing is lost; a disk may not come back. */
+  private boolean replicasKeepWrites() {
+    return hasReplicas && outcome.writes() == Writes.CONTINUE && outcome.fault() != Fault.RESTART;
+  }
+
+  private static String joined(List<String> clauses) {
+    int last = clauses.size() - 1;
+    return last < 1
+        ? String.join("", clauses)
+        : String.join(", ", clauses.subList(0, last)) + ", and " + clauses.get(last);
+  }
+
+  private String loss() {
+    return switch (outcome.loss()) {
+      case NONE -> "no acknowledged write is lost";
+      case RECENT -> "the latest acknowledged writes can be lost";
+      case ALL -> outcome.certain() ? "its data is lost" : "its data may be lost";
+      case UNKNOWN -> "it is unknown whether data is lost";
+    };
+  }
+
+  private String pause() {
+    return outcome.pauseSeconds().isPresent()
+        ? " after about " + outcome.pauseSeconds().getAsLong() + " s"
+        : "";
+  }
+
+  /** Condition and effect as a sentence. */
+  public String sentence() {
+    return "If " + condition + ", " + effect() + ".";
+  }
+
+  /** Condition, effect and cause as a sentence. */
+  public String explained() {
+    return explained(effect());
+  }
+
+  /** The same with the effect on data only. */
+  String explainedLoss() {
+    return explained(loss());
+  }
+
+  private String explained(String effect) {
+    return "If " + condition + ", " + effect + ": " + outcome.because() + ".";
+  }
+}

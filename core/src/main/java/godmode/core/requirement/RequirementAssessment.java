@@ -1,0 +1,73 @@
+package godmode.core.requirement;
+
+import godmode.core.failure.Cause;
+import godmode.core.failure.Loss;
+import godmode.core.requirement.Requirement.Status;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * What the files provide for one need.
+ *
+ * @param have as sentences
+ * @param scenarios the outcomes that decide the status, the most telling first
+ */
+record RequirementAssessment(Status status, String have, List<FaultDescription> scenarios) {
+
+  /**
+   * Compares scenarios with a need. A gap outweighs an unknown outcome.
+   *
+   * @param otherwise the result if no scenario is a gap or unknown
+   */
+  static RequirementAssessment of(
+      List<FaultDescription> scenarios,
+      Function<FaultDescription, String> explanation,
+      Predicate<FaultDescription> isGap,
+      Predicate<FaultDescription> isUnknown,
+      Supplier<RequirementAssessment> otherwise) {
+    List<FaultDescription> gaps =
+        scenarios.stream()
+            .filter(isGap)
+            .sorted(
+                Comparator.comparing((FaultDescription it) -> !it.outcome().certain())
+                    .thenComparing(it -> it.outcome().loss() != Loss.ALL))
+            .toList();
+    if (!gaps.isEmpty()) {
+      FaultDescription worst = gaps.get(0);
+      Status status = worst.outcome().certain() ? Status.BROKEN : Status.AT_RISK;
+      return new RequirementAssessment(status, explanation.apply(worst), gaps);
+    }
+    if (scenarios.isEmpty()) {
+      return unknown("godmode could not determine how it is run.");
+    }
+    return scenarios.stream()
+        .filter(isUnknown)
+        .findFirst()
+        .map(it -> new RequirementAssessment(Status.UNKNOWN, explanation.apply(it), List.of(it)))
+        .orElseGet(otherwise);
+  }
+
+  static RequirementAssessment explaining(Status status, FaultDescription scenario) {
+    return new RequirementAssessment(status, scenario.explained(), List.of(scenario));
+  }
+
+  static RequirementAssessment unknown(String have) {
+    return new RequirementAssessment(Status.UNKNOWN, have, List.of());
+  }
+
+  /** The same with one more sentence. */
+  RequirementAssessment and(String sentence) {
+    return new RequirementAssessment(status, have + " " + sentence, scenarios);
+  }
+
+  Set<Cause> causes() {
+    Set<Cause> causes = EnumSet.noneOf(Cause.class);
+    scenarios.forEach(it -> causes.addAll(it.outcome().causes()));
+    return causes;
+  }
+}

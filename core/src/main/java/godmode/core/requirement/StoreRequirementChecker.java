@@ -1,0 +1,246 @@
+package godmode.core.requirement;
+
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.failure.DerivedValue;
+import godmode.core.failure.Fault;
+import godmode.core.failure.Loss;
+import godmode.core.failure.Reads;
+import godmode.core.failure.SpreadStrictness;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.failure.Writes;
+import godmode.core.requirement.Requirement.Status;
+import godmode.core.vocabulary.FailureDomain;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.Storage;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Compares the failure analysis of one store with each kind of need. */
+final class StoreRequirementChecker {
+  /** Nobody notices a failure and repairs it by hand in less time than this. */
+  private static final Duration MANUAL_RECOVERY = Duration.ofMinutes(5);
+
+  private final StoreAnalysis store;
+  private final FailureDomain domain;
+
+  /**
+   * @param domain the largest unit whose loss the design has to cover
+   */
+  StoreRequirementChecker(StoreAnalysis store, FailureDomain domain) {
+    this.store = store;
+    this.domain = domain;
+  }
+
+  private List<FaultDescription> scenarios(Fault... faults) {
+    return Stream.of(faults).flatMap(fault -> FaultDescription.of(store, fault).stream()).toList();
+  }
+
+  /** The loss of one unit of the domain; empty if the files do not show such units. */
+  private Optional<FaultDescription> domainLoss() {
+    if (domain.compareTo(FailureDomain.NODE) > 0 && store.isOnOneHost()) {
+      return FaultDescription.of(store, Fault.NODE);
+    }
+    return switch (domain) {
+      case MEMBER -> FaultDescription.of(store, Fault.MEMBER);
+      case NODE ->
+          FaultDescription.of(store, Fault.NODE).or(() -> FaultDescription.of(store, Fault.MEMBER));
+      case ZONE -> FaultDescription.of(store, Fault.ZONE);
+      case REGION -> RegionLoss.of(store);
+    };
+  }
+
+  private List<FaultDescription> withDomain(Fault... faults) {
+    return Stream.concat(scenarios(faults).stream(), domainLoss().stream()).distinct().toList();
+  }
+
+  private RequirementAssessment unplaced() {
+    return RequirementAssessment.unknown(
+        "The files do not show in which " + domain + "s its members run.");
+  }
+
+  RequirementAssessment tolerance(int failures) {
+    return RequirementAssessment.of(
+        withDomain(Fault.MEMBER),
+        FaultDescription::explained,
+        it -> it.stopsWrites() || it.outcome().loss() == Loss.ALL,
+        it -> it.outcome().writes() == Writes.UNKNOWN,
+        () -> domainLoss().map(it -> survived(it, failures)).orElseGet(this::unplaced));
+  }
+
+  private RequirementAssessment survived(FaultDescription one, int failures) {
+    DerivedValue<Integer> tolerated = store.margins().tolerated();
+    if (failures == 1) {
+      return RequirementAssessment.explaining(Status.MET, one);
+    }
+    if (!tolerated.isKnown()) {
+      return RequirementAssessment.unknown(
+          "The files do not show how many of its members may fail.");
+    }
+    int spare = tolerated.value().orElseThrow();
+    String have = "Writes continue with at most " + SharedPhrases.count(spare, "member") + " down.";
+    if (spare < failures) {
+      return new RequirementAssessment(Status.BROKEN, have, List.of(one));
+    }
+    boolean apart =
+        domain == FailureDomain.MEMBER
+            || (domain == FailureDomain.NODE
+                && store.margins().spread().is(SpreadStrictness.REQUIRED));
+    return apart
+        ? new RequirementAssessment(Status.MET, have, List.of(one))
+        : RequirementAssessment.unknown(
+            have + " godmode computes the loss of one " + domain + " only.");
+  }
+
+  RequirementAssessment dataLoss(Duration rpo) {
+    List<FaultDescription> all =
+        withDomain(Fault.MEMBER, Fault.RESTART, Fault.PARTITION, Fault.MAINTENANCE);
+    boolean backups = store.subject().fact(Attributes.BACKUPS).value().orElse(false);
+    return RequirementAssessment.of(
+        all,
+        FaultDescription::explainedLoss,
+        it -> rpo.isZero() ? it.losesData() : it.outcome().loss() == Loss.ALL && !backups,
+        it -> it.outcome().loss() == Loss.UNKNOWN,
+        () ->
+            all.stream()
+                .filter(FaultDescription::losesData)
+                .findFirst()
+                .map(
+                    it ->
+                        new RequirementAssessment(
+                                Status.NOT_CHECKED, it.explainedLoss(), List.of(it))
+                            .and("godmode does not compute how far back the loss reaches."))
+                .orElseGet(() -> domainLoss().isEmpty() ? unplaced() : lossless(all, rpo)));
+  }
+
+  private RequirementAssessment lossless(List<FaultDescription> all, Duration rpo) {
+    List<FaultDescription> telling =
+        all.stream()
+            .sorted(Comparator.comparing(it -> it.outcome().fault() != Fault.RESTART))
+            .toList();
+    if (store.members().is(1) && !store.storage().is(Storage.REGIONAL)) {
+      return singleCopy(telling, rpo);
+    }
+    return new RequirementAssessment(
+        Status.MET,
+        "No acknowledged write is lost if "
+            + SharedPhrases.alternatives(
+                all.stream()
+                    .filter(it -> it.outcome().fault() != Fault.MAINTENANCE)
+                    .map(FaultDescription::condition)
+                    .toList())
+            + ".",
+        telling);
+  }
+
+  /** One disk meets an RPO of zero only if each write reaches it, and only while it exists. */
+  private RequirementAssessment singleCopy(List<FaultDescription> scenarios, Duration rpo) {
+    boolean needsFlush = rpo.isZero() && !store.flushesEachWrite().is(true);
+    boolean losesDisk = domain.compareTo(FailureDomain.NODE) > 0;
+    String flush =
+        store.flushesEachWrite().is(false)
+            ? " It can acknowledge a write before it is on disk, so a crash of the machine can lose the latest writes."
+            : " godmode did not determine whether each write is on disk before it is acknowledged.";
+    return new RequirementAssessment(
+        needsFlush || losesDisk ? Status.NOT_CHECKED : Status.MET,
+        "Its data is on a disk that outlasts a restart."
+            + (needsFlush ? flush : "")
+            + " With one copy, only a backup covers the loss of its disk.",
+        scenarios);
+  }
+
+  RequirementAssessment recovery(Duration rto) {
+    List<FaultDescription> all = withDomain(Fault.MEMBER);
+    Predicate<FaultDescription> isSlow =
+        it ->
+            it.stopsWrites()
+                ? rto.compareTo(MANUAL_RECOVERY) < 0
+                : it.outcome().pauseSeconds().orElse(0) > rto.toSeconds();
+    return RequirementAssessment.of(
+        all,
+        FaultDescription::explained,
+        isSlow,
+        it -> it.outcome().writes() == Writes.UNKNOWN,
+        () -> recovered(all));
+  }
+
+  private static RequirementAssessment recovered(List<FaultDescription> all) {
+    FaultDescription slowest =
+        all.stream().filter(FaultDescription::stopsWrites).findFirst().orElse(all.get(0));
+    return slowest.outcome().pauseSeconds().isPresent() && !slowest.stopsWrites()
+        ? RequirementAssessment.explaining(Status.MET, slowest)
+        : new RequirementAssessment(
+            Status.NOT_CHECKED,
+            slowest.sentence() + " The files do not show how long recovery takes.",
+            List.of(slowest));
+  }
+
+  /** Whether every read returns the latest acknowledged write. */
+  RequirementAssessment latestReads(ComponentType type) {
+    List<FaultDescription> all = scenarios(Fault.PARTITION, Fault.MEMBER);
+    if (type == ComponentType.SEARCH) {
+      return new RequirementAssessment(
+          Status.NOT_CHECKED,
+          "A search sees a write only after the index is refreshed, which clients control.",
+          List.of());
+    }
+    if (store.members().is(1) && !all.isEmpty()) {
+      return new RequirementAssessment(
+          Status.MET, "It has one member, so no replica can lag.", all);
+    }
+    // Consumers of a broker wait for messages; only a lost one makes them miss a write.
+    Predicate<FaultDescription> isStale =
+        it -> it.outcome().reads() == Reads.STALE && type != ComponentType.BROKER;
+    boolean hasPrimary = store.replication().family().is(ReplicationFamily.PRIMARY_REPLICA);
+    return RequirementAssessment.of(
+        all,
+        FaultDescription::explained,
+        it -> it.losesData() || (isStale.test(it) && !hasPrimary),
+        it -> it.outcome().reads() == Reads.UNKNOWN || it.outcome().loss() == Loss.UNKNOWN,
+        () ->
+            all.stream().anyMatch(isStale)
+                ? new RequirementAssessment(
+                    Status.NOT_CHECKED,
+                    "Only reads from the current primary are sure to be up to date. godmode does not check where clients read.",
+                    all)
+                : new RequirementAssessment(
+                    Status.MET,
+                    "Neither a failed member nor a partition makes reads miss an acknowledged write.",
+                    all));
+  }
+
+  /** Whether at most one side of a partition accepts writes. */
+  RequirementAssessment oneWritableSide(FaultDescription partition) {
+    return RequirementAssessment.of(
+        List.of(partition),
+        FaultDescription::explained,
+        it -> it.outcome().writes() == Writes.SPLIT,
+        it -> it.outcome().writes() == Writes.UNKNOWN,
+        () ->
+            new RequirementAssessment(
+                Status.MET,
+                "If the network splits, at most one side accepts writes to an item.",
+                List.of(partition)));
+  }
+
+  /** Whether both sides of a partition keep answering. A cache needs to answer reads only. */
+  RequirementAssessment twoServingSides(FaultDescription partition) {
+    Writes writes = partition.outcome().writes();
+    boolean serves =
+        writes == Writes.SPLIT
+            || (writes == Writes.CONTINUE
+                && store.replication().family().is(ReplicationFamily.LEADERLESS))
+            || (store.isCache() && partition.outcome().reads() != Reads.STOP);
+    if (serves || writes == Writes.UNKNOWN) {
+      return RequirementAssessment.explaining(serves ? Status.MET : Status.UNKNOWN, partition);
+    }
+    return new RequirementAssessment(
+        Status.AT_RISK,
+        "At most one side accepts writes: " + partition.outcome().because() + ".",
+        List.of(partition));
+  }
+}

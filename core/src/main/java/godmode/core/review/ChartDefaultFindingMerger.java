@@ -1,0 +1,74 @@
+package godmode.core.review;
+
+import godmode.core.evidence.ChartValueOrigins;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.SourceLocation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reports a default of the repository's own chart once, where the value is written. Findings keep
+ * their fingerprints and their places in the templates, so baselines and acceptances still match.
+ */
+final class ChartDefaultFindingMerger {
+  private ChartDefaultFindingMerger() {}
+
+  /** The findings in their order, those of one rule about one value joined into the first. */
+  static List<Finding> once(List<Finding> findings, ChartValueOrigins charts) {
+    Map<Object, List<Finding>> byCause = new LinkedHashMap<>();
+    for (Finding finding : findings) {
+      Optional<SupportingFact> value = value(finding, charts);
+      Object cause =
+          value
+              .<Object>map(it -> List.of(finding.rule(), finding.severity(), it.origin().place()))
+              .orElse(finding);
+      byCause
+          .computeIfAbsent(cause, unused -> new ArrayList<>())
+          .add(value.map(it -> finding.restingOn(prepend(it, finding.grounds()))).orElse(finding));
+    }
+    return byCause.values().stream().map(ChartDefaultFindingMerger::join).toList();
+  }
+
+  /** The first fact that a value supplies. Sizes and versions are circumstances, unless first. */
+  private static Optional<SupportingFact> value(Finding finding, ChartValueOrigins charts) {
+    for (SupportingFact ground : finding.grounds()) {
+      boolean circumstance = ground.isOf(Attributes.MEMBERS) || ground.isOf(Attributes.VERSION);
+      if ((!circumstance || ground.equals(finding.grounds().get(0)))
+          && ground.origin() instanceof FactOrigin.Detected seen) {
+        Optional<SourceLocation> value = charts.valueOf(seen.at());
+        if (value.isPresent()) {
+          FactOrigin origin =
+              new FactOrigin.Detected(value.get(), seen.detector(), seen.directness());
+          return Optional.of(new SupportingFact(ground.text(), origin));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Finding join(List<Finding> alike) {
+    Finding joined = alike.get(0);
+    for (Finding other : alike.subList(1, alike.size())) {
+      joined =
+          joined
+              .alsoIn(other.environments())
+              .restingOn(
+                  Stream.concat(joined.grounds().stream(), other.grounds().stream())
+                      .distinct()
+                      .toList());
+    }
+    List<String> others = alike.stream().map(Finding::subject).distinct().skip(1).toList();
+    return others.isEmpty()
+        ? joined
+        : joined.explainedFurther("The same value affects " + String.join(", ", others) + ".");
+  }
+
+  private static List<SupportingFact> prepend(SupportingFact first, List<SupportingFact> rest) {
+    return Stream.concat(Stream.of(first), rest.stream()).toList();
+  }
+}

@@ -1,0 +1,25 @@
+package godmode.core.review;
+
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attribute;
+import java.util.List;
+
+/** A data-defined rule, which supplies the metadata that other rules declare on their class. */
+public interface DataDefinedRule {
+  /** In kebab-case. */
+  String name();
+
+  RuleMetadata card();
+
+  /** As Markdown. */
+  String page();
+
+  /** Whether it has a written page, whose examples are tests. */
+  boolean hasWrittenPage();
+
+  /** Whether it applies to this subject. */
+  boolean isAbout(RuleSubject subject);
+
+  /** The attributes that it reads. */
+  List<Attribute<?>> evidence();
+}

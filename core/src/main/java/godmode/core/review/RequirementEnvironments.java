@@ -1,0 +1,95 @@
+package godmode.core.review;
+
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.Environment;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.FactOrigin;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The environments in which a store has to keep the promises of the design record: production, or
+ * else the default one, or else every one that is not for development. A development setup counts
+ * only in a repository that deploys its stores nowhere else.
+ */
+public final class RequirementEnvironments {
+  /** The detector name of facts that a plan states. */
+  public static final String PLAN = "design-record";
+
+  private final List<Design> designs;
+  private final boolean deploysOutsideDevelopment;
+
+  public RequirementEnvironments(List<Design> designs) {
+    this.designs = List.copyOf(designs);
+    this.deploysOutsideDevelopment =
+        designs.stream()
+            .filter(RequirementEnvironments::isReal)
+            .anyMatch(
+                design -> design.clusters().stream().anyMatch(RequirementEnvironments::isDeployed));
+  }
+
+  /** Whether a store exists only in the plan of a design record. */
+  public static boolean isPlanned(RuleSubject store) {
+    return store.fact(Attributes.STORAGE).origins().stream()
+        .anyMatch(it -> it.label().equals(PLAN));
+  }
+
+  private static boolean isReal(Design design) {
+    Environment environment = design.environment();
+    return !environment.isForDevelopment() && !environment.equals(Environment.CLUSTER_MODE);
+  }
+
+  private static boolean isDeployed(Cluster store) {
+    return Stream.of(Attributes.MEMBERS, Attributes.ORCHESTRATOR, Attributes.PLATFORM)
+        .map(attribute -> store.fact(attribute))
+        .anyMatch(
+            fact ->
+                !fact.isAbsent()
+                    && fact.origins().stream()
+                        .noneMatch(
+                            it ->
+                                it instanceof FactOrigin.Declared
+                                    || it instanceof FactOrigin.Answered));
+  }
+
+  /** Whether the promises apply to a store in a design. Operations are the same everywhere. */
+  public boolean covers(Design design, RuleSubject subject) {
+    return subject instanceof Cluster
+        ? designsOf(subject.id()).stream()
+            .anyMatch(it -> it.environment().equals(design.environment()))
+        : design.environment().equals(designs.get(0).environment());
+  }
+
+  /** The designs in which the promises apply to a store; none for a store that only tests use. */
+  public List<Design> designsOf(String store) {
+    List<Design> having = where(designs, design -> design.cluster(store).isPresent());
+    List<Design> deployed =
+        where(
+            having,
+            it -> it.cluster(store).filter(RequirementEnvironments::isDeployed).isPresent());
+    List<Design> real = where(deployed, RequirementEnvironments::isReal);
+    if (!real.isEmpty()) {
+      return preferred(real);
+    }
+    if (!deploysOutsideDevelopment && !deployed.isEmpty()) {
+      return deployed.subList(0, 1);
+    }
+    real = where(having, RequirementEnvironments::isReal);
+    return real.isEmpty() && !deploysOutsideDevelopment
+        ? having.stream().limit(1).toList()
+        : preferred(real);
+  }
+
+  private static List<Design> preferred(List<Design> real) {
+    List<Design> production = where(real, it -> it.environment().name().contains("prod"));
+    List<Design> base = where(real, it -> it.environment().equals(Environment.DEFAULT));
+    return !production.isEmpty() ? production : !base.isEmpty() ? base : real;
+  }
+
+  private static List<Design> where(List<Design> designs, Predicate<Design> condition) {
+    return designs.stream().filter(condition).toList();
+  }
+}

@@ -1,0 +1,222 @@
+package godmode.core.review;
+
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.Service;
+import godmode.core.evidence.Component;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.evidence.Topology;
+import godmode.core.evidence.UnreadInput;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.Orchestrator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides whether a review covers the system. The verdict {@code SOUND} needs that. These are the
+ * relevant parts, outside of development and test environments:
+ *
+ * <ul>
+ *   <li>of each store, broker and coordinator: the product, the number of members, whether its data
+ *       is persistent, on which nodes its members run if there are several, and its settings for
+ *       replication, durability and failover. Each was read, or has a known default.
+ *   <li>of each service that is built here: its source code.
+ *   <li>every file that describes the system.
+ * </ul>
+ */
+final class ReviewCoverage {
+  private final Topology topology;
+  private final Map<String, UncheckedPart> gaps = new LinkedHashMap<>();
+
+  private ReviewCoverage(Topology topology) {
+    this.topology = topology;
+  }
+
+  /** The relevant parts that were not checked, each once. */
+  static List<UncheckedPart> gaps(
+      Topology topology, List<Design> designs, List<UndecidedRuleResult> undecided) {
+    ReviewCoverage coverage = new ReviewCoverage(topology);
+    for (Design design : designs) {
+      if (!design.environment().isForDevelopment()) {
+        design.clusters().stream()
+            .filter(cluster -> !design.isObservabilityStore(cluster))
+            .forEach(cluster -> coverage.cluster(cluster, design.environment()));
+        design.services().forEach(coverage::code);
+        undecided.forEach(row -> coverage.undecided(row, design));
+      }
+    }
+    coverage.system(designs);
+    topology.unread().stream().filter(unread -> !unread.isDetail()).forEach(coverage::file);
+    return List.copyOf(coverage.gaps.values());
+  }
+
+  /** The same, and one more if there is none but no item of the checklist applies either. */
+  static List<UncheckedPart> gaps(
+      Topology topology,
+      List<Design> designs,
+      List<UndecidedRuleResult> undecided,
+      List<ChecklistRow> checklist) {
+    List<UncheckedPart> gaps = gaps(topology, designs, undecided);
+    return gaps.isEmpty()
+            && checklist.stream()
+                .allMatch(row -> row.status() == ChecklistRow.Status.NOT_APPLICABLE)
+        ? List.of(
+            new UncheckedPart(
+                "",
+                "system",
+                "no check applies to the components that were found",
+                "Review the folder that holds the deployment files of the stores and services.",
+                Optional.empty()))
+        : gaps;
+  }
+
+  private void cluster(Cluster cluster, Environment environment) {
+    if (cluster.fact(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.MANAGED))) {
+      return; // the provider stores the data and places the members
+    }
+    if (cluster.technology().isEmpty()) {
+      add(
+          cluster.id(),
+          "settings",
+          "godmode does not know this product",
+          "Check its replication and durability settings yourself.",
+          Optional.empty());
+    }
+    known(cluster, Attributes.MEMBERS);
+    if (keepsData(cluster) && cluster.fact(Attributes.STORAGE).value().isEmpty()) {
+      known(cluster, Attributes.PERSISTENT);
+    }
+    boolean several = cluster.fact(Attributes.MEMBERS).value().filter(n -> n > 1).isPresent();
+    if (several && isOnKubernetes(cluster, environment)) {
+      known(cluster, Attributes.NODE_SPREAD);
+    }
+    Fact<String> settings = cluster.fact(Attributes.UNCHECKED_SETTINGS);
+    settings
+        .value()
+        .ifPresent(
+            names ->
+                add(
+                    cluster.id(),
+                    "settings",
+                    "no rule covers " + names,
+                    "Compare them with the documentation of " + cluster.product() + ".",
+                    place(settings)));
+  }
+
+  /** A cache can be refilled and a search index rebuilt. */
+  private static boolean keepsData(Cluster cluster) {
+    return cluster.type().keepsState()
+        && cluster.type() != ComponentType.CACHE
+        && cluster.type() != ComponentType.SEARCH;
+  }
+
+  private boolean isOnKubernetes(Cluster cluster, Environment environment) {
+    return topology
+        .component(cluster.id())
+        .map(Component::platforms)
+        .map(platforms -> platforms.getOrDefault(environment, List.of()))
+        .filter(platforms -> platforms.contains(SourceFileKind.CLUSTER))
+        .isPresent();
+  }
+
+  private void known(Cluster cluster, Attribute<?> attribute) {
+    cluster
+        .fact(attribute)
+        .match(
+            known -> true,
+            disputed -> true,
+            unknown -> {
+              missing(new MissingFact(cluster.id(), attribute, unknown.why()));
+              return false;
+            });
+  }
+
+  /** A rule about a store that lacked a fact has not judged the store. */
+  private void undecided(UndecidedRuleResult row, Design design) {
+    if (row.environments().contains(design.environment())) {
+      row.missing().stream()
+          .filter(gap -> !gap.attribute().isDecision())
+          .filter(gap -> design.cluster(gap.owner()).isPresent())
+          .forEach(this::missing);
+    }
+  }
+
+  private void missing(MissingFact gap) {
+    String record = gap.attribute().record().replace("*", gap.owner());
+    add(
+        gap.owner(),
+        label(gap.attribute()),
+        gap.why(),
+        record.isEmpty()
+            ? "Check it yourself, or add it to the files."
+            : "Add it to the files, or declare " + record + " in the design record.",
+        Optional.empty());
+  }
+
+  private static String label(Attribute<?> attribute) {
+    if (attribute.equals(Attributes.MEMBERS)) {
+      return "number of members";
+    }
+    if (attribute.equals(Attributes.PERSISTENT)) {
+      return "persistence";
+    }
+    if (attribute.equals(Attributes.NODE_SPREAD)) {
+      return "placement on nodes";
+    }
+    return attribute.isSetting()
+        ? attribute.name().substring(attribute.name().indexOf(':') + 1)
+        : attribute.name().replace('-', ' ');
+  }
+
+  /** If nothing was recognized, nothing was checked. */
+  private void system(List<Design> designs) {
+    if (designs.stream().allMatch(ReviewCoverage::isEmpty)) {
+      add(
+          "",
+          "system",
+          "no service, store or broker was recognized",
+          "Review the folder that holds the deployment files and the source code.",
+          Optional.empty());
+    }
+  }
+
+  private static boolean isEmpty(Design design) {
+    return design.clusters().isEmpty()
+        && design.flows().isEmpty()
+        && design.services().stream().noneMatch(one -> one.type() == ComponentType.SERVICE);
+  }
+
+  private void code(Service service) {
+    Fact<String> language = service.fact(Attributes.UNANALYZED_CODE);
+    language
+        .value()
+        .ifPresent(
+            name ->
+                add(
+                    service.id(),
+                    "source code",
+                    "godmode analyzes Java, not " + name,
+                    "Review its timeouts, retries and scheduled jobs yourself.",
+                    place(language)));
+  }
+
+  private void file(UnreadInput unread) {
+    add("", unread.at().toString(), unread.why(), "", Optional.of(unread.at()));
+  }
+
+  private static Optional<SourceLocation> place(Fact<?> fact) {
+    return fact.origins().stream().flatMap(origin -> origin.place().stream()).findFirst();
+  }
+
+  private void add(
+      String subject, String what, String why, String action, Optional<SourceLocation> at) {
+    gaps.putIfAbsent(subject + " " + what, new UncheckedPart(subject, what, why, action, at));
+  }
+}

@@ -1,0 +1,39 @@
+package godmode.core.review;
+
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.FactOrigin;
+import java.util.Collection;
+import java.util.List;
+
+/** Selects the findings that a run for some parts of the design shows, and fails on. */
+public final class SectionFindingFilter {
+  private static final List<Attribute<?>> CAP_ANSWERS =
+      List.of(
+          Attributes.READS,
+          Attributes.PARTITION,
+          Attributes.NORMAL_OPERATION_PRIORITY,
+          Attributes.CONFLICTS,
+          Attributes.RPO,
+          Attributes.RTO);
+
+  private SectionFindingFilter() {}
+
+  /**
+   * Those of these checklist items. With the CAP trade-off, also every error that contradicts an
+   * answer to its questions.
+   */
+  public static List<Finding> of(Review review, Collection<ChecklistItem> items) {
+    boolean cap = items.contains(ChecklistItem.CAP_TRADE_OFF);
+    return review.findings().stream()
+        .filter(finding -> items.contains(finding.item()) || (cap && contradictsCap(finding)))
+        .toList();
+  }
+
+  private static boolean contradictsCap(Finding finding) {
+    return finding.severity() == Severity.ERROR
+        && finding.grounds().stream()
+            .filter(ground -> !(ground.origin() instanceof FactOrigin.VendorDefault))
+            .anyMatch(ground -> CAP_ANSWERS.stream().anyMatch(ground::isOf));
+  }
+}

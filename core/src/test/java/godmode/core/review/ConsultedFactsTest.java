@@ -1,0 +1,105 @@
+package godmode.core.review;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.violated;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import godmode.core.fact.Attributes;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.Facts;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+class ConsultedFactsTest {
+  private static final Facts FACTS =
+      Facts.about("db")
+          .add(Attributes.MEMBERS, 2, line(1))
+          .add(Attributes.VERSION, "3.9", line(2))
+          .add(Attributes.VOTERS, 1, line(3))
+          .add(Attributes.VOTERS, 3, line(4))
+          .unknown(Attributes.SENTINELS, "${SENTINELS} has no value")
+          .facts();
+
+  private static FactOrigin line(int line) {
+    return new FactOrigin.Detected(
+        new SourceLocation("compose.yaml", line, 1), "test", InferenceLevel.STATED);
+  }
+
+  private static RuleOutcome findingAfter(Consumer<ConsultedFacts> reading) {
+    return ConsultedFacts.judge(
+        given -> {
+          reading.accept(given);
+          return violated(Severity.ERROR, "db fails").because("It does.").fix(Fix.safe("Fix it."));
+        });
+  }
+
+  private static List<String> missing(RuleOutcome outcome) {
+    return ((RuleOutcome.Undecided) outcome).missing().stream().map(MissingFact::why).toList();
+  }
+
+  @Test
+  void every_consulted_fact_is_evidence_and_required_ones_come_first() {
+    RuleOutcome found =
+        findingAfter(
+            given -> {
+              given.consult(FACTS.get(Attributes.VERSION));
+              given.require(FACTS.get(Attributes.MEMBERS));
+            });
+
+    assertThat(((RuleOutcome.Violated) found).grounds())
+        .extracting(SupportingFact::text)
+        .containsExactly("members = 2", "version = 3.9");
+  }
+
+  @Test
+  void unknown_and_disputed_facts_leave_a_rule_undecided() {
+    assertThat(
+            missing(
+                findingAfter(
+                    given ->
+                        given.requireAll(
+                            FACTS.get(Attributes.PERSISTENT), FACTS.get(Attributes.VOTERS)))))
+        .containsExactly(
+            "not found in the repository",
+            "files disagree: 1 at compose.yaml:3, 3 at compose.yaml:4");
+  }
+
+  @Test
+  void an_assumption_replaces_only_an_unknown_fact() {
+    RuleOutcome found =
+        findingAfter(
+            given -> {
+              given.assume(FACTS.get(Attributes.MEMBERS), 1, "it has 1 member");
+              given.assume(FACTS.get(Attributes.PERSISTENT), false, "it has no volume");
+            });
+
+    assertThat(((RuleOutcome.Violated) found).assumptions()).containsExactly("it has no volume");
+    assertThat(findingAfter(given -> given.assume(FACTS.get(Attributes.VOTERS), 1, "one votes")))
+        .isInstanceOf(RuleOutcome.Undecided.class);
+  }
+
+  @Test
+  void something_optional_may_be_absent_but_not_unreadable() {
+    assertThat(
+            ConsultedFacts.judge(given -> holds("%s", given.optional(FACTS.get(Attributes.RPO)))))
+        .isEqualTo(holds("Optional.empty"));
+    assertThat(missing(findingAfter(given -> given.optional(FACTS.get(Attributes.SENTINELS)))))
+        .containsExactly("${SENTINELS} has no value");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> findingAfter(given -> given.optional(FACTS.get(Attributes.PERSISTENT))));
+  }
+
+  @Test
+  void one_known_match_decides_any_and_otherwise_all_must_be_known() {
+    var counts = List.of(FACTS.get(Attributes.SENTINELS), FACTS.get(Attributes.MEMBERS));
+
+    assertThat(findingAfter(given -> given.any(counts, n -> n == 2)))
+        .isInstanceOf(RuleOutcome.Violated.class);
+    assertThat(findingAfter(given -> given.any(counts, n -> n == 3)))
+        .isInstanceOf(RuleOutcome.Undecided.class);
+  }
+}

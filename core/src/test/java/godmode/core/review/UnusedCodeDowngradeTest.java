@@ -1,0 +1,50 @@
+package godmode.core.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.design.CodeFlow;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.Facts;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class UnusedCodeDowngradeTest {
+  private static final SourceLocation AT = new SourceLocation("Bank.java", 3, 1);
+  private static final RuleOutcome FOUND =
+      RuleOutcome.violated(Severity.WARNING, "Bank.pay waits for ever")
+          .because("Nothing ends it.")
+          .fix(Fix.needsDecision("Give it a time."));
+
+  private static RuleOutcome told(Facts facts) {
+    CodeFlow flow =
+        new CodeFlow(
+            "Bank.pay",
+            CodeFlowKind.REMOTE_CLIENT,
+            "shop",
+            List.of(new CodeFlowStep("pays", AT)),
+            facts);
+    return UnusedCodeDowngrade.tell(FOUND, flow);
+  }
+
+  @Test
+  void a_hazard_in_code_that_nothing_uses_is_a_remark_that_says_so() {
+    FactOrigin seen = new FactOrigin.Detected(AT, "java", InferenceLevel.INFERRED);
+    Facts facts = Facts.about("Bank.pay").add(Attributes.ONLY_USED_BY, "tests", seen).facts();
+
+    RuleOutcome.Violated told = (RuleOutcome.Violated) told(facts);
+
+    assertThat(told.severity()).isEqualTo(Severity.INFO);
+    assertThat(told.what()).isEqualTo("Bank.pay waits for ever; only tests use its class");
+    assertThat(told.because()).isEqualTo("Nothing ends it.");
+  }
+
+  @Test
+  void all_others_are_told_as_they_are() {
+    assertThat(told(Facts.none("Bank.pay"))).isSameAs(FOUND);
+  }
+}

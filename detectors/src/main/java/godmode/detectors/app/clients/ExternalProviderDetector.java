@@ -1,0 +1,118 @@
+package godmode.detectors.app.clients;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.CalledAlso;
+import godmode.core.evidence.Claim.ComponentSeen;
+import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.detectors.app.modules.Modules;
+import godmode.formats.ParsedRepository;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds external providers by their SDKs and SMTP hosts. */
+@AutoService(Detector.class)
+public final class ExternalProviderDetector implements Detector {
+  /** A provider with one API host and the same SDK name in every language. */
+  private record Provider(String name, String host, Pattern imported) {
+    Provider(String name, String host) {
+      this(
+          name,
+          host,
+          Pattern.compile(
+              "(?i)(com\\.)?%1$s(\\..*)?|github\\.com/%1$s/%1$s-go.*|@%1$s/mail".formatted(name)));
+    }
+  }
+
+  private static final List<Provider> PROVIDERS =
+      List.of(
+          new Provider("stripe", "api.stripe.com"),
+          new Provider("razorpay", "api.razorpay.com"),
+          new Provider("twilio", "api.twilio.com"),
+          new Provider("sendgrid", "api.sendgrid.com"),
+          new Provider("cloudinary", "api.cloudinary.com"));
+
+  private static final Pattern MAIL_HOST =
+      Pattern.compile(
+          "^\\s*(?![/#*\\s]).{0,200}?[\"'](smtp\\.(?!example\\.)(?:[a-z0-9-]+\\.)+(?:com|net|org|io|email))"
+              + "(?::\\d+)?[\"']");
+
+  @Override
+  public String id() {
+    return "providers";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    Modules modules = Modules.of(units);
+    ApplicationFolders folders = new ApplicationFolders(units, modules);
+    Set<String> once = new HashSet<>();
+    for (SourceFile file : units.files().ending(ImportScanner.EXTENSIONS)) {
+      List<ApplicationFolders.Owner> owners = folders.owners(file);
+      // If several programs share a file, it is unknown which one runs it.
+      for (Use use : ApplicationFolders.areOne(owners) ? uses(file) : List.<Use>of()) {
+        ApplicationFolders.Owner owner = owners.get(0);
+        if (once.add(owner.id() + " " + use.host())) {
+          use.report(owner.id(), sink.of(id(), owner.source()));
+        }
+      }
+    }
+  }
+
+  private record Use(
+      String host, String name, ComponentType type, String protocol, SourceLocation at) {
+    void report(String owner, EvidenceSink.Scoped out) {
+      out.inferred(
+          new ComponentSeen(
+              host, Optional.of(type), Optional.empty(), ExistenceEvidenceKind.ADDRESSED),
+          at);
+      out.inferred(new CalledAlso(host, name), at);
+      out.inferred(
+          new ConnectionSeen(owner, host, ConnectionKind.to(type), protocol, List.of()), at);
+    }
+  }
+
+  private static List<Use> uses(SourceFile file) {
+    List<Use> found = new ArrayList<>();
+    String text = file.text().orElse("");
+    String lower = text.toLowerCase(Locale.ROOT);
+    for (Provider provider : PROVIDERS) {
+      if (lower.contains(provider.name())) {
+        ImportScanner.of(file, Set.of()).stream()
+            .filter(one -> provider.imported().matcher(one.name()).matches())
+            .map(one -> new SourceLocation(file.path(), one.line(), 1))
+            .map(
+                at ->
+                    new Use(
+                        provider.host(),
+                        provider.name(),
+                        ComponentType.EXTERNAL_SERVICE,
+                        "http",
+                        at))
+            .forEach(found::add);
+      }
+    }
+    List<String> lines = text.contains("smtp.") ? text.lines().toList() : List.of();
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher mail = MAIL_HOST.matcher(lines.get(i));
+      if (mail.find()) {
+        SourceLocation at = new SourceLocation(file.path(), i + 1, mail.start(1) + 1);
+        found.add(new Use(mail.group(1), "mail-server", ComponentType.MAIL, "smtp", at));
+      }
+    }
+    return found;
+  }
+}

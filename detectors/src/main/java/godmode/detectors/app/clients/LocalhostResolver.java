@@ -1,0 +1,63 @@
+package godmode.detectors.app.clients;
+
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.SourceFile;
+import godmode.detectors.app.address.AddressParser;
+import godmode.detectors.app.host.ListeningPorts;
+import godmode.detectors.app.host.PublishedPorts;
+import godmode.detectors.app.modules.DeployedModuleSettings;
+import godmode.detectors.app.modules.Module;
+import godmode.detectors.app.modules.Modules;
+import godmode.formats.ParsedRepository;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Resolves {@code localhost} for applications that run on the developer's machine. */
+final class LocalhostResolver {
+  /** Names of addresses that are displayed, compared or listened on, but not called. */
+  private static final Pattern NOT_CALLED =
+      Pattern.compile(
+          "(?i)origin|callback|logout|swagger|issuer|audience|front|client_?ur[il]"
+              + "|link|href|listen|kestrel|allowed|success|cancel|instance|advertis");
+
+  private static final Pattern BROWSER =
+      Pattern.compile("react|vue|svelte|next|nuxt|@angular/core");
+
+  private final ParsedRepository units;
+  private final Modules modules;
+  private final DeployedModuleSettings deployments;
+
+  LocalhostResolver(ParsedRepository units) {
+    this.units = units;
+    this.modules = Modules.of(units);
+    this.deployments = DeployedModuleSettings.of(units, modules);
+  }
+
+  /** Whether the words before an address show that it is not called. */
+  static boolean isNotCalled(String words) {
+    return AddressParser.isLinkName(words) || NOT_CALLED.matcher(words).find();
+  }
+
+  /** The application of a file, if nothing deploys it or a browser runs it. */
+  Optional<Module> application(SourceFile file) {
+    return modules
+        .around(file)
+        .filter(module -> deployments.of(module).isEmpty() || module.dependsOn(BROWSER));
+  }
+
+  /** The only other container or application on a port. Front ends are linked to, not called. */
+  Optional<String> answering(int port, Module caller) {
+    Set<String> listening = ListeningPorts.of(units).at(port);
+    return PublishedPorts.of(units)
+        .owner(port, caller.folder(), Environment.DEFAULT)
+        .or(() -> listening.size() == 1 ? listening.stream().findFirst() : Optional.empty())
+        .filter(owner -> !owner.equals(caller.id()) && !listening.contains(caller.id()))
+        .filter(owner -> !isPage(owner));
+  }
+
+  private boolean isPage(String owner) {
+    return modules.startable().stream()
+        .anyMatch(module -> module.id().equals(owner) && module.dependsOn(BROWSER));
+  }
+}

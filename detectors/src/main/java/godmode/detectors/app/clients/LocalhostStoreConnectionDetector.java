@@ -1,0 +1,188 @@
+package godmode.detectors.app.clients;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.detectors.app.address.Address;
+import godmode.detectors.app.address.AddressParser;
+import godmode.detectors.app.host.PublishedPorts;
+import godmode.detectors.app.modules.DeployedModuleSettings;
+import godmode.detectors.app.modules.Module;
+import godmode.detectors.app.modules.ModuleAndServiceNames;
+import godmode.detectors.app.modules.Modules;
+import godmode.formats.ParsedRepository;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Connects applications on the host to the stores whose ports Compose publishes, by addresses such
+ * as {@code localhost:5432} in code and settings. Other detectors read Spring's files.
+ */
+@AutoService(Detector.class)
+public final class LocalhostStoreConnectionDetector implements Detector {
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d{2,5})(?!\\d)");
+
+  /** {@code "host": "localhost", "port": 5432}, with a few other entries between. */
+  private static final Pattern PAIR =
+      Pattern.compile(
+          "(?i)host(?:name)?[\"']?\\s*[:=]\\s*[\"']?(?:localhost|127\\.0\\.0\\.1)[\"']?[,;]?\\h*\\n"
+              + "(?:[^\\n{}]*\\n){0,3}?[^\\n{}]*port[\"']?\\s*[:=]\\s*[\"']?(\\d{2,5})\\b");
+
+  private static final Pattern ENVIRONMENT = Pattern.compile("(.*/)?(\\.env(\\..*)?|[^/]*\\.env)");
+
+  private static final Pattern VARIABLE =
+      Pattern.compile(
+          "\\s*(?:export\\s+)?\\w+\\s*=\\s*[\"']?([a-z][\\w+.-]*://[^\"'\\s]+)[\"']?\\s*");
+
+  private static final Pattern SETTINGS =
+      Pattern.compile(
+          "(?i)(.*/)?(\\.env(\\..*)?|[^/]*\\.env|(appsettings|config|settings|database|default|development|local)"
+              + "[^/]*\\.(json|ya?ml|toml|ini|conf|properties))");
+
+  private static final Pattern SPRING =
+      Pattern.compile("(.*/)?(application|bootstrap)[^/]*\\.(ya?ml|properties)");
+
+  private static final Pattern COMMENT = Pattern.compile("\\s*(//|#|\\*|/\\*|<!--|--\\s|;).*");
+
+  private static final long SIZE_MAX = 300_000;
+
+  @Override
+  public String id() {
+    return "local-addresses";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    PublishedPorts ports = PublishedPorts.of(units);
+    if (ports.isEmpty()) {
+      return;
+    }
+    Modules modules = Modules.of(units);
+    DeployedModuleSettings deployments = DeployedModuleSettings.of(units, modules);
+    ModuleAndServiceNames names = ModuleAndServiceNames.of(units, modules);
+    Map<String, Module> onHost = new TreeMap<>();
+    for (Module module : modules.startable()) {
+      if (deployments.of(module).isEmpty()) {
+        onHost.put(module.folder(), module);
+      }
+    }
+    ApplicationFolders folders = new ApplicationFolders(units, modules);
+    for (SourceFile file : units.snapshot().files()) {
+      Optional<Module> module =
+          file.size() <= SIZE_MAX && isRead(file)
+              ? folders.around(file).map(onHost::get)
+              : Optional.empty();
+      module.ifPresent(found -> read(file, found, ports, known, sink));
+      module
+          .filter(found -> ENVIRONMENT.matcher(file.path()).matches())
+          .ifPresent(found -> named(file, found, names, known, sink));
+    }
+  }
+
+  private static boolean isRead(SourceFile file) {
+    String extension = file.name().substring(file.name().lastIndexOf('.') + 1);
+    return !SPRING.matcher(file.path()).matches()
+        && (ImportScanner.EXTENSIONS.contains(extension)
+            || SETTINGS.matcher(file.path()).matches());
+  }
+
+  private void read(
+      SourceFile file,
+      Module module,
+      PublishedPorts ports,
+      TechnologyLookup known,
+      EvidenceSink sink) {
+    String text = file.text().orElse("");
+    if (!text.contains("localhost") && !text.contains("0.0.1") && !text.contains("0.0.0")) {
+      return;
+    }
+    EvidenceSink.Scoped out =
+        sink.of(
+            id(),
+            new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
+    int number = 0;
+    for (String line : text.lines().toList()) {
+      number++;
+      Matcher address = ADDRESS.matcher(line);
+      while (address.find() && !COMMENT.matcher(line).matches()) {
+        SourceLocation at = new SourceLocation(file.path(), number, address.start() + 1);
+        connect(Integer.parseInt(address.group(1)), at, module, ports, known, out);
+      }
+    }
+    Matcher pair = PAIR.matcher(SETTINGS.matcher(file.path()).matches() ? text : "");
+    while (pair.find()) {
+      int line = 1 + (int) text.substring(0, pair.start()).chars().filter(c -> c == '\n').count();
+      SourceLocation at = new SourceLocation(file.path(), line, 1);
+      connect(Integer.parseInt(pair.group(1)), at, module, ports, known, out);
+    }
+  }
+
+  /** Connects only to stores and brokers, because a web address may just be displayed. */
+  private static void connect(
+      int port,
+      SourceLocation at,
+      Module module,
+      PublishedPorts ports,
+      TechnologyLookup known,
+      EvidenceSink.Scoped out) {
+    Optional<Technology> technology =
+        ports
+            .image(port, module.folder(), Environment.DEFAULT)
+            .flatMap(known::byImage)
+            .filter(PublishOrConsumeClassifier::isShared);
+    Optional<String> owner = ports.owner(port, module.folder(), Environment.DEFAULT);
+    if (technology.isPresent() && owner.isPresent()) {
+      out.stated(use(module, owner.get(), technology.get()), at);
+    }
+  }
+
+  /** The direction of a broker connection comes from the client library. */
+  private static ConnectionSeen use(Module module, String target, Technology technology) {
+    return new ConnectionSeen(
+        module.id(), target, ConnectionKind.to(technology.type()), technology.id(), List.of());
+  }
+
+  /** Connects to the containers that the application's environment file names. */
+  private void named(
+      SourceFile file,
+      Module module,
+      ModuleAndServiceNames names,
+      TechnologyLookup known,
+      EvidenceSink sink) {
+    EvidenceSink.Scoped out =
+        sink.of(
+            id(),
+            new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
+    int number = 0;
+    for (String line : file.text().orElse("").lines().toList()) {
+      number++;
+      Matcher variable = VARIABLE.matcher(line);
+      Optional<Technology> technology =
+          variable.matches()
+              ? known.byUrlScheme(variable.group(1)).filter(PublishOrConsumeClassifier::isShared)
+              : Optional.empty();
+      if (technology.isPresent()) {
+        SourceLocation at = new SourceLocation(file.path(), number, variable.start(1) + 1);
+        for (Address address : AddressParser.in(variable.group(1))) {
+          if (names.isKnown(address.host()) && !names.isOf(address.host(), module.id())) {
+            out.stated(use(module, address.host(), technology.get()), at);
+          }
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package godmode.detectors.app.clients;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.CalledAlso;
+import godmode.core.evidence.Claim.ComponentSeen;
+import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.Claim.SameAs;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.detectors.app.modules.Modules;
+import godmode.formats.ParsedRepository;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Connects programs without an image: sources that Compose mounts into a container, such as Airflow
+ * DAGs, and scripts that run on the host or in Spark.
+ */
+@AutoService(Detector.class)
+public final class ScriptConnectionDetector implements Detector {
+  private static final long SIZE_MAX = 300_000;
+
+  /** Signs of a program: a main guard, or a client that is created at the top level. */
+  private static final Pattern PROGRAM =
+      Pattern.compile(
+          "(?m)^(if __name__\\s*==|(while|for|with) .*:|\\w+\\s*=\\s*(\\w+\\.)*\\w*"
+              + "(Producer|Consumer|Client|Connection|Session|Cluster)\\w*[.(])");
+
+  /** Generic file names; the folder names such a program. */
+  private static final Set<String> PLAIN =
+      Set.of("main", "app", "run", "start", "server", "worker", "__main__");
+
+  @Override
+  public String id() {
+    return "scripts";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    ApplicationFolders folders = new ApplicationFolders(units, Modules.of(units));
+    StoresUsedByScripts uses = new StoresUsedByScripts(units, known);
+    SourceMountingContainers mounted = new SourceMountingContainers(units, known);
+    Set<String> once = new TreeSet<>();
+    Set<String> names = new TreeSet<>();
+    for (SourceFile file : units.files().ending(List.of("py"))) {
+      if (file.size() > SIZE_MAX || !ApplicationFolders.isRun(file.path())) {
+        continue;
+      }
+      List<SourceMountingContainers.Owner> owners = mounted.running(file.path());
+      if (owners.isEmpty() && folders.around(file).isPresent()) {
+        continue;
+      }
+      List<StoresUsedByScripts.Use> found = uses.of(file);
+      for (SourceMountingContainers.Owner owner : owners) {
+        connect(owner.name(), found, sink.of(id(), owner.source()), once);
+      }
+      if (owners.isEmpty() && !found.isEmpty() && isProgram(file)) {
+        String program = "path:" + file.path();
+        EvidenceSink.Scoped out =
+            sink.of(
+                id(),
+                new Evidence.Source(program, SourceFileKind.APPLICATION, Environment.DEFAULT));
+        SourceLocation start = SourceLocation.startOf(file.path());
+        out.inferred(
+            new ComponentSeen(
+                program,
+                Optional.of(ComponentType.SERVICE),
+                Optional.empty(),
+                ExistenceEvidenceKind.BUILT),
+            start);
+        String name = name(file);
+        out.inferred(
+            names.add(name) ? new SameAs(program, name) : new CalledAlso(program, name), start);
+        connect(program, found, out, once);
+      }
+    }
+  }
+
+  private static boolean isProgram(SourceFile file) {
+    return PROGRAM.matcher(file.text().orElse("")).find();
+  }
+
+  private static String name(SourceFile file) {
+    String name = file.name().replaceFirst("\\.\\w+$", "");
+    String folder = file.folder().substring(file.folder().lastIndexOf('/') + 1);
+    return PLAIN.contains(name) && !folder.isEmpty() ? folder : name;
+  }
+
+  private static void connect(
+      String from, List<StoresUsedByScripts.Use> uses, EvidenceSink.Scoped out, Set<String> once) {
+    for (StoresUsedByScripts.Use use : uses) {
+      Technology technology = use.technology();
+      for (ConnectionKind kind : use.kinds()) {
+        if (once.add(from + " " + use.target() + " " + kind)) {
+          out.inferred(
+              new ConnectionSeen(from, use.target(), kind, technology.id(), List.of()), use.at());
+        }
+      }
+    }
+  }
+}

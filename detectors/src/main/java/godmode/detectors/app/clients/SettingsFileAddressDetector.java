@@ -1,0 +1,228 @@
+package godmode.detectors.app.clients;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.detectors.app.address.Address;
+import godmode.detectors.app.address.AddressParser;
+import godmode.detectors.app.modules.DeployedModuleSettings;
+import godmode.detectors.app.modules.Module;
+import godmode.detectors.app.modules.ModuleAndServiceNames;
+import godmode.detectors.app.modules.Modules;
+import godmode.detectors.app.modules.SettingMentionSearch;
+import godmode.formats.ParsedRepository;
+import godmode.formats.build.BuildTool;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.settings.RawSettingParser;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds addresses in {@code appsettings.json}, Ocelot and YARP routes, {@code config.yaml} and
+ * {@code .env}, unless a deployment overrides them. Other detectors read Spring's files.
+ */
+@AutoService(Detector.class)
+public final class SettingsFileAddressDetector implements Detector {
+  private static final Pattern FILE =
+      Pattern.compile(
+          "(?i)(?!.*test)(\\.env(\\..*)?|(appsettings|ocelot|config|settings|default|development"
+              + "|production|local|docker)([._-][\\w.-]+)?\\.(json|ya?ml))");
+
+  /** Keys whose value is a host even if it is a single word. */
+  private static final Pattern HOST =
+      Pattern.compile(
+          "(?i).*(hosts?|hostname|addr|address|servers?|brokers?|connectionstring.*)|(Re)?Routes\\.ServiceName");
+
+  private static final Pattern ROUTE = Pattern.compile("(?i)^((Re)?Routes|ReverseProxy)\\.");
+
+  /** .NET allows comments in JSON. */
+  private static final Pattern COMMENT = Pattern.compile("(?m)(^|(?<=[,{\\[\"]) )\\h*//[^\\n]*");
+
+  private static final Pattern GENERAL_END =
+      Pattern.compile("(?i)\\.(base_?)?(ur[il]|host|addr|address|endpoint)$");
+
+  private static final int BLOCK_MAX = 50;
+  private static final long SIZE_MAX = 100_000;
+
+  @Override
+  public String id() {
+    return "settings-files";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    Modules modules = Modules.of(units);
+    ApplicationFolders folders = new ApplicationFolders(units, modules);
+    LocalhostResolver machine = new LocalhostResolver(units);
+    Set<String> once = new HashSet<>();
+    for (SourceFile file : units.snapshot().files()) {
+      boolean isRead = file.size() <= SIZE_MAX && FILE.matcher(file.name()).matches();
+      List<ApplicationFolders.Owner> owners = isRead ? folders.owners(file) : List.of();
+      Optional<Module> module =
+          ApplicationFolders.areOne(owners) ? modules.around(file) : Optional.empty();
+      if (module.isPresent() && isOwn(file, module.get())) {
+        ApplicationFolders.Owner owner = owners.get(0);
+        Reader reader = new Reader(units, known, machine, file, module.get());
+        EvidenceSink.Scoped out = sink.of(id(), owner.source());
+        List<Found> all = reader.connections(owner.id());
+        for (Found found : all) {
+          boolean isIgnored = reader.isIgnored(found, all);
+          if (once.add(owner.id() + " " + found.claim().target() + " " + isIgnored)) {
+            (isIgnored ? out.possible() : out).inferred(found.claim(), found.setting().at());
+          }
+        }
+      }
+    }
+  }
+
+  /** An application's settings are in its root or a config folder; other files belong to tools. */
+  private static boolean isOwn(SourceFile file, Module module) {
+    String below = file.folder().substring(module.folder().length());
+    return below.matches("(?i)/?((src/|internal/)?(conf|configs?|configuration|settings))?")
+        && module.builds().stream()
+            .noneMatch(
+                build -> build.tool() == BuildTool.MAVEN || build.tool() == BuildTool.GRADLE);
+  }
+
+  private record Found(ConnectionSeen claim, RawSetting setting) {
+    /** The key without general last words: {@code Urls.Orders} of {@code Urls.Orders.Host}. */
+    String path() {
+      return GENERAL_END.matcher(setting.key()).replaceFirst("");
+    }
+
+    String block() {
+      return path().substring(0, path().lastIndexOf('.') + 1);
+    }
+
+    String name() {
+      return path().substring(block().length());
+    }
+  }
+
+  /** Reads one file. */
+  private record Reader(
+      ParsedRepository units,
+      TechnologyLookup known,
+      LocalhostResolver machine,
+      SourceFile file,
+      Module module) {
+    List<Found> connections(String owner) {
+      String text = file.text().orElse("");
+      List<RawSetting> settings =
+          RawSettingParser.ofFile(
+              file.name(),
+              COMMENT.matcher(text).replaceAll(""),
+              SourceLocation.startOf(file.path()));
+      List<Found> found = new ArrayList<>();
+      for (int i = 0; i < settings.size(); i++) {
+        RawSetting setting = settings.get(i);
+        String value = setting.value().replace("127.0.0.1", "localhost");
+        for (Address address : AddressParser.in(value)) {
+          if ((!address.isBare() || HOST.matcher(setting.key()).matches())
+              && !LocalhostResolver.isNotCalled(setting.key())) {
+            String port = address.port().isEmpty() ? portBeside(settings, i) : address.port();
+            target(address, port)
+                .map(target -> connection(owner, target, setting, address))
+                .or(() -> database(owner, setting, address))
+                .filter(claim -> isInEffect(setting))
+                .ifPresent(claim -> found.add(new Found(claim, setting)));
+          }
+        }
+      }
+      return found;
+    }
+
+    /** Whether the code names other URLs of the same block, and not this one. */
+    boolean isIgnored(Found url, List<Found> all) {
+      SettingMentionSearch mentions = SettingMentionSearch.of(units);
+      List<String> folders = mentions.folders(module);
+      return url.claim().kind() == ConnectionKind.CALL
+          && url.claim().protocol().equals("http")
+          && mentions.isUnusedInCode(folders, url.name())
+          && all.stream()
+              .filter(other -> other.claim().protocol().equals("http"))
+              .filter(other -> other.block().equals(url.block()))
+              .limit(BLOCK_MAX)
+              .anyMatch(other -> !mentions.isUnusedInCode(folders, other.name()));
+    }
+
+    private Optional<String> target(Address address, String port) {
+      if (address.isLocal()) {
+        return machine
+            .application(file)
+            .filter(caller -> port.matches("\\d{2,5}"))
+            .flatMap(caller -> machine.answering(Integer.parseInt(port), caller));
+      }
+      ModuleAndServiceNames names = ModuleAndServiceNames.of(units, Modules.of(units));
+      return Optional.of(address.host())
+          .filter(host -> names.isKnown(host) && !names.isOf(host, module.id()));
+    }
+
+    private static ConnectionSeen connection(
+        String owner, String target, RawSetting setting, Address address) {
+      boolean routes = ROUTE.matcher(setting.key()).find();
+      return new ConnectionSeen(
+          owner,
+          target,
+          routes ? ConnectionKind.ROUTE : ConnectionKind.CALL,
+          routes || address.scheme().startsWith("http") ? "http" : "",
+          List.of());
+    }
+
+    /** A database on the host, which no container provides. */
+    private Optional<ConnectionSeen> database(String owner, RawSetting setting, Address address) {
+      ObservedValue<?> name =
+          ObservedValue.stated(Attributes.DATABASE, address.database(), setting.at());
+      return known
+          .byUrlScheme(setting.value())
+          .filter(found -> found.type() == ComponentType.DATABASE)
+          .filter(found -> address.isLocal() && !address.database().isEmpty())
+          .filter(found -> machine.application(file).isPresent())
+          .map(Technology::id)
+          .map(
+              id ->
+                  new ConnectionSeen(owner, "tech:" + id, ConnectionKind.DATA, id, List.of(name)));
+    }
+
+    /** Whether no deployment overrides a setting and, for a variable, the code reads it. */
+    private boolean isInEffect(RawSetting setting) {
+      boolean overridden =
+          DeployedModuleSettings.of(units, Modules.of(units)).variables(module.id()).stream()
+              .anyMatch(variable -> fold(variable).equals(fold(setting.key())));
+      return !overridden
+          && !(file.name().startsWith(".env")
+              && SettingMentionSearch.of(units)
+                  .isUnusedInCode(List.of(module.folder()), setting.key()));
+    }
+
+    /** The {@code DB_PORT} of a {@code DB_HOST}. In a list, each port follows its host. */
+    private static String portBeside(List<RawSetting> settings, int host) {
+      String wanted = fold(settings.get(host).key()).replaceFirst("host(name)?$", "") + "port";
+      return Stream.of(settings.subList(host, settings.size()), settings.subList(0, host))
+          .flatMap(List::stream)
+          .filter(setting -> fold(setting.key()).equals(wanted))
+          .map(RawSetting::value)
+          .findFirst()
+          .orElse("");
+    }
+
+    private static String fold(String name) {
+      return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    }
+  }
+}

@@ -1,0 +1,266 @@
+package godmode.detectors.app.modules;
+
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.formats.ParsedRepository;
+import godmode.formats.RepositoryPath;
+import godmode.formats.build.BuildTool;
+import godmode.formats.compose.ComposeBuild;
+import godmode.formats.compose.ComposeProject;
+import godmode.formats.compose.ComposeService;
+import godmode.formats.docker.DockerfileReader;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The containers that are built from one folder, such as the programs of one Go module, and the
+ * source files that each of them runs.
+ */
+public final class ContainersBuiltFromModule {
+  /** Folders that have one program in each subfolder. */
+  private static final Pattern HOLDERS =
+      Pattern.compile("(?i)cmd|apps?|services?|packages|src|bin|functions|projects|microservices");
+
+  private static final Pattern CODE =
+      Pattern.compile(".*\\.(js|mjs|cjs|ts|tsx|py|go|rb|php|rs|cs|kt|scala|java|exs?)");
+
+  /** Dockerfile folders that do not identify a program. */
+  private static final Pattern DOCKER =
+      Pattern.compile("(?i)(.*/)?(docker(files?)?|build|deploy(ments?)?|images?|infra|\\.\\w+)");
+
+  private static final Pattern WEB_SERVER =
+      Pattern.compile("(.*/)?(nginx(-unprivileged)?|httpd|caddy)([:@].*)?");
+
+  private final ParsedRepository units;
+  private final Map<String, List<Program>> byFolder = new TreeMap<>();
+  private boolean isRootSplit;
+
+  /**
+   * A container.
+   *
+   * @param name the name of its service or workload
+   * @param source the source of claims about it
+   * @param folder the folder of its own code; empty if unknown
+   * @param isWebServer whether its image only serves files, so that it runs no shared code
+   */
+  public record Program(
+      String name, Evidence.Source source, Optional<String> folder, boolean isWebServer) {
+    private boolean owns(SourceFile file) {
+      return folder.filter(own -> file.path().startsWith(own + "/")).isPresent();
+    }
+  }
+
+  private ContainersBuiltFromModule(ParsedRepository units) {
+    this.units = units;
+  }
+
+  /** The shared instance for a repository. */
+  public static ContainersBuiltFromModule of(ParsedRepository units) {
+    return units.shared(ContainersBuiltFromModule.class, ContainersBuiltFromModule::find);
+  }
+
+  private static ContainersBuiltFromModule find(ParsedRepository units) {
+    ContainersBuiltFromModule programs = new ContainersBuiltFromModule(units);
+    Set<String> folders = new TreeSet<>();
+    units.snapshot().files().stream()
+        .filter(file -> CODE.matcher(file.path()).matches())
+        .map(SourceFile::folder)
+        .forEach(folders::add);
+    for (ComposeProject project : units.of(ComposeProject.class)) {
+      Evidence.Source source =
+          new Evidence.Source(
+              "compose:" + String.join("+", project.files()),
+              SourceFileKind.COMPOSE,
+              Environment.named(project.environment()));
+      List<ComposeService> built =
+          project.services().stream().filter(it -> it.build().isPresent()).toList();
+      for (ComposeService service : project.services()) {
+        Optional<ComposeBuild> build = build(service, built).filter(unused -> !service.isJob());
+        Optional<String> context =
+            build.flatMap(it -> it.context().text()).filter(text -> !text.contains(":"));
+        context.ifPresent(
+            folder ->
+                programs
+                    .byFolder
+                    .computeIfAbsent(folder, unused -> new ArrayList<>())
+                    .add(
+                        new Program(
+                            service.name(),
+                            source,
+                            folder(service, build.get(), folder, folders),
+                            isWebServer(build.get(), units))));
+      }
+    }
+    if (!programs.byFolder.containsKey("")) {
+      programs.addWorkloads(folders);
+    }
+    return programs;
+  }
+
+  /** Adds the workloads of a root module {@code shop} whose images are {@code shop-FOLDER}. */
+  private void addWorkloads(Set<String> folders) {
+    Modules modules = Modules.of(units);
+    List<String> prefixes =
+        modules.in("").stream()
+            .flatMap(root -> root.builds().stream())
+            .filter(build -> build.tool() != BuildTool.MAVEN && build.tool() != BuildTool.GRADLE)
+            .map(build -> RepositoryPath.name(build.name()) + "-")
+            .toList();
+    List<Program> found = new ArrayList<>();
+    Map<String, Optional<String>> byWord = new HashMap<>();
+    for (DeployedImage one : DeployedImage.all(units)) {
+      String image = one.baseName();
+      prefixes.stream()
+          .filter(image::startsWith)
+          .flatMap(prefix -> Stream.of(one.workload(), image.substring(prefix.length()), image))
+          .flatMap(
+              word ->
+                  byWord.computeIfAbsent(fold(word), it -> folderNamed(it, "", folders)).stream())
+          .findFirst()
+          .filter(folder -> !modules.isStartable(folder))
+          .ifPresent(
+              folder ->
+                  found.add(new Program(one.workload(), one.source(), Optional.of(folder), false)));
+    }
+    if (found.stream().map(Program::folder).distinct().count() > 1) {
+      byFolder.put("", found);
+      isRootSplit = true;
+    }
+  }
+
+  /** Whether workloads run the programs of a module, so that it is no component itself. */
+  boolean isSplit(Module module) {
+    return isRootSplit && module.folder().isEmpty();
+  }
+
+  /** The build of a service, or that of another service with the same image. */
+  private static Optional<ComposeBuild> build(ComposeService service, List<ComposeService> built) {
+    Optional<String> image = service.image().map(ConfigNode::written);
+    return service
+        .build()
+        .or(
+            () ->
+                built.stream()
+                    .filter(
+                        it ->
+                            image.isPresent() && it.image().map(ConfigNode::written).equals(image))
+                    .flatMap(it -> it.build().stream())
+                    .findFirst());
+  }
+
+  private static boolean isWebServer(ComposeBuild build, ParsedRepository units) {
+    return build
+        .dockerfile()
+        .flatMap(units.snapshot()::file)
+        .flatMap(file -> DockerfileReader.read(file, build.target(), build.arguments()).base())
+        .filter(base -> WEB_SERVER.matcher(base.written()).matches())
+        .isPresent();
+  }
+
+  /** The Dockerfile's folder, or the one that build arguments, command or service name mention. */
+  private static Optional<String> folder(
+      ComposeService service, ComposeBuild build, String context, Set<String> folders) {
+    Optional<String> own =
+        build
+            .dockerfile()
+            .map(RepositoryPath::folder)
+            .filter(at -> !at.equals(context) && !DOCKER.matcher(at).matches());
+    if (own.isPresent()) {
+      return own;
+    }
+    Stream<String> written =
+        Stream.of(
+                build.arguments().values().stream()
+                    .filter(ConfigNode::isScalar)
+                    .map(ConfigNode::written),
+                build.target().stream(),
+                service.entrypointWords().stream(),
+                service.commandWords().stream(),
+                Stream.of(service.name()))
+            .flatMap(words -> words);
+    return written
+        .map(word -> fold(word.substring(word.lastIndexOf('/') + 1)))
+        .filter(word -> word.length() > 1)
+        .flatMap(word -> folderNamed(word, context, folders).stream())
+        .findFirst();
+  }
+
+  /** The folder of that name, below the context or below a folder that holds programs. */
+  private static Optional<String> folderNamed(String word, String context, Set<String> folders) {
+    String start = context.isEmpty() ? "" : context + "/";
+    for (String folder : folders) {
+      if (folder.startsWith(start)) {
+        String[] names = folder.substring(start.length()).split("/", -1);
+        for (int i = 0; i < names.length; i++) {
+          if (fold(names[i]).equals(word) && (i == 0 || HOLDERS.matcher(names[i - 1]).matches())) {
+            return Optional.of(start + String.join("/", List.of(names).subList(0, i + 1)));
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String fold(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+  }
+
+  /**
+   * The containers that run a file, if several are built from its folder or it belongs to no
+   * application. Otherwise empty.
+   *
+   * @param around the folder of the file's application, if any
+   */
+  public List<Program> running(SourceFile file, Optional<String> around) {
+    List<Program> built = byFolder.getOrDefault(around.orElse(""), List.of());
+    if (built.isEmpty() || (built.size() == 1 && around.isPresent())) {
+      return List.of();
+    }
+    List<Program> own = built.stream().filter(program -> program.owns(file)).toList();
+    if (!own.isEmpty() || !file.path().endsWith(".go")) {
+      return own.isEmpty() ? built.stream().filter(it -> !it.isWebServer()).toList() : own;
+    }
+    GoImports packages = GoImports.of(units);
+    List<Program> using =
+        built.stream()
+            .filter(it -> it.folder().filter(at -> packages.reach(at, file.folder())).isPresent())
+            .toList();
+    return using.isEmpty() ? built : using;
+  }
+
+  /** The applications that use a file of a .NET or Go library; empty for other files. */
+  public Optional<List<Module>> builtWith(SourceFile source) {
+    Modules modules = Modules.of(units);
+    Optional<Module> library =
+        modules.nearest(source).filter(module -> !modules.isStartable(module.folder()));
+    if (library.isEmpty() || library.get().folder().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Module> users = List.of();
+    if (source.path().endsWith(".cs")) {
+      users =
+          modules.usersOf(library.get().folder()).stream()
+              .filter(user -> modules.isStartable(user.folder()))
+              .toList();
+    } else if (source.path().endsWith(".go")) {
+      GoImports packages = GoImports.of(units);
+      users =
+          modules.startable().stream()
+              .filter(user -> packages.reach(user.folder(), source.folder()))
+              .toList();
+    }
+    return users.isEmpty() ? Optional.empty() : Optional.of(users);
+  }
+}

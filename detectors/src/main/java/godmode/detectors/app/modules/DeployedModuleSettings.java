@@ -1,0 +1,165 @@
+package godmode.detectors.app.modules;
+
+import godmode.core.evidence.Environment;
+import godmode.formats.ParsedRepository;
+import godmode.formats.compose.ComposeBuild;
+import godmode.formats.compose.ComposeProject;
+import godmode.formats.compose.ComposeService;
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.kubernetes.PodSpecs;
+import godmode.formats.spring.SpringApplication.Activation;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Which profiles and environment variables deployments give to modules. */
+public final class DeployedModuleSettings {
+  private static final String ACTIVE = "SPRING_PROFILES_ACTIVE";
+
+  /** One deployment of a module. */
+  public record Deployment(Environment environment, Activation activation) {}
+
+  private final TreeMap<String, List<Deployment>> byModule = new TreeMap<>();
+
+  private final TreeSet<String> folders = new TreeSet<>();
+
+  private final ModuleNames names;
+
+  private DeployedModuleSettings(ModuleNames names) {
+    this.names = names;
+  }
+
+  /** The shared instance for a repository. */
+  public static DeployedModuleSettings of(ParsedRepository units, Modules modules) {
+    return units.derived(DeployedModuleSettings.class, () -> List.of(find(units, modules))).get(0);
+  }
+
+  private static DeployedModuleSettings find(ParsedRepository units, Modules modules) {
+    ModuleNames names = ModuleNames.of(modules, units);
+    DeployedModuleSettings found = new DeployedModuleSettings(names);
+    // Manifests come first, so they win over a Compose file of the same environment.
+    for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
+      for (KubernetesObject object : unit.objects()) {
+        for (ConfigNode container : PodSpecs.containers(object)) {
+          module(object.name(), container.text("image").orElse(""), names)
+              .ifPresent(id -> found.add(id, unit.environment(), variables(container)));
+        }
+      }
+    }
+    for (ComposeProject project : units.of(ComposeProject.class)) {
+      Environment environment = Environment.named(project.environment());
+      for (ComposeService service : project.services()) {
+        Optional<String> module = module(service, modules, names);
+        module.ifPresent(id -> found.add(id, environment, service.environment()));
+        service
+            .build()
+            .map(ComposeBuild::context)
+            .flatMap(ConfigNode::text)
+            .filter(folder -> !folder.isEmpty() && !folder.contains(":"))
+            .ifPresent(
+                folder -> {
+                  found.folders.add(folder);
+                  if (!module.equals(Optional.of(Module.id(folder)))) {
+                    found.add(Module.id(folder), environment, service.environment());
+                  }
+                });
+      }
+    }
+    return found;
+  }
+
+  private void add(String module, Environment environment, Map<String, ConfigNode> variables) {
+    byModule
+        .computeIfAbsent(module, unused -> new ArrayList<>())
+        .add(new Deployment(environment, activation(variables)));
+  }
+
+  /** The deployments of a module: first those that activate a profile, then in file order. */
+  public List<Deployment> of(Module module) {
+    return byModule.getOrDefault(module.id(), List.of()).stream()
+        .sorted(Comparator.comparing(each -> each.activation().profiles().isEmpty()))
+        .toList();
+  }
+
+  /**
+   * The id of the module that an image is built from: the one with its name, or else an undeployed
+   * one whose name differs only by "service".
+   *
+   * @param image without registry and tag
+   */
+  public Optional<String> moduleOf(String image) {
+    return names
+        .owner(image)
+        .or(() -> names.ownerOfShort(image).filter(module -> !byModule.containsKey(module)));
+  }
+
+  /** The build contexts of Compose services. */
+  public Set<String> folders() {
+    return Collections.unmodifiableSet(folders);
+  }
+
+  /**
+   * The variables that deployments give to a module.
+   *
+   * @param module its id
+   */
+  public Set<String> variables(String module) {
+    TreeSet<String> found = new TreeSet<>();
+    byModule
+        .getOrDefault(module, List.of())
+        .forEach(each -> found.addAll(each.activation().variables().keySet()));
+    return found;
+  }
+
+  /** Which profiles and variables the container of a pod is given. */
+  public static Activation activation(ConfigNode container) {
+    return activation(variables(container));
+  }
+
+  private static Map<String, ConfigNode> variables(ConfigNode container) {
+    Map<String, ConfigNode> found = new TreeMap<>();
+    for (ConfigNode variable : container.at("env").map(ConfigNode::items).orElse(List.of())) {
+      variable
+          .text("name")
+          .ifPresent(name -> variable.at("value").ifPresent(value -> found.put(name, value)));
+    }
+    return found;
+  }
+
+  private static Optional<String> module(String name, String image, ModuleNames names) {
+    return names.owner(name).or(() -> names.owner(DeployedImage.baseName(image)));
+  }
+
+  /** The module that a service is built from, or else the only one with its name. */
+  static Optional<String> module(ComposeService service, Modules modules, ModuleNames names) {
+    Optional<String> built =
+        service
+            .build()
+            .flatMap(modules::builtInto)
+            .or(() -> ModulesMountedIntoContainers.of(service, modules))
+            .map(Module::id);
+    String image = service.image().map(ConfigNode::written).orElse("");
+    return built.or(() -> module(service.name(), image, names));
+  }
+
+  private static Activation activation(Map<String, ConfigNode> variables) {
+    List<String> profiles = new ArrayList<>();
+    ConfigNode active = variables.get(ACTIVE);
+    if (active != null && active.isScalar()) {
+      for (String profile : active.written().split(",", -1)) {
+        if (!profile.isBlank()) {
+          profiles.add(profile.strip());
+        }
+      }
+    }
+    return new Activation(profiles, variables);
+  }
+}

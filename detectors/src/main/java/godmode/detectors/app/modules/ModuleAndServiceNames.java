@@ -1,0 +1,71 @@
+package godmode.detectors.app.modules;
+
+import godmode.formats.ParsedRepository;
+import godmode.formats.compose.ComposeProject;
+import godmode.formats.compose.ComposeService;
+import godmode.formats.kubernetes.KubernetesObjects;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The names of the repository's modules and deployed services. */
+public final class ModuleAndServiceNames {
+  private final ModuleNames names;
+  private final Set<String> deployed = new TreeSet<>();
+
+  private ModuleAndServiceNames(ModuleNames names) {
+    this.names = names;
+  }
+
+  /** The shared instance for a repository. */
+  public static ModuleAndServiceNames of(ParsedRepository units, Modules modules) {
+    return units.derived(ModuleAndServiceNames.class, () -> List.of(find(units, modules))).get(0);
+  }
+
+  private static ModuleAndServiceNames find(ParsedRepository units, Modules modules) {
+    ModuleAndServiceNames known = new ModuleAndServiceNames(ModuleNames.of(modules, units));
+    for (ComposeProject project : units.of(ComposeProject.class)) {
+      for (ComposeService service : project.services()) {
+        known.deployed.add(folded(service.name()));
+        service.containerName().ifPresent(name -> known.deployed.add(folded(name.written())));
+        service.hostname().ifPresent(name -> known.deployed.add(folded(name.written())));
+      }
+    }
+    for (KubernetesObjects objects : units.of(KubernetesObjects.class)) {
+      objects.objects().stream()
+          .filter(object -> object.kind().equals("Service"))
+          .forEach(object -> known.deployed.add(folded(object.name())));
+    }
+    return known;
+  }
+
+  /** Whether a host is a module or a deployed service. */
+  public boolean isKnown(String host) {
+    return owner(host).isPresent() || deployed.contains(folded(host));
+  }
+
+  /**
+   * Whether a host is a name of this module.
+   *
+   * @param module its id
+   */
+  public boolean isOf(String host, String module) {
+    return owner(host).filter(module::equals).isPresent();
+  }
+
+  /** The id of the only module with this name. */
+  public Optional<String> owner(String host) {
+    return names.owner(host);
+  }
+
+  /** The module that a Compose service runs. */
+  public Optional<String> module(ComposeService service, Modules modules) {
+    return DeployedModuleSettings.module(service, modules, names);
+  }
+
+  private static String folded(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+}

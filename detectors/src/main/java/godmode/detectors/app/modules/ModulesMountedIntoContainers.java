@@ -1,0 +1,63 @@
+package godmode.detectors.app.modules;
+
+import godmode.core.evidence.Claim.SameAs;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.SourceFileKind;
+import godmode.formats.ParsedRepository;
+import godmode.formats.RepositoryPath;
+import godmode.formats.compose.ComposeProject;
+import godmode.formats.compose.ComposeService;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Joins a module with the Compose service that mounts it into the image of a language runtime. */
+final class ModulesMountedIntoContainers {
+  private static final Pattern RUNTIME =
+      Pattern.compile(
+          "node|bun|deno|python|ruby|php|golang|rust|elixir|maven|gradle|openjdk|eclipse-temurin"
+              + "|amazoncorretto|sdk|aspnet");
+
+  private ModulesMountedIntoContainers() {}
+
+  /** The module that a service runs, if it mounts exactly one. */
+  static Optional<Module> of(ComposeService service, Modules modules) {
+    boolean isRuntime =
+        service
+            .image()
+            .filter(image -> RUNTIME.matcher(DeployedImage.baseName(image.written())).matches())
+            .isPresent();
+    if (!isRuntime || service.build().isPresent() || service.isJob()) {
+      return Optional.empty();
+    }
+    List<String> folders =
+        service.volumes().stream()
+            .filter(mount -> mount.type().equals("bind"))
+            .flatMap(mount -> RepositoryPath.resolve(mount.folder(), mount.source()).stream())
+            .filter(modules::isStartable)
+            .filter(folder -> !folder.isEmpty() || modules.startable().size() == 1)
+            .distinct()
+            .toList();
+    return folders.size() == 1 ? modules.in(folders.get(0)) : Optional.empty();
+  }
+
+  static void report(ParsedRepository units, String detector, EvidenceSink sink) {
+    for (ComposeProject project : units.of(ComposeProject.class)) {
+      Evidence.Source source =
+          new Evidence.Source(
+              "compose:" + String.join("+", project.files()),
+              SourceFileKind.COMPOSE,
+              Environment.named(project.environment()));
+      for (ComposeService service : project.services()) {
+        of(service, Modules.of(units))
+            .map(module -> new SameAs(service.name(), module.id()))
+            .ifPresent(
+                same ->
+                    sink.of(detector, source)
+                        .inferred(same, service.image().orElseThrow().place()));
+      }
+    }
+  }
+}

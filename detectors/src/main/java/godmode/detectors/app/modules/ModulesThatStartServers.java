@@ -1,0 +1,129 @@
+package godmode.detectors.app.modules;
+
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.FileIndex;
+import godmode.formats.RepositoryPath;
+import godmode.formats.build.BuildModule;
+import godmode.formats.build.BuildTool;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Finds modules without an image or start script whose code starts a server. */
+final class ModulesThatStartServers {
+  /** Code that opens a port, by build tool. */
+  private static final Map<BuildTool, Sign> SIGNS =
+      Map.of(
+          BuildTool.GO,
+          new Sign(
+              ".*\\.go",
+              "\\bListenAndServe(TLS)?\\(|\\bnet\\.Listen\\(|\\b(gin\\.(Default|New)|echo\\.New|fiber\\.New)\\("),
+          BuildTool.PYTHON,
+          new Sign(
+              ".*\\.py",
+              "(?m)^[^#\\n]{0,80}(=\\s*(Flask|FastAPI|Sanic|Quart)\\(|\\bgrpc\\.(aio\\.)?server\\("
+                  + "|=\\s*get_[aw]sgi_application\\()"),
+          BuildTool.NPM,
+          new Sign(
+              ".*\\.(js|mjs|cjs|ts)",
+              "\\b(app|server|fastify)\\.listen\\(|\\bNestFactory\\.create"),
+          BuildTool.CARGO,
+          new Sign(
+              "(.*/)?(main|bin/[^/]+)\\.rs",
+              "\\b(Server::(builder|bind|new)|HttpServer::new|TcpListener::bind|rocket::build"
+                  + "|(axum|warp)::serve)\\("),
+          BuildTool.BUNDLER,
+          new Sign("(.*/)?config\\.ru", "(?m)^\\h*run\\b"),
+          BuildTool.COMPOSER,
+          new Sign("(.*/)?public/index\\.php", "autoload"));
+
+  private static final Pattern NOT_RUN =
+      Pattern.compile(
+          "(?i)(.*/)?(tests?|spec|__tests__|e2e|mocks?|docs?|examples?|samples?|fixtures|testdata|hack"
+              + "|scripts|tools|vendor|node_modules|dist)/.*|.*[._-](test|spec)\\.\\w+"
+              + "|(.*/)?test_[^/]*");
+
+  private static final Pattern GO_MAIN = Pattern.compile("(?m)^package main\\b");
+  private static final long SIZE_MAX = 100_000;
+
+  private record Sign(Pattern file, Pattern code) {
+    Sign(String path, String code) {
+      this(Pattern.compile(path), Pattern.compile(code));
+    }
+  }
+
+  private final FileIndex files;
+  private final Set<String> folders;
+  private final List<SourceFile> dockerfiles;
+
+  ModulesThatStartServers(FileIndex files, Set<String> folders) {
+    this.files = files;
+    this.folders = folders;
+    this.dockerfiles =
+        files.below("").stream()
+            .filter(file -> file.name().toLowerCase(Locale.ROOT).contains("dockerfile"))
+            .toList();
+  }
+
+  /** The source that opens a port; empty for libraries, and where an image may run it. */
+  Optional<SourceLocation> at(Module module) {
+    for (BuildModule build : module.builds()) {
+      Sign sign = SIGNS.get(build.tool());
+      if (sign != null && !module.isForTests() && !mayBeInImage(module) && !isUsed(build)) {
+        List<SourceFile> sources = sources(module, sign);
+        if (build.tool() != BuildTool.GO || mainPackages(sources) == 1) {
+          return sources.stream()
+              .filter(file -> sign.code().matcher(file.text().orElse("")).find())
+              .map(file -> SourceLocation.startOf(file.path()))
+              .findFirst();
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Installable packages and workspace roots are not servers. */
+  private boolean isUsed(BuildModule build) {
+    return build.packaging().equals("workspaces")
+        || files.has(RepositoryPath.join(build.folder(), "setup.py"));
+  }
+
+  private boolean mayBeInImage(Module module) {
+    String own = module.folder() + "/";
+    return dockerfiles.stream()
+        .filter(file -> !file.path().startsWith(own))
+        .anyMatch(
+            file ->
+                file.folder().isEmpty()
+                    || own.startsWith(file.folder() + "/")
+                    || file.text().orElse("").contains(module.folderName()));
+  }
+
+  private List<SourceFile> sources(Module module, Sign sign) {
+    return files.below(module.folder()).stream()
+        .filter(file -> file.size() <= SIZE_MAX && sign.file().matcher(file.path()).matches())
+        .filter(file -> nearest(file).equals(module.folder()))
+        .filter(file -> !NOT_RUN.matcher(file.path()).matches())
+        .toList();
+  }
+
+  private String nearest(SourceFile file) {
+    String at = file.folder();
+    while (!at.isEmpty() && !folders.contains(at)) {
+      at = RepositoryPath.folder(at);
+    }
+    return at;
+  }
+
+  private static long mainPackages(List<SourceFile> sources) {
+    return sources.stream()
+        .filter(file -> GO_MAIN.matcher(file.text().orElse("")).find())
+        .map(SourceFile::folder)
+        .distinct()
+        .count();
+  }
+}

@@ -1,0 +1,40 @@
+package godmode.detectors.app.modules;
+
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.RepositoryPath;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Modules with Spring Boot's actuator whose configuration gives the application a name. */
+final class NamedSpringApplications {
+  private static final Pattern ACTUATOR = Pattern.compile(".*spring-boot-starter-actuator.*");
+
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?m)^spring\\.application\\.name\\s*[=:]"
+              + "|^spring:[ \\t]*\\R(?:[ \\t].*\\R){0,200}?[ \\t]+application:[ \\t]*\\R[ \\t]+name:");
+
+  private static final List<String> FILES =
+      List.of("application.yml", "application.yaml", "application.properties");
+
+  private NamedSpringApplications() {}
+
+  /** Where the configuration is; empty for libraries, parents and tests. */
+  static Optional<SourceLocation> at(Module module, RepositorySnapshot snapshot) {
+    boolean parent =
+        module.builds().stream().anyMatch(build -> build.packaging().equals("pom"))
+            || module.isForTests();
+    return parent || !module.dependsOn(ACTUATOR)
+        ? Optional.empty()
+        : FILES.stream()
+            .map(name -> RepositoryPath.join(module.folder(), "src/main/resources/" + name))
+            .flatMap(path -> snapshot.file(path).stream())
+            .filter(file -> file.text().filter(text -> NAME.matcher(text).find()).isPresent())
+            .map(SourceFile::path)
+            .map(SourceLocation::startOf)
+            .findFirst();
+  }
+}

@@ -1,0 +1,146 @@
+package godmode.detectors.app.modules;
+
+import godmode.core.evidence.SourceFile;
+import godmode.formats.ParsedRepository;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Checks whether the files of an application mention a setting. */
+public final class SettingMentionSearch {
+  private static final Pattern SOURCES =
+      Pattern.compile(
+          "(?i).*\\.(java|kt|kts|groovy|scala|js|mjs|cjs|ts|tsx|jsx|vue|py|go|rb|php|rs|cs|ex|exs"
+              + "|ya?ml|properties|toml|json|conf|cfg|ini|sh|html|template|tpl)|(.*/)?Dockerfile[^/]*");
+
+  private static final Pattern CODE =
+      Pattern.compile(
+          "(?i).*\\.(java|kt|groovy|scala|js|mjs|cjs|jsx|ts|tsx|vue|py|go|rb|php|rs|cs|exs?)");
+
+  /** Sources, without the files that set variables: Compose files and manifests. */
+  private static final Pattern READERS =
+      Pattern.compile(
+          "(?i)(?!.*(compose|stack)[^/]*\\.ya?ml$|(.*/)?(k8s|kubernetes|manifests|helm|charts?)/)("
+              + SOURCES.pattern()
+              + ")");
+
+  private static final Pattern TEST =
+      Pattern.compile("(.*/)?(tests?|__tests__|e2e)/.*|.*[._-](test|spec)\\.\\w+");
+
+  /** Variables that a framework or an agent reads without the application naming them. */
+  private static final Pattern FRAMEWORK =
+      Pattern.compile(
+          "(?i)(SPRING|QUARKUS|MICRONAUT|EUREKA|MANAGEMENT|ZUUL|SECURITY|OTEL|JAEGER|DD|NEXTAUTH"
+              + "|JAVA|HTTPS?)_.*|.*(__|\\.).*");
+
+  private static final long SIZE_MAX = 300_000;
+
+  /** In a larger application, every setting counts as mentioned. */
+  private static final int CHARACTERS_MAX = 6_000_000;
+
+  /** The text of a file, and its letters and digits in lower case. */
+  private record Text(String written, String folded) {}
+
+  private final ParsedRepository units;
+  private final Map<String, List<Text>> texts = new ConcurrentHashMap<>();
+
+  private SettingMentionSearch(ParsedRepository units) {
+    this.units = units;
+  }
+
+  /** The shared instance for a repository. */
+  public static SettingMentionSearch of(ParsedRepository units) {
+    return units.shared(SettingMentionSearch.class, SettingMentionSearch::new);
+  }
+
+  /**
+   * Whether an application has code, and none of its files mentions a name in any spelling, such as
+   * {@code DATABASE_URL} or {@code databaseUrl}.
+   *
+   * @param except the file that sets it
+   */
+  public boolean isUnused(String folder, String name, String except) {
+    return isMissing(texts(folder, except, SOURCES), name);
+  }
+
+  /** The same for code alone, because configuration is repeated for each environment. */
+  public boolean isUnusedInCode(Collection<String> folders, String name) {
+    return folders.stream().allMatch(folder -> isMissing(texts(folder, "", CODE), name));
+  }
+
+  /**
+   * Whether an application reads other addresses by their exact names, and never mentions this
+   * variable. The first condition excludes applications that bind variables by convention.
+   *
+   * @param except the file that sets the variables
+   * @param others the names of the other addresses that the application is given
+   */
+  public boolean isIgnored(Module module, String variable, String except, List<String> others) {
+    if (others.isEmpty() || FRAMEWORK.matcher(variable).matches()) {
+      return false;
+    }
+    List<Text> sources =
+        folders(module).stream()
+            .flatMap(folder -> texts(folder, except, READERS).stream())
+            .toList();
+    return isMissing(sources, variable)
+        && sources.stream().anyMatch(text -> others.stream().anyMatch(text.written()::contains));
+  }
+
+  /** The folders of a module and its libraries. */
+  public List<String> folders(Module module) {
+    return Stream.concat(Stream.of(module), Modules.of(units).librariesOf(module).stream())
+        .map(Module::folder)
+        .toList();
+  }
+
+  private static boolean isMissing(List<Text> sources, String name) {
+    String wanted = fold(name);
+    return !sources.isEmpty() && sources.stream().noneMatch(text -> text.folded.contains(wanted));
+  }
+
+  private List<Text> texts(String folder, String except, Pattern read) {
+    return texts.computeIfAbsent(
+        String.join("\n", folder, except, read.pattern()), unused -> find(folder, except, read));
+  }
+
+  /** Empty if the folder has no code, or too much. */
+  private List<Text> find(String folder, String except, Pattern read) {
+    String start = folder.isEmpty() ? "" : folder + "/";
+    List<Text> found = new ArrayList<>();
+    boolean code = false;
+    long size = 0;
+    for (SourceFile file : units.files().below(folder)) {
+      String path = file.path();
+      if (!path.equals(except)
+          && file.size() <= SIZE_MAX
+          && read.matcher(path).matches()
+          && !TEST.matcher(path.substring(start.length())).matches()) {
+        code |= CODE.matcher(path).matches();
+        size += file.size();
+        if (size > CHARACTERS_MAX) {
+          return List.of();
+        }
+        String text = file.text().orElse("");
+        found.add(new Text(text, fold(text)));
+      }
+    }
+    return code ? List.copyOf(found) : List.of();
+  }
+
+  private static String fold(String text) {
+    StringBuilder folded = new StringBuilder(text.length());
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (Character.isLetterOrDigit(c)) {
+        folded.append(c);
+      }
+    }
+    return folded.toString().toLowerCase(Locale.ROOT);
+  }
+}

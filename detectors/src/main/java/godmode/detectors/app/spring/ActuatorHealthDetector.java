@@ -1,0 +1,48 @@
+package godmode.detectors.app.spring;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.AttributeSeen;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.formats.ParsedRepository;
+import godmode.formats.properties.Property;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Finds the actuator endpoints whose health includes all dependencies of an application. */
+@AutoService(Detector.class)
+public final class ActuatorHealthDetector implements Detector {
+  private static final Pattern ACTUATOR = Pattern.compile(".*spring-boot-starter-actuator.*");
+
+  @Override
+  public String id() {
+    return "spring-health";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (ApplicationProfile perspective : ApplicationProfiles.of(units)) {
+      if (perspective.module().dependsOn(ACTUATOR)) {
+        EvidenceSink.Scoped out = perspective.sink(id(), sink);
+        String module = perspective.module().id();
+        perspective
+            .setting(List.of("management.endpoints.web.base-path"))
+            .filter(base -> text(base).startsWith("/"))
+            .map(
+                base ->
+                    ObservedValue.stated(
+                        Attributes.HEALTH_PATH,
+                        text(base).replaceFirst("/+$", "") + "/health",
+                        base.value().place()))
+            .ifPresent(said -> out.stated(new AttributeSeen(module, said), said.at()));
+      }
+    }
+  }
+
+  private static String text(Property property) {
+    return property.value().text().orElse("");
+  }
+}

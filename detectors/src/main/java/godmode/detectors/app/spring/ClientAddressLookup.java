@@ -1,0 +1,61 @@
+package godmode.detectors.app.spring;
+
+import godmode.code.program.AnnotationUse;
+import godmode.code.program.StringValue;
+import godmode.formats.spring.SpringConfiguration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Looks up the address of a client whose code has only a configuration key. */
+final class ClientAddressLookup {
+  private static final List<String> MICROPROFILE =
+      List.of(
+          "quarkus.rest-client.%s.url",
+          "quarkus.rest-client.%s.uri",
+          "quarkus.rest-client.\"%s\".url",
+          "%s/mp-rest/url",
+          "%s/mp-rest/uri");
+
+  private static final List<String> FEIGN =
+      List.of("spring.cloud.openfeign.client.config.%s.url", "feign.client.config.%s.url");
+
+  private static final List<String> MICRONAUT =
+      List.of("micronaut.http.services.%s.url", "micronaut.http.services.%s.urls");
+
+  /** The settings of each kind of client, by its annotation. */
+  private static final Map<String, List<String>> BY_ANNOTATION =
+      Map.of("RegisterRestClient", MICROPROFILE, "FeignClient", FEIGN, "Client", MICRONAUT);
+
+  /** Quarkus resolves Stork addresses through its own settings. */
+  private static final Pattern STORK = Pattern.compile("stork://([^/:]+).*");
+
+  private ClientAddressLookup() {}
+
+  /** Placeholders for the address settings that exist. */
+  static List<StringValue> addresses(AnnotationUse client, SpringConfiguration settings) {
+    List<StringValue> found = new ArrayList<>();
+    for (StringValue name : client.first("configKey", "contextId", "name", "value", "id")) {
+      for (String key : BY_ANNOTATION.getOrDefault(client.name(), List.of())) {
+        String named = key.replace("%s", settings.replaced(name.text()).strip());
+        if (settings.text(named).isPresent()) {
+          found.add(new StringValue("${" + named + "}", name.at()));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Resolves a Stork address; other addresses are returned unchanged. */
+  static String lookedUp(String url, SpringConfiguration settings) {
+    Matcher service = STORK.matcher(url);
+    return service.matches()
+        ? settings
+            .text("quarkus.stork." + service.group(1) + ".service-discovery.address-list")
+            .map(hosts -> "http://" + hosts)
+            .orElse("http://" + service.group(1))
+        : url;
+  }
+}

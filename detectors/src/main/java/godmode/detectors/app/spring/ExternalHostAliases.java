@@ -1,0 +1,40 @@
+package godmode.detectors.app.spring;
+
+import godmode.core.evidence.Claim.CalledAlso;
+import godmode.core.evidence.Claim.ComponentSeen;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.fact.SourceLocation;
+import java.util.Optional;
+
+/** Names external hosts after their role too, as people and published models do. */
+final class ExternalHostAliases {
+  private ExternalHostAliases() {}
+
+  /** A web service. */
+  static void website(EvidenceSink.Scoped sink, String host, SourceLocation at) {
+    report(sink, host, ComponentType.EXTERNAL_SERVICE, "external-website", at);
+  }
+
+  /** An SMTP server. */
+  static void mailServer(EvidenceSink.Scoped sink, String host, SourceLocation at) {
+    report(sink, host, ComponentType.MAIL, "mail-server", at);
+  }
+
+  /** A repository of configuration: {@code github-repository}. */
+  static void configRepository(
+      EvidenceSink.Scoped sink, String name, String host, SourceLocation at) {
+    String forge = host.replaceFirst("^www\\.", "").replaceFirst("\\..*$", "");
+    report(sink, name, ComponentType.CONFIG_REPOSITORY, forge + "-repository", at);
+  }
+
+  private static void report(
+      EvidenceSink.Scoped sink, String name, ComponentType type, String role, SourceLocation at) {
+    sink.stated(
+        new ComponentSeen(
+            name, Optional.of(type), Optional.empty(), ExistenceEvidenceKind.ADDRESSED),
+        at);
+    sink.stated(new CalledAlso(name, role), at);
+  }
+}

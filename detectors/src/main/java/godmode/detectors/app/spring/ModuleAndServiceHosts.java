@@ -1,0 +1,82 @@
+package godmode.detectors.app.spring;
+
+import godmode.detectors.app.host.ListeningPorts;
+import godmode.detectors.app.host.PublishedPorts;
+import godmode.detectors.app.modules.ModuleAndServiceNames;
+import godmode.detectors.app.modules.Modules;
+import godmode.formats.ParsedRepository;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The hosts of the repository's modules and deployed services. */
+final class ModuleAndServiceHosts {
+  private static final Pattern URL =
+      Pattern.compile("(?:[a-z+]+://)?([\\w.-]+):(\\d{1,5})(?:/.*)?");
+
+  /** Spring Boot's default port. */
+  private static final String DEFAULT_PORT = "8080";
+
+  private final ModuleAndServiceNames names;
+  private final PublishedPorts published;
+  private final Supplier<ListeningPorts> others;
+  private final Map<String, Set<String>> byPort = new TreeMap<>();
+
+  private ModuleAndServiceHosts(
+      ModuleAndServiceNames names, PublishedPorts published, Supplier<ListeningPorts> others) {
+    this.others = others;
+    this.names = names;
+    this.published = published;
+  }
+
+  static ModuleAndServiceHosts of(ParsedRepository units, Collection<ApplicationProfile> profiles) {
+    Modules modules = Modules.of(units);
+    ModuleAndServiceHosts hosts =
+        new ModuleAndServiceHosts(
+            ModuleAndServiceNames.of(units, modules),
+            PublishedPorts.of(units),
+            () -> ListeningPorts.of(units));
+    for (ApplicationProfile perspective : profiles) {
+      String port = perspective.configuration().text("server.port").orElse(DEFAULT_PORT);
+      hosts.byPort.computeIfAbsent(port, unused -> new TreeSet<>()).add(perspective.module().id());
+    }
+    return hosts;
+  }
+
+  /** Whether a host is a module or a deployed service. */
+  boolean isKnown(String host) {
+    return names.isKnown(host);
+  }
+
+  /** Whether a name is one of the module's own. */
+  boolean isSelf(String host, ApplicationProfile perspective) {
+    return names.isOf(host, perspective.module().id());
+  }
+
+  /**
+   * The other module or container on the port of a local address; empty if it is ambiguous or may
+   * be the caller itself.
+   */
+  Optional<String> onLocalPort(String url, ApplicationProfile caller) {
+    Matcher matcher = URL.matcher(url.strip());
+    if (!matcher.matches() || !ConnectionString.isLoopback(matcher.group(1))) {
+      return Optional.empty();
+    }
+    Set<String> listening = new TreeSet<>(byPort.getOrDefault(matcher.group(2), Set.of()));
+    published
+        .owner(Integer.parseInt(matcher.group(2)), caller.module().folder(), caller.environment())
+        .ifPresent(listening::add);
+    if (listening.isEmpty()) {
+      listening.addAll(others.get().at(Integer.parseInt(matcher.group(2))));
+    }
+    return listening.size() == 1
+        ? listening.stream().filter(owner -> !owner.equals(caller.module().id())).findFirst()
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,82 @@
+package godmode.detectors.app.spring;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.EvidenceSink;
+import godmode.detectors.Detector;
+import godmode.detectors.app.modules.Module;
+import godmode.formats.ParsedRepository;
+import godmode.formats.build.ApplicationAnnotation;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Connects annotated OAuth2 clients to the system's only authorization server, if no file gives its
+ * address.
+ *
+ * <p>{@code @EnableResourceServer} does not count, because such a service may check tokens with a
+ * local key.
+ */
+@AutoService(Detector.class)
+public final class Oauth2ClientDetector implements Detector {
+  private static final Pattern SERVER = Pattern.compile("EnableAuthorizationServer");
+  private static final Pattern CLIENT = Pattern.compile("EnableOAuth2(Sso|Client)");
+  private static final List<String> ADDRESSES =
+      List.of(
+          "security.oauth2.client.",
+          "security.oauth2.resource.",
+          "spring.security.oauth2.client.",
+          "spring.security.oauth2.resourceserver.");
+
+  @Override
+  public String id() {
+    return "spring-tokens";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    List<ApplicationProfile> running =
+        ApplicationProfiles.of(units).stream().filter(p -> p.base().isEmpty()).toList();
+    List<Module> servers =
+        running.stream()
+            .map(ApplicationProfile::module)
+            .distinct()
+            .filter(module -> annotation(module, SERVER).isPresent())
+            .toList();
+    if (servers.size() != 1) {
+      return;
+    }
+    for (ApplicationProfile perspective : running) {
+      boolean self = perspective.module().equals(servers.get(0));
+      boolean addressed =
+          ADDRESSES.stream()
+              .flatMap(prefix -> perspective.configuration().below(prefix).stream())
+              .anyMatch(setting -> setting.key().toLowerCase(Locale.ROOT).endsWith("uri"));
+      if (!self && !addressed) {
+        annotation(perspective.module(), CLIENT)
+            .ifPresent(
+                client ->
+                    perspective
+                        .sink(id(), sink)
+                        .inferred(
+                            new ConnectionSeen(
+                                perspective.module().id(),
+                                servers.get(0).id(),
+                                ConnectionKind.AUTH,
+                                "http",
+                                List.of()),
+                            client.at()));
+      }
+    }
+  }
+
+  private static Optional<ApplicationAnnotation> annotation(Module module, Pattern name) {
+    return module.annotations().stream()
+        .filter(annotation -> name.matcher(annotation.name()).matches())
+        .findFirst();
+  }
+}

@@ -1,0 +1,158 @@
+package godmode.detectors.app.spring;
+
+import com.google.auto.service.AutoService;
+import godmode.code.program.Invocation;
+import godmode.code.program.JavaSource;
+import godmode.code.program.StringValue;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.formats.ParsedRepository;
+import godmode.formats.properties.Property;
+import godmode.formats.yaml.ConfigNode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds calls through registry lookups in code, and through Ribbon's server lists.
+ *
+ * <p>Only names of this system count. Listing all services is not a call.
+ */
+@AutoService(Detector.class)
+public final class RegistryLookupDetector implements Detector {
+  /** Methods whose first argument is a service name, by type. */
+  private static final Map<Pattern, Set<String>> LOOKUPS =
+      Map.of(
+          Pattern.compile("(Reactive)?DiscoveryClient|(Composite|Simple)DiscoveryClient"),
+          Set.of("getInstances"),
+          Pattern.compile("(Reactive|Blocking)?LoadBalancerClient|LoadBalancerClientFactory"),
+          Set.of("choose", "execute", "getInstance"),
+          Pattern.compile("SpringClientFactory"),
+          Set.of("getLoadBalancer", "getInstance"),
+          Pattern.compile("EurekaClient|DiscoveryManager|PeerAwareInstanceRegistry"),
+          Set.of("getNextServerFromEureka", "getApplication", "getInstancesByVipAddress"));
+
+  private static final Set<String> ANNOTATIONS = Set.of("RibbonClient", "LoadBalancerClient");
+
+  private static final Pattern SERVERS = Pattern.compile("([^.]+)\\.ribbon\\.listofservers.*");
+
+  @Override
+  public String id() {
+    return "spring-lookups";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    List<ApplicationProfile> profiles = ApplicationProfiles.of(units);
+    ModuleAndServiceHosts hosts = ModuleAndServiceHosts.of(units, profiles);
+    ModuleSources sources = ModuleSources.of(units);
+    for (ApplicationProfile perspective : profiles) {
+      Caller caller = new Caller(perspective, hosts, perspective.sink(id(), sink), new HashSet<>());
+      if (perspective.base().isEmpty()) {
+        for (JavaSource source :
+            sources.reachedBy(perspective.module(), RegistryLookupDetector::looksUp)) {
+          source.invocations().stream()
+              .filter(RegistryLookupDetector::looksUp)
+              .forEach(caller::lookUp);
+          source.annotations().stream()
+              .filter(use -> ANNOTATIONS.contains(use.name()))
+              .flatMap(use -> use.first("name", "value").stream())
+              .forEach(caller::named);
+        }
+      }
+      caller.listed();
+    }
+  }
+
+  private static boolean looksUp(JavaSource source) {
+    return source.invocations().stream().anyMatch(RegistryLookupDetector::looksUp)
+        || source.annotations().stream().anyMatch(use -> ANNOTATIONS.contains(use.name()));
+  }
+
+  private static boolean looksUp(Invocation call) {
+    return !call.arguments().isEmpty()
+        && LOOKUPS.entrySet().stream()
+            .anyMatch(
+                type ->
+                    type.getValue().contains(call.method())
+                        && type.getKey().matcher(call.receiver()).matches());
+  }
+
+  /** Finds the lookups of one application in one environment. */
+  private record Caller(
+      ApplicationProfile perspective,
+      ModuleAndServiceHosts hosts,
+      EvidenceSink.Scoped sink,
+      Set<String> once) {
+    void lookUp(Invocation call) {
+      StringValue name = call.arguments().get(0);
+      other(name)
+          .filter(target -> once.add("call " + target))
+          .ifPresent(target -> sink.stated(callTo(target, name.at()), name.at()));
+    }
+
+    private ConnectionSeen callTo(String target, SourceLocation at) {
+      return ConnectionSeen.call(perspective.module().id(), target, "http", at);
+    }
+
+    void named(StringValue name) {
+      other(name).ifPresent(target -> connect(target, name.at()));
+    }
+
+    /** The component with this name, unless it is the caller. */
+    private Optional<String> other(StringValue name) {
+      return Optional.of(perspective.configuration().replaced(name.text()).strip())
+          .filter(text -> hosts.isKnown(text) && !hosts.isSelf(text, perspective));
+    }
+
+    /**
+     * Reports Ribbon server lists. The client's name identifies the target, or else the ports do.
+     */
+    void listed() {
+      for (Property setting : perspective.settings()) {
+        Matcher matcher = SERVERS.matcher(setting.key().toLowerCase(Locale.ROOT).replace("-", ""));
+        if (!matcher.matches() || !setting.value().isScalar()) {
+          continue;
+        }
+        String client = setting.key().substring(0, setting.key().indexOf('.'));
+        if (hosts.isKnown(client)) {
+          if (!hosts.isSelf(client, perspective)) {
+            connect(client, setting.value().place());
+          }
+          continue;
+        }
+        server(setting.value());
+      }
+    }
+
+    private void server(ConfigNode servers) {
+      for (String server : servers.written().split(",", -1)) {
+        Optional<String> besides = hosts.onLocalPort(server, perspective);
+        besides.ifPresent(owner -> connect(owner, servers.place()));
+        for (String host : ConnectionString.ofHosts(server).hosts()) {
+          if (besides.isEmpty() && hosts.isKnown(host) && !hosts.isSelf(host, perspective)) {
+            connect(host, servers.place());
+          }
+        }
+      }
+    }
+
+    private void connect(String target, SourceLocation at) {
+      if (once.add(target)) {
+        sink.stated(
+            new ConnectionSeen(
+                perspective.module().id(), target, ConnectionKind.CALL, "http", List.of()),
+            at);
+      }
+    }
+  }
+}

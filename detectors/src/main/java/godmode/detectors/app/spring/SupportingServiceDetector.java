@@ -1,0 +1,271 @@
+package godmode.detectors.app.spring;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.detectors.app.modules.Module;
+import godmode.detectors.app.modules.Modules;
+import godmode.detectors.app.modules.SettingMentionSearch;
+import godmode.formats.ParsedRepository;
+import godmode.formats.properties.Property;
+import godmode.formats.yaml.ConfigNode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds an application's tracing server, mail server, token issuer and admin server, and the other
+ * services that its settings address.
+ */
+@AutoService(Detector.class)
+public final class SupportingServiceDetector implements Detector {
+  /**
+   * A key whose value is an address.
+   *
+   * @param technology a catalog id, or {@code http} for any
+   */
+  private record LinkKey(Pattern key, ConnectionKind kind, String technology, Pattern dependency) {}
+
+  private static final List<LinkKey> KEYS =
+      List.of(
+          key("spring\\.zipkin\\.baseurl", ConnectionKind.TRACE, "zipkin", "zipkin|sleuth|tracing"),
+          key(
+              "management\\.zipkin\\.tracing\\.endpoint",
+              ConnectionKind.TRACE,
+              "zipkin",
+              "zipkin|sleuth|tracing"),
+          key(
+              "management\\.otlp\\.tracing\\.endpoint",
+              ConnectionKind.TRACE,
+              "http",
+              "otlp|opentelemetry|tracing"),
+          key(
+              "spring\\.boot\\.admin\\.(client\\.)?url(\\[\\d+])?",
+              ConnectionKind.ADMIN,
+              "spring-boot-admin",
+              "spring-boot-admin"),
+          key(
+              "spring\\.security\\.oauth2\\.(resourceserver\\..*(issueruri|jwkseturi|introspectionuri)"
+                  + "|client\\.provider\\..*(issueruri|tokenuri|userinfouri|jwkseturi))",
+              ConnectionKind.AUTH,
+              "http",
+              "oauth2|security|keycloak"),
+          key(
+              "security\\.oauth2\\.(client\\.(accesstokenuri)"
+                  + "|resource\\.(userinfouri|tokeninfouri|jwt\\.keyuri|jwk\\.keyseturi))",
+              ConnectionKind.AUTH,
+              "http",
+              "oauth2|security"),
+          key("tracing\\.zipkin\\.http\\.url", ConnectionKind.TRACE, "zipkin", "tracing"),
+          key("keycloak\\.authserverurl", ConnectionKind.AUTH, "keycloak", "keycloak"),
+          key("spring\\.mail\\.host", ConnectionKind.MAIL, "smtp", "mail"));
+
+  private static final Pattern SMTP_HOST = Pattern.compile("smtp\\.(?!example\\.)[\\w.-]+\\.\\w+");
+
+  /** Framework keys, whose addresses are not calls. */
+  private static final Pattern FRAMEWORK =
+      Pattern.compile(
+          "(spring|management|eureka|zuul|security|logging|server|info|springdoc|springfox|swagger"
+              + "|keycloak|cors)\\..*|.*(cors|allowedorigin|redirect|swagger|openapi|issuer).*");
+
+  /** Words in keys that mean "address" and do not identify the target. */
+  private static final Pattern GENERAL =
+      Pattern.compile(
+          "(?i)(base|root|server|service|services|app|application|api|remote|client|clients)?"
+              + "[-_]?(ur[li]s?|host(name)?|endpoints?|address|path|server|services?|api|app|config"
+              + "|clients?|base|default|\\d+)?");
+
+  private static final List<String> OWN = List.of(".baseurl", ".publicurl", ".externalurl");
+
+  /** Brokers that can carry traces to Zipkin. */
+  private static final Set<String> BROKERS = Set.of("rabbitmq", "kafka", "activemq");
+
+  /** Only Keycloak has this in its issuer path. */
+  private static final Pattern REALM = Pattern.compile("/realms/[^/]+");
+
+  private static final Pattern ZIPKIN_CLIENT =
+      Pattern.compile(
+          ".*:(spring-cloud-(starter|sleuth)-zipkin|zipkin-reporter-brave"
+              + "|opentelemetry-exporter-zipkin|micrometer-tracing-reporter-zipkin)");
+
+  private static LinkKey key(
+      String key, ConnectionKind kind, String technology, String dependency) {
+    return new LinkKey(
+        Pattern.compile(key), kind, technology, Pattern.compile(".*(" + dependency + ").*"));
+  }
+
+  @Override
+  public String id() {
+    return "spring-links";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    List<ApplicationProfile> profiles = ApplicationProfiles.of(units);
+    ModuleAndServiceHosts hosts = ModuleAndServiceHosts.of(units, profiles);
+    Modules modules = Modules.of(units);
+    SettingMentionSearch mentions = SettingMentionSearch.of(units);
+    for (ApplicationProfile perspective : profiles) {
+      EvidenceSink.Scoped of = perspective.sink(id(), sink);
+      for (Property setting : perspective.settings()) {
+        String key = folded(setting.key()).replace("-", "").replace("_", "");
+        link(perspective, key, setting.value(), hosts, of);
+        if (!FRAMEWORK.matcher(key).matches()
+            && !isOwnAddress(perspective, key)
+            && !isLeftOver(setting, perspective, modules, mentions)) {
+          call(perspective, setting.value(), hosts, of);
+        }
+      }
+      tracer(perspective, of);
+    }
+  }
+
+  /**
+   * Whether a setting is in the application's resources, and no code mentions its last specific
+   * word. Settings from a deployment always count.
+   */
+  private static boolean isLeftOver(
+      Property setting,
+      ApplicationProfile perspective,
+      Modules modules,
+      SettingMentionSearch mentions) {
+    String key = setting.key();
+    if (!setting.value().place().file().contains("src/main/resources/")) {
+      return false;
+    }
+    List<String> words =
+        Stream.of(key.split("[.\\[\\]]+", -1))
+            .filter(word -> word.length() > 2 && !GENERAL.matcher(word).matches())
+            .toList();
+    if (words.isEmpty()) {
+      return false;
+    }
+    List<String> folders =
+        Stream.concat(
+                Stream.of(perspective.module()), modules.librariesOf(perspective.module()).stream())
+            .map(Module::folder)
+            .toList();
+    return mentions.isUnusedInCode(folders, words.get(words.size() - 1));
+  }
+
+  /**
+   * Whether a key is the application's own address, such as {@code file.base-url} in the service
+   * "file".
+   */
+  private static boolean isOwnAddress(ApplicationProfile perspective, String key) {
+    String id = perspective.module().id();
+    String own =
+        folded(id.substring(Math.max(id.lastIndexOf('/'), id.lastIndexOf(':')) + 1))
+            .replaceAll("[-_]", "");
+    return OWN.stream().anyMatch(end -> key.equals(own + end));
+  }
+
+  /** Zipkin's client needs no setting if the server has its default address. */
+  private static void tracer(ApplicationProfile perspective, EvidenceSink.Scoped sink) {
+    Optional<Property> sender = perspective.setting("spring.zipkin.sender.type");
+    Optional<String> broker =
+        sender.map(type -> type.value().written()).map(type -> type.replace("rabbit", "rabbitmq"));
+    if (broker.filter(BROKERS::contains).isPresent()) {
+      sink.stated(
+          new ConnectionSeen(
+              perspective.module().id(),
+              "tech:" + broker.get(),
+              ConnectionKind.TRACE,
+              broker.get(),
+              List.of()),
+          sender.get().value().place());
+    }
+    boolean addressed =
+        perspective.configuration().settings().stream()
+            .map(setting -> folded(setting.key()).replace("-", ""))
+            .anyMatch(key -> key.startsWith("spring.zipkin.") || key.contains("tracing.endpoint"));
+    if (addressed || perspective.base().isPresent()) {
+      return;
+    }
+    perspective.module().dependencies().stream()
+        .filter(dependency -> ZIPKIN_CLIENT.matcher(dependency.coordinate()).matches())
+        .findFirst()
+        .ifPresent(
+            dependency ->
+                sink.inferred(
+                    new ConnectionSeen(
+                        perspective.module().id(),
+                        "tech:zipkin",
+                        ConnectionKind.TRACE,
+                        "zipkin",
+                        List.of()),
+                    dependency.at()));
+  }
+
+  private static void link(
+      ApplicationProfile perspective,
+      String key,
+      ConfigNode value,
+      ModuleAndServiceHosts hosts,
+      EvidenceSink.Scoped sink) {
+    boolean isSmtp = key.endsWith("host") && SMTP_HOST.matcher(value.written()).matches();
+    for (LinkKey link : KEYS) {
+      if ((link.key().matcher(key).matches() || (isSmtp && link.kind() == ConnectionKind.MAIL))
+          && perspective.uses(value.place(), link.dependency())) {
+        if (link.technology().equals("http")) {
+          hosts
+              .onLocalPort(value.written(), perspective)
+              .ifPresent(
+                  owner ->
+                      sink.stated(
+                          new ConnectionSeen(
+                              perspective.module().id(), owner, link.kind(), "http", List.of()),
+                          value.place()));
+        }
+        ConnectionString address =
+            value.written().contains("//") && !value.written().contains(",")
+                ? ConnectionString.ofUrl(value.written())
+                : ConnectionString.ofHosts(value.written());
+        boolean realm = link.technology().equals("http") && REALM.matcher(value.written()).find();
+        String technology = realm ? "keycloak" : link.technology();
+        perspective.connect(sink, address, link.kind(), technology, value.place());
+        address.hosts().stream()
+            .filter(
+                host -> link.kind() == ConnectionKind.MAIL && !ConnectionString.isLoopback(host))
+            .forEach(host -> ExternalHostAliases.mailServer(sink, host, value.place()));
+      }
+    }
+  }
+
+  /** A custom setting that addresses a component of this system is a call. */
+  private static void call(
+      ApplicationProfile perspective,
+      ConfigNode value,
+      ModuleAndServiceHosts hosts,
+      EvidenceSink.Scoped sink) {
+    String text = value.written();
+    if (!text.startsWith("http://") && !text.startsWith("https://")) {
+      return;
+    }
+    SourceLocation at = value.place();
+    hosts
+        .onLocalPort(text, perspective)
+        .ifPresent(
+            module ->
+                sink.stated(
+                    new ConnectionSeen(
+                        perspective.module().id(), module, ConnectionKind.CALL, "http", List.of()),
+                    at));
+    for (String host : ConnectionString.ofUrl(text).hosts()) {
+      if (hosts.isKnown(host) && !hosts.isSelf(host, perspective)) {
+        perspective.connect(sink, ConnectionString.ofHost(host), ConnectionKind.CALL, "http", at);
+      }
+    }
+  }
+
+  private static String folded(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,60 @@
+package godmode.detectors.deploy.charts;
+
+import godmode.core.catalog.PublicChart;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The disruption budget of a chart's servers.
+ *
+ * @param limits {@code minAvailable} or {@code maxUnavailable}; empty where there is no budget
+ */
+public record ChartDisruptionBudget(Optional<ConfigNode> limits) {
+  private static final List<String> LIMITS = List.of("maxUnavailable", "minAvailable");
+  private static final List<String> SWITCHES = List.of("create", "enabled");
+
+  /** Nothing where the chart's defaults are not known, or it has no such values. */
+  static Optional<ChartDisruptionBudget> of(PublicChart.Servers servers, ChartValues values) {
+    if (servers.budget().isEmpty()) {
+      return Optional.empty();
+    }
+    String start = servers.budget().get().equals(".") ? "" : servers.budget().get() + ".";
+    for (String key : SWITCHES) {
+      boolean isThere = !start.isEmpty() && values.knows(start + key);
+      if (isThere && !values.holds(List.of(start + key))) {
+        return Optional.of(new ChartDisruptionBudget(Optional.empty()));
+      }
+    }
+    List<ConfigNode.Entry> entries = new ArrayList<>();
+    for (String limit : LIMITS) {
+      Optional<ConfigNode> found =
+          entries.isEmpty() && values.knows(start + limit)
+              ? values.value(start + limit)
+              : Optional.empty();
+      found // a template condition treats 0 as unset
+          .filter(value -> !value.text().orElse("").matches("0?"))
+          .ifPresent(value -> entries.add(new ConfigNode.Entry(limit, value.place(), value)));
+    }
+    if (entries.isEmpty()) {
+      return Optional
+          .empty(); // enabled without a limit: the chart has a default that the catalog lacks
+    }
+    return Optional.of(
+        new ChartDisruptionBudget(
+            Optional.of(ConfigNode.mapping(entries.get(0).value().place(), entries))));
+  }
+
+  /** Equality ignores the location. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ChartDisruptionBudget budget
+        && budget.limits.map(ConfigNode::toString).equals(limits.map(ConfigNode::toString));
+  }
+
+  @Override
+  public int hashCode() {
+    return limits.map(ConfigNode::toString).hashCode();
+  }
+}

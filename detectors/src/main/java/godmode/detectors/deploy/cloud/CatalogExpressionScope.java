@@ -1,0 +1,119 @@
+package godmode.detectors.deploy.cloud;
+
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.deploy.cloud.ManagedResource.Reading;
+import godmode.formats.hcl.Evaluator;
+import godmode.formats.hcl.Expression;
+import godmode.formats.hcl.Scope;
+import godmode.formats.hcl.Span;
+import godmode.formats.hcl.Value;
+import godmode.formats.hcl.YamlValueConverter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Evaluates an expression of the catalog for one resource. A name is an argument of the resource,
+ * else its default, else null. The scope records which written values the expression reads.
+ */
+final class CatalogExpressionScope implements Scope {
+  private final ManagedResource self;
+  private final ResourceGraph graph;
+  private final List<Reading> written;
+
+  CatalogExpressionScope(ManagedResource self, ResourceGraph graph) {
+    this(self, graph, new ArrayList<>());
+  }
+
+  private CatalogExpressionScope(ManagedResource self, ResourceGraph graph, List<Reading> written) {
+    this.self = self;
+    this.graph = graph;
+    this.written = written;
+  }
+
+  /** The result rests on the written value that it is, or else on the first one that was read. */
+  Reading read(Expression expression) {
+    Value value = evaluate(expression);
+    SourceLocation at = value.span().start();
+    return written.stream()
+        .filter(one -> one.at().equals(at))
+        .findFirst()
+        .or(() -> written.stream().findFirst())
+        .map(one -> new Reading(value, one.at(), one.key()))
+        .orElseGet(() -> new Reading(value, self.resource.at(), ""));
+  }
+
+  private Value evaluate(Expression expression) {
+    return new Evaluator(this, graph.budget).evaluate(expression);
+  }
+
+  @Override
+  public Found resolve(List<String> path, Span at) {
+    return new Found(argument(path.get(0), at), 1);
+  }
+
+  private Value argument(String name, Span at) {
+    Value value = self.resource.attributes().get(name);
+    if (value == null || value.isNull()) {
+      return self.defaultOf(name).map(this::evaluate).orElseGet(() -> Value.nothing(at));
+    }
+    return record(name, value);
+  }
+
+  private Value record(String name, Value value) {
+    SourceLocation at = value.span().start();
+    boolean isSetting =
+        value.text().isPresent() || (!value.isKnown() && value.references().isEmpty());
+    if (isSetting && !ManagedServiceCatalog.contains(at)) {
+      written.add(new Reading(value, at, name));
+    }
+    return value;
+  }
+
+  /** A block is a list of one map in Terraform and a map elsewhere; what is absent is null. */
+  @Override
+  public Value field(Value owner, String name, Span at) {
+    if (owner.isList()) {
+      return owner.items().isEmpty() ? Value.nothing(at) : field(owner.items().get(0), name, at);
+    } else if (!owner.isKnown()) {
+      return owner;
+    } else if (owner.isMap() && owner.isOfResource() && owner.entries().isEmpty()) {
+      return graph
+          .at(owner.references().iterator().next())
+          .map(other -> new CatalogExpressionScope(other, graph, written).argument(name, at))
+          .orElse(owner);
+    }
+    return record(name, owner.entries().getOrDefault(name, Value.nothing(at)));
+  }
+
+  @Override
+  public Optional<Value> call(String function, List<Value> arguments, Span at) {
+    return Optional.ofNullable(
+        switch (function) {
+          case "linked" -> graph.linked(arguments.get(0), arguments.get(1).partialText(), at);
+          case "children" ->
+              graph.children(
+                  self, arguments.get(0).partialText(), arguments.get(1).partialText(), at);
+          case "zones" -> AvailabilityZoneCounter.of(arguments.get(0), graph, at);
+          case "known" -> Value.of(at, arguments.get(0).isKnown() && !arguments.get(0).isNull());
+          case "or" ->
+              arguments.stream().filter(one -> !one.isNull()).findFirst().orElse(Value.nothing(at));
+          case "sets" ->
+              Value.of(at, self.resource.attributes().containsKey(arguments.get(0).partialText()));
+          case "unknown" -> Value.unknown(at, arguments.get(0).partialText());
+          case "decode" -> decode(arguments.get(0));
+          default -> null;
+        });
+  }
+
+  /** JSON or YAML text as a structure, also if parts of the text are unknown. */
+  private static Value decode(Value text) {
+    return text.decoded()
+        .or(
+            () ->
+                YamlValueConverter.decode(
+                    Value.of(text.span(), text.partialText().replace(Value.GAP, "_"))))
+        .filter(decoded -> decoded.isList() || decoded.isMap())
+        .orElse(text);
+  }
+}

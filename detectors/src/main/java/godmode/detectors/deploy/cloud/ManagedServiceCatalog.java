@@ -1,0 +1,102 @@
+package godmode.detectors.deploy.cloud;
+
+import godmode.core.catalog.CatalogSource;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.hcl.Body;
+import godmode.formats.hcl.Expression;
+import godmode.formats.hcl.HclParser;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/** The descriptions in {@code catalog/managed}; the README there explains their language. */
+final class ManagedServiceCatalog {
+  /** Begins the path of each place in a description. No repository path contains it. */
+  private static final String FOLDER = "//managed/";
+
+  /** What a description makes of a resource. */
+  enum Role {
+    STORE,
+    SERVICE,
+    /** Connects two other resources. */
+    LINK,
+    /** Passes on references, as a secret or a task definition does. */
+    CARRIER,
+    /** Another spelling of a resource type. */
+    ALIAS
+  }
+
+  /** One block of the catalog. */
+  record Description(Role role, Body body) {
+    Optional<Expression> attribute(String name) {
+      return body.attribute(name);
+    }
+
+    /** The attributes of its blocks of one type, such as {@code facts}. */
+    List<Body.Attribute> section(String type) {
+      return body.blocks(type).stream()
+          .flatMap(block -> block.body().attributes().stream())
+          .toList();
+    }
+  }
+
+  private static final class Shipped {
+    static final ManagedServiceCatalog CATALOG = new ManagedServiceCatalog();
+
+    static {
+      ServiceLoader.load(CatalogSource.class)
+          .forEach(source -> source.managedServices().forEach(CATALOG::add));
+    }
+  }
+
+  private final Map<String, List<Description>> byType = new HashMap<>();
+  private final Map<String, Expression> locals = new HashMap<>();
+
+  /** The catalog, parsed when it is first asked for. */
+  static ManagedServiceCatalog shipped() {
+    return Shipped.CATALOG;
+  }
+
+  private void add(String name, String text) {
+    Body file =
+        HclParser.parse(
+            SourceLocation.startOf(FOLDER + name + ".hcl"),
+            text,
+            problem -> {
+              throw new IllegalStateException(problem.toString());
+            });
+    for (Body.Block block : file.blocks()) {
+      if (block.type().equals("locals")) {
+        block.body().attributes().forEach(local -> locals.put(local.name(), local.value()));
+      } else {
+        Role role = Role.valueOf(block.type().toUpperCase(Locale.ROOT));
+        for (String type : block.labels()) {
+          byType
+              .computeIfAbsent(type, unused -> new ArrayList<>())
+              .add(new Description(role, block.body()));
+        }
+      }
+    }
+  }
+
+  Map<String, List<Description>> all() {
+    return byType;
+  }
+
+  List<Description> of(String type) {
+    return byType.getOrDefault(type, List.of());
+  }
+
+  Optional<Expression> local(String name) {
+    return Optional.ofNullable(locals.get(name));
+  }
+
+  /** Whether a place is in the catalog, and not in the reviewed files. */
+  static boolean contains(SourceLocation place) {
+    return place.file().startsWith(FOLDER);
+  }
+}

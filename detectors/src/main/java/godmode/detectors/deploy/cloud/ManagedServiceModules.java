@@ -1,0 +1,57 @@
+package godmode.detectors.deploy.cloud;
+
+import godmode.core.evidence.Claim;
+import godmode.core.evidence.EvidenceSink;
+import godmode.detectors.app.modules.DeployedModuleSettings;
+import godmode.detectors.app.modules.Modules;
+import godmode.detectors.deploy.cloud.ManagedServiceCatalog.Role;
+import godmode.formats.ParsedRepository;
+import godmode.formats.RepositoryPath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Joins a managed service with the module that it runs, by its image or its code folder. */
+final class ManagedServiceModules {
+  private ManagedServiceModules() {}
+
+  /** Several functions that share one module stay separate components. */
+  static void state(
+      ResourceGraph graph, ComponentNames names, ParsedRepository units, EvidenceSink.Scoped out) {
+    Map<String, List<ManagedResource>> byModule = new TreeMap<>();
+    for (ManagedResource service : graph.all(Role.SERVICE)) {
+      byImage(service, units)
+          .or(() -> byFolder(service))
+          .ifPresent(
+              module -> byModule.computeIfAbsent(module, k -> new ArrayList<>()).add(service));
+    }
+    byModule.forEach(
+        (module, services) -> {
+          if (services.size() == 1) {
+            ManagedResource only = services.get(0);
+            out.stated(new Claim.SameAs(names.of(only), module), only.resource.at());
+          }
+        });
+  }
+
+  private static Optional<String> byImage(ManagedResource service, ParsedRepository units) {
+    String name =
+        RepositoryPath.name(service.read("image").value().partialText()).split("[:@]", -1)[0];
+    return name.matches("[a-z0-9][\\w.-]*")
+        ? DeployedModuleSettings.of(units, Modules.of(units)).moduleOf(name)
+        : Optional.empty();
+  }
+
+  private static Optional<String> byFolder(ManagedResource service) {
+    String base = RepositoryPath.folder(service.resource.at().file());
+    return service
+        .read("code")
+        .value()
+        .text()
+        .filter(path -> !path.contains(":"))
+        .flatMap(path -> RepositoryPath.resolve(base, path.replaceFirst("/(target|build)/.*", "")))
+        .map(folder -> "path:" + (folder.isEmpty() ? "." : folder));
+  }
+}

@@ -1,0 +1,112 @@
+package godmode.detectors.deploy.compose;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.ClusterSeen;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.detectors.Detector;
+import godmode.detectors.server.role.ClusterRoles;
+import godmode.detectors.server.role.RedisShards;
+import godmode.detectors.server.role.ReplicationSources;
+import godmode.formats.ParsedRepository;
+import godmode.formats.settings.RawSetting;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Services that play different roles in one cluster, and replicas that a script joins to their
+ * source.
+ */
+@AutoService(Detector.class)
+public final class ClusterRoleDetector implements Detector {
+  @Override
+  public String id() {
+    return "compose-roles";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
+      Set<String> arbiters =
+          project.containers().stream()
+              .flatMap(container -> container.scripts().stream())
+              .flatMap(script -> ClusterRoles.arbitersIn(script.value()).stream())
+              .flatMap(host -> project.named(host).stream())
+              .map(Container::name)
+              .collect(Collectors.toSet());
+      Map<EvidenceSink.Scoped, List<ClusterRoles.Server>> servers = new LinkedHashMap<>();
+      for (Container container : project.containers()) {
+        Optional<Technology> technology =
+            project.technology(container).filter(Technology::stateful);
+        for (EvidenceSink.Scoped out :
+            technology.isEmpty()
+                ? List.<EvidenceSink.Scoped>of()
+                : project.evidenceSinks(id(), sink, container)) {
+          servers
+              .computeIfAbsent(out, unused -> new ArrayList<>())
+              .add(
+                  new ClusterRoles.Server(
+                      container.name(),
+                      technology.get(),
+                      container.settings(),
+                      container.count(),
+                      container.at()));
+          joinSource(container, technology.get(), project, out);
+          shards(container, project).forEach(fact -> out.attribute(container.name(), fact));
+        }
+      }
+      servers.forEach((out, together) -> ClusterRoles.state(together, arbiters, out));
+    }
+  }
+
+  private static void joinSource(
+      Container replica,
+      Technology technology,
+      AnalyzedComposeProject project,
+      EvidenceSink.Scoped out) {
+    for (RawSetting script :
+        Stream.concat(replica.scripts().stream(), replica.settings().stream()).toList()) {
+      ReplicationSources.in(script.value()).stream()
+          .flatMap(host -> project.named(host).stream())
+          .filter(
+              source ->
+                  !source.name().equals(replica.name())
+                      && project.identity(source).runs(technology.id()))
+          .forEach(
+              source ->
+                  out.stated(
+                      new ClusterSeen(technology.id(), List.of(source.name(), replica.name())),
+                      script.at()));
+    }
+  }
+
+  /** The shards of the Redis Cluster that a script or an image creates with this container. */
+  private static List<ObservedValue<?>> shards(Container member, AnalyzedComposeProject project) {
+    if (!project.identity(member).runs("redis") && !project.identity(member).runs("valkey")) {
+      return List.of();
+    }
+    return project.containers().stream()
+        .flatMap(
+            container -> RedisShards.createdBy(container.scripts(), container.settings()).stream())
+        .filter(
+            created ->
+                created.hosts().stream()
+                    .anyMatch(
+                        host ->
+                            project
+                                .named(host)
+                                .filter(one -> one.name().equals(member.name()))
+                                .isPresent()))
+        .findFirst()
+        .map(RedisShards::facts)
+        .orElse(List.of());
+  }
+}

@@ -1,0 +1,152 @@
+package godmode.detectors.deploy.compose;
+
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.server.role.ContainerProduct;
+import godmode.detectors.server.role.ContainerProductHints;
+import godmode.detectors.server.role.ProductResolver;
+import godmode.detectors.server.settings.ServerExecutables;
+import godmode.formats.compose.ComposeService;
+import godmode.formats.docker.Dockerfile;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Adds what only Compose shows to {@link ProductResolver}: Dockerfiles, jobs and published ports.
+ */
+final class ContainerProductIdentifier {
+
+  /** Names that nothing else has; a {@code payment-gateway} is a service. */
+  private static final Set<String> GATEWAYS =
+      Set.of(
+          "gateway",
+          "api-gateway",
+          "apigateway",
+          "gateway-service",
+          "gateway-server",
+          "edge",
+          "edge-router",
+          "edge-server",
+          "edge-service",
+          "reverse-proxy",
+          "ingress");
+
+  private final TechnologyLookup known;
+
+  /** The images that are given a variable, by the place where it is written. */
+  private final Map<SourceLocation, Set<String>> receivers = new HashMap<>();
+
+  ContainerProductIdentifier(TechnologyLookup known, Collection<Container> containers) {
+    this.known = known;
+    for (Container container : containers) {
+      for (ConfigNode value : container.service().environment().values()) {
+        receivers.computeIfAbsent(value.place(), unused -> new HashSet<>()).add(container.image());
+      }
+    }
+  }
+
+  ContainerProduct of(Container container, boolean isWaitedFor) {
+    ContainerProductHints signs = signs(container);
+    Optional<Base> base = base(container);
+    ContainerProduct product =
+        base.flatMap(
+                from ->
+                    ProductResolver.role(from.technology, signs, known)
+                        .map(
+                            it ->
+                                ContainerProduct.stated(
+                                    it.type(), it, container.imageAt(), from.at)))
+            .orElseGet(() -> ProductResolver.of(signs, known));
+    Optional<Technology> image =
+        product.technology().filter(it -> product.directness() == InferenceLevel.STATED);
+    if (OneOffContainers.isJob(container, image, isWaitedFor)) {
+      return ContainerProduct.job(container.at());
+    }
+    if ((product.runs("redis")
+            || product.runs("valkey")
+            || ServerExecutables.isSentinel(container.words()))
+        && ComposeSentinels.isSentinel(container)) {
+      return ContainerProduct.inferred(
+          ComponentType.COORDINATION, Optional.empty(), container.imageAt());
+    }
+    return product.isKnown()
+        ? product
+        : byGatewayName(container).orElseGet(() -> ContainerProduct.unknown(container.at()));
+  }
+
+  private ContainerProductHints signs(Container container) {
+    ComposeService service = container.service();
+    List<RawSetting> variables = new ArrayList<>();
+    Set<String> shared = new HashSet<>();
+    service
+        .environment()
+        .forEach(
+            (name, value) -> {
+              variables.add(new RawSetting(name, value.written(), value.place()));
+              if (isForSeveralImages(value)) {
+                shared.add(name);
+              }
+            });
+    return new ContainerProductHints(
+        container.name(),
+        container.image(),
+        container.imageAt(),
+        container.words(),
+        service
+            .command()
+            .or(service::entrypoint)
+            .map(ConfigNode::place)
+            .orElse(container.imageAt()),
+        service.entrypoint().isPresent(),
+        variables,
+        shared,
+        container.ports(),
+        container.dockerfile().flatMap(Dockerfile::base).isPresent());
+  }
+
+  /** The technology that an image is built on, and where that is written. */
+  private record Base(Technology technology, SourceLocation at) {}
+
+  private Optional<Base> base(Container container) {
+    Optional<ConfigNode> from = container.dockerfile().flatMap(file -> file.base());
+    return from.flatMap(
+        image ->
+            known
+                .byImage(image.written())
+                .filter(technology -> !isRuntime(technology))
+                .map(technology -> new Base(technology, image.place())));
+  }
+
+  /** What own code is put into: its presence says nothing about what the container is for. */
+  private static boolean isRuntime(Technology technology) {
+    return technology.type() == ComponentType.SERVICE
+        || technology.type() == ComponentType.JOB
+        || technology.id().equals("tomcat");
+  }
+
+  /** A file or an anchor that different programs share has the variables of them all. */
+  private boolean isForSeveralImages(ConfigNode value) {
+    return receivers.getOrDefault(value.place(), Set.of()).size() > 1;
+  }
+
+  /** An image of its own that is called a gateway and published is one. */
+  private static Optional<ContainerProduct> byGatewayName(Container container) {
+    return GATEWAYS.contains(container.name().toLowerCase(Locale.ROOT))
+            && !container.service().ports().isEmpty()
+        ? Optional.of(
+            ContainerProduct.inferred(ComponentType.GATEWAY, Optional.empty(), container.at()))
+        : Optional.empty();
+  }
+}

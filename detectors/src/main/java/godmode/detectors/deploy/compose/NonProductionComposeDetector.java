@@ -1,0 +1,101 @@
+package godmode.detectors.deploy.compose;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.SetupSeen;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.detectors.app.modules.Modules;
+import godmode.detectors.deploy.environment.NonProductionPurpose;
+import godmode.detectors.server.workload.SourceLanguage;
+import godmode.formats.ParsedRepository;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Detects Compose files for development, tests or demos. A file that starts only the dependencies
+ * of the repository's applications counts as a development setup.
+ */
+@AutoService(Detector.class)
+public final class NonProductionComposeDetector implements Detector {
+  /** The folder of the Compose file, or a usual folder for source code in it. */
+  private static final Pattern SOURCES =
+      Pattern.compile(
+          "(?<folder>\\.\\.?|\\.\\.?/(src|app|lib|server|backend|api|web|packages))/?:/.*");
+
+  private static final Pattern MAIL_CATCHER =
+      Pattern.compile(
+          "(^|[/-])(maildev|mailhog|mailpit|greenmail|mailcatcher|smtp4dev|inbucket)\\b");
+
+  @Override
+  public String id() {
+    return "compose-setups";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    boolean hasApplications = !Modules.of(units).startable().isEmpty();
+    for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
+      String file = project.files().files().get(0);
+      Optional<NonProductionPurpose> setup =
+          NonProductionPurpose.of(file, units)
+              .or(
+                  () ->
+                      (hasApplications && isOnlyNeeded(project))
+                              || catchesMail(project)
+                              || runsSources(project, SourceLanguage.of(units))
+                          ? Optional.of(
+                              new NonProductionPurpose(
+                                  Environment.DEV, SourceLocation.startOf(file)))
+                          : Optional.empty());
+      setup.ifPresent(
+          found ->
+              project
+                  .sources()
+                  .forEach(
+                      source ->
+                          sink.of(id(), source)
+                              .inferred(
+                                  new SetupSeen(Optional.empty(), found.environment()),
+                                  found.at())));
+    }
+  }
+
+  /** Whether a container sees changes of source code at once. */
+  private static boolean runsSources(AnalyzedComposeProject project, SourceLanguage languages) {
+    String file = project.files().files().get(0);
+    String around = file.substring(0, file.lastIndexOf('/') + 1);
+    return project.containers().stream()
+        .flatMap(container -> container.service().tree().at("volumes").stream())
+        .flatMap(volumes -> volumes.items().stream())
+        .map(volume -> SOURCES.matcher(volume.written()))
+        .anyMatch(
+            mount ->
+                mount.matches()
+                    && ServiceSettings.path(around, mount.group("folder"))
+                        .filter(folder -> languages.isIn(folder) || isBuilt(folder, project))
+                        .isPresent());
+  }
+
+  /** Whether an image is built from this folder, which a mount then lays over its code. */
+  private static boolean isBuilt(String folder, AnalyzedComposeProject project) {
+    return project.containers().stream()
+        .flatMap(container -> container.service().build().stream())
+        .map(build -> build.context().written().replaceFirst("^\\./?", ""))
+        .anyMatch(folder::equals);
+  }
+
+  /** Whether mail goes to a server that shows it instead of sending it. */
+  private static boolean catchesMail(AnalyzedComposeProject project) {
+    return project.containers().stream()
+        .anyMatch(container -> MAIL_CATCHER.matcher(container.image()).find());
+  }
+
+  /** Whether it runs no code of one's own: each image is that of a known product. */
+  private static boolean isOnlyNeeded(AnalyzedComposeProject project) {
+    return project.containers().stream()
+        .allMatch(container -> container.isPulled() && project.identity(container).isKnown());
+  }
+}

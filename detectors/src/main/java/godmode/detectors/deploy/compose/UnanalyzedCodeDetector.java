@@ -1,0 +1,43 @@
+package godmode.detectors.deploy.compose;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.AttributeSeen;
+import godmode.core.evidence.EvidenceSink;
+import godmode.detectors.Detector;
+import godmode.detectors.server.workload.SourceLanguage;
+import godmode.formats.ParsedRepository;
+
+/**
+ * Reports the services that are built from source code that no detector analyzes, and their
+ * language.
+ */
+@AutoService(Detector.class)
+public final class UnanalyzedCodeDetector implements Detector {
+  @Override
+  public String id() {
+    return "compose-code";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    SourceLanguage languages = SourceLanguage.of(units);
+    for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
+      for (Container container : project.containers()) {
+        container
+            .service()
+            .build()
+            .map(build -> build.context().written())
+            .map(context -> context.replaceFirst("^\\./?", "").replaceFirst("/$", ""))
+            .flatMap(languages::unanalyzedIn)
+            .ifPresent(
+                said ->
+                    project
+                        .evidenceSinks(id(), sink, container)
+                        .forEach(
+                            out ->
+                                out.stated(new AttributeSeen(container.name(), said), said.at())));
+      }
+    }
+  }
+}

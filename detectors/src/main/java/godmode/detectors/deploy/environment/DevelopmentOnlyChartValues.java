@@ -1,0 +1,64 @@
+package godmode.detectors.deploy.environment;
+
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Values of a Helm chart that switch on what is only for development, such as {@code
+ * runDevelopmentDatabase}.
+ */
+public final class DevelopmentOnlyChartValues {
+  private static final Pattern ACTION =
+      Pattern.compile("\\{\\{-?\\s*(if|with|range|define|block|else|end)\\b([^}]*)");
+
+  /** The words of a name may be run together: {@code devDatabase}, {@code DEMO_DATA}. */
+  private static final Pattern DEVELOPMENT =
+      Pattern.compile(
+          "\\.Values\\.[\\w.]*?(?:(?:^|[._])(?:dev|development|local|test|demo|sample|example)(?:$|[._A-Z"
+              + " ])|(?:Dev|Development|Demo|Test|Sample|Example)(?:$|[._A-Z ]))");
+
+  private static final Pattern NEGATED = Pattern.compile("\\b(not|ne|or)\\b");
+
+  private DevelopmentOnlyChartValues() {}
+
+  /** The switch around a place of a template, if it is one for development. */
+  public static Optional<NonProductionPurpose> around(
+      SourceLocation place, RepositorySnapshot snapshot) {
+    if (!place.file().contains("/templates/")) {
+      return Optional.empty();
+    }
+    String text = snapshot.file(place.file()).flatMap(SourceFile::text).orElse("");
+    Deque<String> open = new ArrayDeque<>();
+    int line = 1;
+    int from = 0;
+    Matcher action = ACTION.matcher(text);
+    while (action.find()) {
+      line += (int) text.substring(from, action.start()).chars().filter(c -> c == '\n').count();
+      from = action.start();
+      if (line > place.line()) {
+        break;
+      }
+      if (!action.group(1).equals("end") && !open.isEmpty() && action.group(1).equals("else")) {
+        open.pop();
+        open.push("");
+      } else if (!action.group(1).equals("end")) {
+        open.push(action.group(1).equals("if") ? action.group(2).strip() : "");
+      } else if (!open.isEmpty()) {
+        open.pop();
+      }
+    }
+    return open.stream()
+            .anyMatch(
+                condition ->
+                    DEVELOPMENT.matcher(condition).find() && !NEGATED.matcher(condition).find())
+        ? Optional.of(new NonProductionPurpose(Environment.DEV, place))
+        : Optional.empty();
+  }
+}

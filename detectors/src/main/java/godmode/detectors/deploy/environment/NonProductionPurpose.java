@@ -1,0 +1,23 @@
+package godmode.detectors.deploy.environment;
+
+import godmode.core.evidence.Environment;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.ParsedRepository;
+import java.util.Optional;
+
+/**
+ * The stated purpose of a file: development, tests or demos.
+ *
+ * @param environment the environment that its deployments belong to
+ * @param at the location of the statement
+ */
+public record NonProductionPurpose(Environment environment, SourceLocation at) {
+
+  /** What the path of a file, the comment at its top and the documents beside it say. */
+  public static Optional<NonProductionPurpose> of(String file, ParsedRepository units) {
+    return PurposeFromPath.environment(file)
+        .map(environment -> new NonProductionPurpose(environment, SourceLocation.startOf(file)))
+        .or(() -> PurposeFromFileComment.atTop(file, units.snapshot()))
+        .or(() -> PurposeFromReadme.of(units).about(file));
+  }
+}

@@ -1,0 +1,165 @@
+package godmode.detectors.deploy.environment;
+
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.ParsedRepository;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Infers the purpose of files from READMEs and similar documents. A file is for development if it
+ * is mentioned only in sections about development. A sentence can mark the adjacent setup as a test
+ * or similar setup, and a title can mark the whole repository as an example.
+ */
+final class PurposeFromReadme {
+  private static final Pattern DOCUMENT =
+      Pattern.compile(
+          "(?i)(readme|contributing|development|developing|hacking)\\.(md|adoc|rst|txt)");
+
+  private static final Pattern FOR_DEVELOPERS =
+      Pattern.compile("(?i)(contributing|development|developing|hacking)\\..*");
+
+  private static final Pattern HEADING = Pattern.compile("(#{1,6}|={1,6})\\s+\\S.*");
+
+  private static final Pattern DEVELOPMENT =
+      Pattern.compile(
+          "(?i)\\b(develop(ment|ers?|ing)?|contribut(e|ing|ors?)|hacking|debugging|(un|e2e )?tests?"
+              + "|testing|locally|local (machine|environment|setup))\\b");
+
+  private static final Pattern EXAMPLE =
+      Pattern.compile("(?i)\\b(demos?|demonstration|samples?|examples?|tutorial|workshop)\\b");
+
+  private static final Pattern EXAMPLES =
+      Pattern.compile(
+          "(?i)^\\W*(?:\\w+ ){0,5}(?:example|sample) (?:\\w+"
+              + " )?(?:ya?ml|compose|manifest|configuration)s?(?: files)?\\b");
+
+  /** How Compose is started without naming a file. */
+  private static final Pattern STARTED =
+      Pattern.compile("docker[- ]compose (?!.*(-f|--file)\\b).*\\bup\\b.*");
+
+  private static final Pattern STANDARD = Pattern.compile("(docker-)?compose\\.ya?ml");
+
+  private static final Pattern SENTENCE = Pattern.compile("[.!?:;](?=\\s)|\\n\\s*\\n|\\n#");
+
+  private final List<Line> lines;
+  private final List<Stated> stated;
+  private final Optional<SourceLocation> title;
+
+  /** The purpose that a document states for the setup in its folder. */
+  private record Stated(String folder, PurposePhrases.Purpose purpose, SourceLocation at) {
+    boolean isAbout(String file) {
+      String own = file.substring(0, Math.max(0, file.lastIndexOf('/')));
+      return own.equals(folder)
+          || (purpose.isAll() && (folder.isEmpty() || own.startsWith(folder + "/")));
+    }
+  }
+
+  /** A line of a document, with what the headings above it say. */
+  private record Line(String folder, String text, boolean isForDevelopers) {}
+
+  private PurposeFromReadme(List<Line> lines, List<Stated> stated, Optional<SourceLocation> title) {
+    this.lines = List.copyOf(lines);
+    this.stated = List.copyOf(stated);
+    this.title = title;
+  }
+
+  /** The documents of a repository, read once. */
+  static PurposeFromReadme of(ParsedRepository units) {
+    return units.shared(PurposeFromReadme.class, PurposeFromReadme::read);
+  }
+
+  private static PurposeFromReadme read(ParsedRepository units) {
+    List<Line> lines = new ArrayList<>();
+    List<Stated> stated = new ArrayList<>();
+    Optional<SourceLocation> title = Optional.empty();
+    for (SourceFile file : units.files().ending("md", "adoc", "rst", "txt")) {
+      if (DOCUMENT.matcher(file.name()).matches()) {
+        String text = file.text().orElse("");
+        add(file, text, lines);
+        SENTENCE
+            .splitAsStream(text)
+            .map(one -> one.strip().replaceAll("[\\s*_`]+", " "))
+            .flatMap(one -> purpose(one, file.folder()).stream())
+            .findFirst()
+            .map(purpose -> new Stated(file.folder(), purpose, SourceLocation.startOf(file.path())))
+            .ifPresent(stated::add);
+        if (file.folder().isEmpty() && EXAMPLE.matcher(title(text)).find()) {
+          title = Optional.of(SourceLocation.startOf(file.path()));
+        }
+      }
+    }
+    return new PurposeFromReadme(lines, stated, title);
+  }
+
+  /** The document of a folder may also just say what lies there. */
+  private static Optional<PurposePhrases.Purpose> purpose(String sentence, String folder) {
+    return PurposePhrases.purpose(sentence)
+        .or(
+            () ->
+                !folder.isEmpty() && EXAMPLES.matcher(sentence).find()
+                    ? Optional.of(new PurposePhrases.Purpose(Environment.DEMO, true))
+                    : Optional.empty());
+  }
+
+  /** The first heading, without markup. */
+  private static String title(String text) {
+    return text.lines()
+        .filter(line -> HEADING.matcher(line).matches() || line.strip().startsWith("<h1"))
+        .findFirst()
+        .map(line -> line.replaceAll("<[^>]*>|\\[!?\\[?[^\\]]*\\]\\([^)]*\\)", " "))
+        .orElse("");
+  }
+
+  private static void add(SourceFile file, String text, List<Line> into) {
+    boolean all = FOR_DEVELOPERS.matcher(file.name()).matches();
+    List<String> headings = new ArrayList<>();
+    for (String line : text.lines().toList()) {
+      if (HEADING.matcher(line).matches()) {
+        int level = line.indexOf(' ');
+        while (headings.size() >= level) {
+          headings.remove(headings.size() - 1);
+        }
+        while (headings.size() < level - 1) {
+          headings.add("");
+        }
+        headings.add(line);
+      } else if (line.contains("compose") || line.contains(".y")) {
+        String above =
+            String.join(" ", headings.subList(Math.min(1, headings.size()), headings.size()));
+        into.add(
+            new Line(file.folder(), line, all || DEVELOPMENT.matcher(above + " " + line).find()));
+      }
+    }
+  }
+
+  /** The purpose that the documents state for a file. */
+  Optional<NonProductionPurpose> about(String file) {
+    List<Line> about = lines.stream().filter(line -> isAbout(line, file)).toList();
+    if (!about.isEmpty() && about.stream().allMatch(Line::isForDevelopers)) {
+      return Optional.of(new NonProductionPurpose(Environment.DEV, SourceLocation.startOf(file)));
+    }
+    return stated.stream()
+        .filter(one -> one.isAbout(file))
+        .findFirst()
+        .map(one -> new NonProductionPurpose(one.purpose().environment(), one.at()))
+        .or(() -> title.map(at -> new NonProductionPurpose(Environment.DEMO, at)));
+  }
+
+  private static boolean isAbout(Line line, String file) {
+    String folder = line.folder().isEmpty() ? "" : line.folder() + "/";
+    if (!file.startsWith(folder)) {
+      return false;
+    }
+    String path = file.substring(folder.length());
+    boolean isStandard = STANDARD.matcher(path.toLowerCase(Locale.ROOT)).matches();
+    return Pattern.compile("(^|[\\s`\"'(./])" + Pattern.quote(path) + "($|[\\s`\"'),.:])")
+            .matcher(line.text())
+            .find()
+        || (isStandard && STARTED.matcher(line.text()).find());
+  }
+}

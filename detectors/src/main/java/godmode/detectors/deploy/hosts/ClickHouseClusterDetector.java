@@ -1,0 +1,147 @@
+package godmode.detectors.deploy.hosts;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim;
+import godmode.core.evidence.Claim.ClusterSeen;
+import godmode.core.evidence.Claim.ComponentSeen;
+import godmode.core.evidence.Claim.SameAs;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.Orchestrator;
+import godmode.detectors.Detector;
+import godmode.formats.ParsedRepository;
+import godmode.formats.TestFolders;
+import godmode.formats.xml.XmlElement;
+import godmode.formats.xml.XmlReader;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The clusters that ClickHouse's own XML describes. They join the containers that they name; where
+ * nothing deploys ClickHouse, they show servers on hosts.
+ */
+@AutoService(Detector.class)
+public final class ClickHouseClusterDetector implements Detector {
+  private static final String CLICKHOUSE = "clickhouse";
+  private static final int BYTES_MAX = 200_000;
+
+  @Override
+  public String id() {
+    return "clickhouse-files";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (SourceFile file : units.files().ending(List.of("xml"))) {
+      String text =
+          file.size() > BYTES_MAX || TestFolders.isIn(file.path()) ? "" : file.text().orElse("");
+      if (text.contains("<remote_servers") || text.contains("<raft_configuration")) {
+        XmlReader.read(SourceLocation.startOf(file.path()), text)
+            .filter(root -> root.name().equals(CLICKHOUSE) || root.name().equals("yandex"))
+            .ifPresent(root -> read(root, file, ContainerizedServers.of(units, known), sink));
+      }
+    }
+  }
+
+  private void read(
+      XmlElement root, SourceFile file, ContainerizedServers deployed, EvidenceSink sink) {
+    boolean isOnHosts = deployed.names(CLICKHOUSE).isEmpty();
+    Environment environment = Environment.named(ClusterConfigFiles.world(file.path()));
+    EvidenceSink.Scoped out =
+        sink.of(
+            id(),
+            isOnHosts
+                ? new Evidence.Source(id(), SourceFileKind.CLUSTER, environment)
+                : new Evidence.Source(
+                    file.path(), SourceFileKind.APPLICATION, Environment.DEFAULT));
+    List<String> voters = hosts(below(root, "raft_configuration"), "hostname");
+    if (voters.size() > 1) {
+      cluster(
+          "clickhouse-keeper",
+          ComponentType.COORDINATION,
+          voters,
+          isOnHosts && deployed.names("clickhouse-keeper").isEmpty(),
+          root.place(),
+          out);
+    }
+    below(root, "remote_servers").stream()
+        .flatMap(servers -> servers.children().stream())
+        .max(Comparator.comparingInt(cluster -> hosts(List.of(cluster), "host").size()))
+        .filter(cluster -> hosts(List.of(cluster), "host").size() > 1)
+        .ifPresent(
+            cluster -> {
+              List<String> members = hosts(List.of(cluster), "host");
+              String name =
+                  cluster(
+                      CLICKHOUSE, ComponentType.DATABASE, members, isOnHosts, cluster.place(), out);
+              int shards = Math.max(1, below(cluster, "shard").size());
+              out.attribute(name, ObservedValue.stated(Attributes.SHARDS, shards, cluster.place()));
+              for (XmlElement coordinator : below(root, "zookeeper")) {
+                hosts(List.of(coordinator), "host")
+                    .forEach(
+                        host ->
+                            out.stated(
+                                new Claim.ConnectionSeen(
+                                    name,
+                                    host,
+                                    ConnectionKind.COORDINATION,
+                                    "zookeeper",
+                                    List.of()),
+                                coordinator.place()));
+              }
+            });
+  }
+
+  /** States a cluster of these hosts, and returns a name of it. */
+  private static String cluster(
+      String technology,
+      ComponentType type,
+      List<String> hosts,
+      boolean isOnHosts,
+      SourceLocation at,
+      EvidenceSink.Scoped out) {
+    if (!isOnHosts) {
+      out.stated(new ClusterSeen(technology, hosts), at);
+      return hosts.get(0);
+    }
+    out.stated(
+        new ComponentSeen(
+            technology, Optional.of(type), Optional.of(technology), ExistenceEvidenceKind.DEPLOYED),
+        at);
+    hosts.forEach(host -> out.stated(new SameAs(technology, host), at));
+    out.attribute(technology, ObservedValue.stated(Attributes.MEMBERS, hosts.size(), at));
+    out.attribute(technology, ObservedValue.stated(Attributes.JOINED, true, at));
+    out.attribute(
+        technology, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.MACHINES, at));
+    return technology;
+  }
+
+  /** The hosts in these elements, without local addresses and placeholders. */
+  private static List<String> hosts(List<XmlElement> parents, String name) {
+    return parents.stream()
+        .flatMap(parent -> below(parent, name).stream())
+        .map(host -> host.text().strip())
+        .filter(host -> host.matches("[\\w.-]+") && !host.matches("localhost|127\\..*"))
+        .distinct()
+        .toList();
+  }
+
+  private static List<XmlElement> below(XmlElement parent, String name) {
+    return parent.children().stream()
+        .flatMap(
+            child -> child.name().equals(name) ? Stream.of(child) : below(child, name).stream())
+        .toList();
+  }
+}

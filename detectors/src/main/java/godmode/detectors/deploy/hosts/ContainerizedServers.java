@@ -1,0 +1,49 @@
+package godmode.detectors.deploy.hosts;
+
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.detectors.deploy.charts.ChartServer;
+import godmode.detectors.deploy.compose.ComposeProducts;
+import godmode.detectors.deploy.kubernetes.Workloads;
+import godmode.formats.ParsedRepository;
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.kubernetes.KubernetesObjects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** What Compose files and manifests deploy, as far as images and resources are known. */
+final class ContainerizedServers {
+  private final TreeMap<String, Set<String>> names = new TreeMap<>();
+
+  private ContainerizedServers() {}
+
+  static ContainerizedServers of(ParsedRepository units, TechnologyLookup known) {
+    ContainerizedServers found = new ContainerizedServers();
+    ComposeProducts.forEach(units, known, found::add);
+    Workloads workloads = Workloads.of(units, known);
+    for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
+      unit.absent()
+          .forEach(
+              chart ->
+                  ChartServer.of(chart, known)
+                      .ifPresent(server -> found.add(server.technology(), server.names().get(0))));
+      for (KubernetesObject object : unit.objects()) {
+        known
+            .byResource(object.apiVersion(), object.kind())
+            .forEach(match -> found.add(match.technology(), object.name()));
+        workloads.technology(object).ifPresent(technology -> found.add(technology, object.name()));
+      }
+    }
+    return found;
+  }
+
+  private void add(Technology technology, String name) {
+    names.computeIfAbsent(technology.id(), unused -> new TreeSet<>()).add(name);
+  }
+
+  /** What files call the servers of a technology, by its catalog id. */
+  Set<String> names(String technology) {
+    return names.getOrDefault(technology, Set.of());
+  }
+}

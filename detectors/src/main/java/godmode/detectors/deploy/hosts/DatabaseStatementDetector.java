@@ -1,0 +1,127 @@
+package godmode.detectors.deploy.hosts;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.FactExtractionPattern;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.AttributeSeen;
+import godmode.core.evidence.Claim.ComponentSeen;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.formats.ParsedRepository;
+import godmode.formats.TestFolders;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Detects what scripts and code create in a store or request from it, using the catalog's
+ * extraction patterns. Each statement is reported separately, because the keyspaces of one cluster
+ * may differ.
+ */
+@AutoService(Detector.class)
+public final class DatabaseStatementDetector implements Detector {
+  private static final String CASSANDRA = "cassandra";
+  private static final Pattern KEYSPACE = Pattern.compile("(?i)create\\s+keyspace\\b");
+
+  @Override
+  public String id() {
+    return "keyspaces";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    ContainerizedServers servers = ContainerizedServers.of(units, known);
+    for (Technology technology : known.all()) {
+      Set<String> deployed = servers.names(technology.id());
+      Set<String> names =
+          deployed.isEmpty() && technology.id().equals(CASSANDRA)
+              ? shownByKeyspace(units, servers, sink)
+              : deployed;
+      for (FactExtractionPattern clue :
+          names.isEmpty() ? List.<FactExtractionPattern>of() : technology.spelling().clues()) {
+        for (SourceFile file : units.files().ending(clue.in())) {
+          for (ObservedValue<String> said : said(technology, clue, file)) {
+            String unit = said.at() + " " + said.value();
+            EvidenceSink.Scoped out =
+                sink.of(
+                    id(),
+                    new Evidence.Source(unit, SourceFileKind.APPLICATION, Environment.DEFAULT));
+            names.forEach(name -> out.stated(new AttributeSeen(name, said), said.at()));
+          }
+        }
+      }
+    }
+  }
+
+  /** A script that creates a keyspace shows a store, even if nothing here deploys one. */
+  private Set<String> shownByKeyspace(
+      ParsedRepository units, ContainerizedServers servers, EvidenceSink sink) {
+    Optional<SourceFile> script =
+        units.files().ending(List.of("cql")).stream()
+            .filter(
+                file ->
+                    servers.names("scylladb").isEmpty()
+                        && !isTest(file)
+                        && KEYSPACE.matcher(file.text().orElse("")).find())
+            .findFirst();
+    script.ifPresent(
+        file ->
+            sink.of(
+                    id(),
+                    new Evidence.Source(
+                        file.path(), SourceFileKind.APPLICATION, Environment.DEFAULT))
+                .inferred(
+                    new ComponentSeen(
+                        CASSANDRA,
+                        Optional.of(ComponentType.DATABASE),
+                        Optional.of(CASSANDRA),
+                        ExistenceEvidenceKind.BUILT),
+                    SourceLocation.startOf(file.path())));
+    return script.isPresent() ? Set.of(CASSANDRA) : Set.of();
+  }
+
+  private static boolean isTest(SourceFile file) {
+    return TestFolders.isIn(file.path()) || file.path().contains("src/test/");
+  }
+
+  private static List<ObservedValue<String>> said(
+      Technology technology, FactExtractionPattern clue, SourceFile file) {
+    String text = isTest(file) ? "" : file.text().orElse("");
+    if (clue.with().stream().noneMatch(text::contains)) {
+      return List.of();
+    }
+    List<ObservedValue<String>> said = new ArrayList<>();
+    Matcher found = FactExtractionPattern.pattern(clue.value()).matcher(text);
+    for (int line = 1, from = 0; found.find(); from = found.start(1)) {
+      line += (int) text.substring(from, found.start(1)).chars().filter(c -> c == '\n').count();
+      SourceLocation at = new SourceLocation(file.path(), line, 1);
+      List<String> groups =
+          IntStream.rangeClosed(1, found.groupCount())
+              .mapToObj(i -> String.valueOf(found.group(i)))
+              .toList();
+      clue.says()
+          .forEach(
+              (key, value) ->
+                  said.add(
+                      ObservedValue.stated(
+                          Attribute.setting(technology.id(), key),
+                          FactExtractionPattern.substitute(value, groups),
+                          at)));
+    }
+    return said;
+  }
+}

@@ -1,0 +1,70 @@
+package godmode.detectors.deploy.hosts;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.AttributeSeen;
+import godmode.core.evidence.Claim.ComponentSeen;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.formats.ParsedRepository;
+import godmode.formats.servers.HaproxyConfiguration;
+import godmode.formats.servers.HaproxyConfiguration.Section;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Detects HAProxy on a host in front of several servers of which only one accepts writes. Only the
+ * port identifies their product. MySQL's port is not enough, because all Galera members accept
+ * writes.
+ */
+@AutoService(Detector.class)
+public final class HostHaproxyDetector implements Detector {
+  private static final String HAPROXY = "haproxy";
+  private static final List<List<Integer>> SINGLE_PRIMARY = List.of(List.of(5432), List.of(6379));
+
+  @Override
+  public String id() {
+    return "installed-proxies";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    List<SourceFile> files =
+        units.files().ending("cfg", "j2").stream()
+            .filter(file -> ServerConfigFileNames.plain(file.name()).equals("haproxy.cfg"))
+            .filter(file -> ClusterConfigFiles.isInstalled(file, units))
+            .toList();
+    if (files.isEmpty() || !ContainerizedServers.of(units, known).names(HAPROXY).isEmpty()) {
+      return;
+    }
+    for (SourceFile file : files) {
+      Environment environment = Environment.named(ClusterConfigFiles.world(file.path()));
+      EvidenceSink.Scoped out =
+          sink.of(id(), new Evidence.Source(file.path(), SourceFileKind.CLUSTER, environment));
+      HaproxyConfiguration.read(file).stream()
+          .filter(section -> section.servers().size() > 1 && !section.isForReads())
+          .filter(section -> SINGLE_PRIMARY.contains(section.ports()))
+          .findFirst()
+          .ifPresent(section -> say(section, out));
+    }
+  }
+
+  private static void say(Section section, EvidenceSink.Scoped out) {
+    Optional<ComponentType> type = Optional.of(ComponentType.LOAD_BALANCER);
+    out.stated(
+        new ComponentSeen(HAPROXY, type, Optional.of(HAPROXY), ExistenceEvidenceKind.DEPLOYED),
+        section.at());
+    String by = section.asksForRole() ? "role" : "liveness";
+    ObservedValue<String> said =
+        ObservedValue.stated(Attributes.WRITES_ROUTED_BY, by, section.at());
+    out.stated(new AttributeSeen(HAPROXY, said), said.at());
+  }
+}

@@ -1,0 +1,134 @@
+package godmode.detectors.deploy.hosts;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.AttributeSeen;
+import godmode.core.evidence.Claim.ComponentSeen;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.Orchestrator;
+import godmode.detectors.Detector;
+import godmode.detectors.server.settings.FactsFromSettings;
+import godmode.detectors.server.settings.ServerSettingsReader;
+import godmode.formats.ParsedRepository;
+import godmode.formats.ansible.Inventory;
+import godmode.formats.ansible.RoleHosts;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Detects servers installed on hosts from their configuration files alone: one folder per host, or
+ * a role template whose hosts an inventory lists. A lone server is not reported.
+ */
+@AutoService(Detector.class)
+public final class HostInstalledServerDetector implements Detector {
+  @Override
+  public String id() {
+    return "server-files";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    List<ClusterConfigFiles> groups = ClusterConfigFiles.of(units, known);
+    RoleHosts roles = new RoleHosts(groups.isEmpty() ? List.of() : units.snapshot().files());
+    for (ClusterConfigFiles group : groups) {
+      boolean only =
+          groups.stream()
+                  .filter(other -> other.technology().equals(group.technology()))
+                  .filter(other -> !other.isOfSentinels())
+                  .count()
+              < 2;
+      cluster(group, only ? group.technology().id() : group.name(), roles, sink);
+    }
+  }
+
+  private void cluster(ClusterConfigFiles group, String name, RoleHosts roles, EvidenceSink sink) {
+    Technology technology = group.technology();
+    EvidenceSink.Scoped out = sink.of(id(), source(group, group.folder()));
+    for (ServerConfigFile file : group.files()) {
+      SourceLocation at = file.joining().orElse(SourceLocation.startOf(file.file().path()));
+      FactsFromSettings reading = ServerSettingsReader.of(technology, file.settings(), at);
+      Optional<Integer> servers = servers(group, reading);
+      boolean votes = technology.type() == ComponentType.DISCOVERY && servers.isPresent();
+      ComponentType type = votes ? ComponentType.COORDINATION : technology.type();
+      ComponentSeen seen =
+          new ComponentSeen(
+              name,
+              Optional.of(type),
+              Optional.of(technology.id()),
+              ExistenceEvidenceKind.DEPLOYED);
+      out.stated(seen, at);
+      out.attribute(name, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.MACHINES, at));
+      Attribute<Integer> counted =
+          group.isOfSentinels() ? Attributes.SENTINELS : Attributes.MEMBERS;
+      servers.ifPresent(
+          n -> out.inferred(new AttributeSeen(name, ObservedValue.byDefault(counted, n, at)), at));
+      if (group.isOfHosts()) {
+        out.inferred(
+            new AttributeSeen(name, ObservedValue.byDefault(Attributes.JOINED, true, at)), at);
+      }
+      if (servers.isEmpty()) {
+        file.role()
+            .map(roles::of)
+            .orElse(List.of())
+            .forEach(in -> hosts(group, seen, counted, in, sink));
+      }
+      // Report each file separately, because the servers of one cluster may be configured
+      // differently.
+      reading.report(name, sink.of(id(), source(group, file.file().path())));
+    }
+  }
+
+  /** Each inventory is an environment, if its path names one. */
+  private void hosts(
+      ClusterConfigFiles group,
+      ComponentSeen seen,
+      Attribute<Integer> counted,
+      Inventory.Hosts hosts,
+      EvidenceSink sink) {
+    SourceLocation at = hosts.at();
+    Environment environment =
+        Environment.named(ClusterConfigFiles.world(at.file().replace('.', '/')));
+    EvidenceSink.Scoped out =
+        sink.of(id(), new Evidence.Source(group.folder(), SourceFileKind.CLUSTER, environment));
+    String name = seen.name();
+    out.stated(seen, at);
+    out.attribute(name, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.MACHINES, at));
+    out.stated(new AttributeSeen(name, ObservedValue.stated(counted, hosts.count(), at)), at);
+    // Each server has a host of its own.
+    out.inferred(
+        new AttributeSeen(name, ObservedValue.byDefault(Attributes.NODE_SPREAD, "one-each", at)),
+        at);
+    out.inferred(new AttributeSeen(name, ObservedValue.byDefault(Attributes.JOINED, true, at)), at);
+  }
+
+  /**
+   * The number of servers, which is the number of files. A single file stands for all the servers
+   * that it lists; a bare count may only be the expected minimum.
+   */
+  private static Optional<Integer> servers(ClusterConfigFiles group, FactsFromSettings reading) {
+    if (group.files().size() > 1) {
+      return Optional.of(group.files().size());
+    }
+    return reading.values().stream()
+        .filter(said -> said.attribute().equals(Attributes.PEERS))
+        .map(said -> (Integer) said.value())
+        .filter(peers -> peers > 1 && group.technology().quorum("members").isPresent())
+        .filter(peers -> !reading.peers().isEmpty() || group.files().get(0).hosts() == peers)
+        .findFirst();
+  }
+
+  private static Evidence.Source source(ClusterConfigFiles group, String unit) {
+    return new Evidence.Source(
+        unit, SourceFileKind.CLUSTER, Environment.named(group.environment()));
+  }
+}

@@ -1,0 +1,13 @@
+package godmode.detectors.deploy.kubernetes;
+
+/** The parts of an image reference. */
+final class ContainerImageReference {
+
+  private ContainerImageReference() {}
+
+  /** The last segment without tag and digest: {@code registry/acme/order:1.2} is {@code order}. */
+  static String baseName(String image) {
+    String name = image.substring(image.lastIndexOf('/') + 1);
+    return name.replaceFirst("[:@].*$", "");
+  }
+}

@@ -1,0 +1,52 @@
+package godmode.detectors.deploy.kubernetes;
+
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.settings.RawSettingParser;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the custom resources of data grids and their related resources. */
+final class DataGridResources {
+  private DataGridResources() {}
+
+  /** Its caches are resources of their own, which name it. */
+  static void infinispan(OperatorResource is, ObjectReferenceResolver cluster) {
+
+    List<RawSetting> caches = new ArrayList<>();
+    for (KubernetesObject cache : cluster.all("Cache")) {
+      cache
+          .root()
+          .at("spec")
+          .filter(spec -> spec.text("clusterName").filter(is.name()::equals).isPresent())
+          .flatMap(spec -> spec.at("template"))
+          .ifPresent(template -> caches.addAll(cache(template)));
+    }
+    is.below("infinispan", "infinispan.cacheContainer.caches", caches);
+  }
+
+  /** One cache, without the names of what is around it, as XML, YAML or JSON. */
+  private static List<RawSetting> cache(ConfigNode template) {
+    String text = template.written();
+    if (!text.stripLeading().startsWith("<")) {
+      return RawSettingParser.ofFile("cache.yaml", text, template.textPlace());
+    }
+    return RawSettingParser.ofXml("<infinispan>" + text + "</infinispan>", template.textPlace());
+  }
+
+  /** A ConfigMap may have what the resource has no field for. */
+  static void hazelcast(OperatorResource is, ObjectReferenceResolver cluster) {
+
+    is.spec()
+        .text("customConfigCmName")
+        .flatMap(name -> cluster.find("ConfigMap", name))
+        .flatMap(map -> map.root().get("data.hazelcast"))
+        .ifPresent(
+            file ->
+                is.below(
+                    "hazelcast",
+                    "hazelcast",
+                    RawSettingParser.ofFile("hazelcast.yaml", file.written(), file.textPlace())));
+  }
+}

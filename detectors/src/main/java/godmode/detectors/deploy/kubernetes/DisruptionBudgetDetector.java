@@ -1,0 +1,127 @@
+package godmode.detectors.deploy.kubernetes;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.AttributeSeen;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.formats.ParsedRepository;
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.yaml.ConfigNode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Detects the disruption budgets of services, overlapping budgets, and budgets that miss the
+ * workload they are named after. {@link PlacementDetector} covers the budgets of stores.
+ */
+@AutoService(Detector.class)
+public final class DisruptionBudgetDetector implements Detector {
+  @Override
+  public String id() {
+    return "kubernetes-budgets";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
+      EvidenceSink.Scoped out = sink.of(id(), unit.source());
+      List<KubernetesObject> budgets = cluster.all("PodDisruptionBudget");
+      if (budgets.isEmpty()) {
+        continue;
+      }
+      List<KubernetesObject> own =
+          unit.objects().stream()
+              .filter(object -> object.kind().equals("PodDisruptionBudget"))
+              .toList();
+      for (KubernetesObject object : unit.objects()) {
+        cluster
+            .workload(object)
+            .filter(workload -> !workload.isJob() && !object.kind().equals("DaemonSet"))
+            .ifPresent(workload -> budgets(workload, budgets, own, cluster, out));
+      }
+    }
+  }
+
+  private static void budgets(
+      Workload workload,
+      List<KubernetesObject> budgets,
+      List<KubernetesObject> own,
+      ObjectReferenceResolver cluster,
+      EvidenceSink.Scoped out) {
+    List<KubernetesObject> near =
+        budgets.stream()
+            .filter(budget -> sameNamespace(budget, workload.object()))
+            .filter(budget -> budget.root().get("spec.selector").isPresent())
+            .toList();
+    List<KubernetesObject> selecting =
+        near.stream().filter(budget -> selects(budget, workload)).toList();
+    if (selecting.size() == 1 && !workload.keepsState()) {
+      limit(selecting.get(0), workload, cluster)
+          .ifPresent(said -> out.stated(new AttributeSeen(workload.name(), said), said.at()));
+    }
+    // Only within one folder or chart: others may be alternatives.
+    List<KubernetesObject> together =
+        own.stream().filter(budget -> selects(budget, workload)).toList();
+    if (together.size() > 1) {
+      KubernetesObject second = together.get(1);
+      ObservedValue<String> said =
+          ObservedValue.stated(Attributes.OVERLAPPING_BUDGET, second.name(), second.at());
+      out.stated(new AttributeSeen(workload.name(), said), said.at());
+    }
+    if (selecting.isEmpty()) {
+      near.stream()
+          .filter(budget -> (budget.name() + "-").startsWith(workload.name() + "-"))
+          .filter(budget -> cluster.workloads().stream().noneMatch(any -> selects(budget, any)))
+          .flatMap(budget -> budget.root().get("spec.selector").stream())
+          .findFirst()
+          .map(
+              selector ->
+                  ObservedValue.stated(
+                      Attributes.MISMATCHED_BUDGET, workload.name(), selector.place()))
+          .ifPresent(said -> out.stated(new AttributeSeen(workload.name(), said), said.at()));
+    }
+  }
+
+  private static Optional<ObservedValue<Integer>> limit(
+      KubernetesObject budget, Workload workload, ObjectReferenceResolver cluster) {
+    boolean scaled =
+        List.of("HorizontalPodAutoscaler", "ScaledObject").stream()
+            .flatMap(kind -> cluster.all(kind).stream())
+            .anyMatch(
+                scaler ->
+                    scaler
+                        .root()
+                        .text("spec.scaleTargetRef.name")
+                        .filter(workload.object()::hasName)
+                        .isPresent());
+    Optional<ConfigNode> written =
+        workload.object().root().get("spec.replicas").filter(value -> !value.isNull());
+    Optional<Integer> replicas =
+        written.isEmpty()
+            ? Optional.of(1)
+            : written.get().number().filter(n -> n > 0 && n <= 10_000).map(Long::intValue);
+    return scaled
+        ? Optional.empty()
+        : budget.root().at("spec").flatMap(spec -> DisruptionBudget.in(spec, replicas));
+  }
+
+  private static boolean selects(KubernetesObject budget, Workload workload) {
+    return sameNamespace(budget, workload.object())
+        && budget
+            .root()
+            .get("spec.selector")
+            .filter(selector -> LabelSelector.picks(selector, workload.labels()))
+            .isPresent();
+  }
+
+  private static boolean sameNamespace(KubernetesObject a, KubernetesObject b) {
+    return a.namespace().isEmpty()
+        || b.namespace().isEmpty()
+        || a.namespace().equals(b.namespace());
+  }
+}

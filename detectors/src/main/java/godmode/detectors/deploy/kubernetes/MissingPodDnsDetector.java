@@ -1,0 +1,71 @@
+package godmode.detectors.deploy.kubernetes;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.AttributeSeen;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.formats.ParsedRepository;
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.kubernetes.KubernetesObjects;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Detects stores that address their own pods through a Service that creates no per-pod DNS names.
+ */
+@AutoService(Detector.class)
+public final class MissingPodDnsDetector implements Detector {
+  @Override
+  public String id() {
+    return "kubernetes-pod-names";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
+      EvidenceSink.Scoped out = sink.of(id(), unit.source());
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
+      for (KubernetesObject object : unit.objects()) {
+        cluster
+            .workload(object)
+            .filter(store -> !store.isJob() && store.keepsState())
+            .flatMap(store -> unnamed(store, cluster))
+            .ifPresent(said -> out.stated(new AttributeSeen(object.name(), said), said.at()));
+      }
+    }
+  }
+
+  /** Pods have names of their own only below a headless Service. */
+  private static Optional<ObservedValue<String>> unnamed(
+      Workload store, ObjectReferenceResolver cluster) {
+    String name = text(store.object(), "spec.serviceName");
+    Pattern pod =
+        Pattern.compile(
+            Pattern.quote(store.name()) + "-\\d+\\." + Pattern.quote(name) + "(?![\\w-])");
+    List<KubernetesObject> services =
+        beside(store, "Service", cluster).filter(service -> service.name().equals(name)).toList();
+    return services.stream()
+        .findFirst()
+        .filter(first -> services.stream().allMatch(one -> text(one, "spec.clusterIP").isEmpty()))
+        .filter(
+            first ->
+                PodConfigurationText.of(store, cluster).texts().stream()
+                    .anyMatch(text -> pod.matcher(text.text()).find()))
+        .map(service -> ObservedValue.stated(Attributes.NON_HEADLESS_SERVICE, name, service.at()));
+  }
+
+  private static Stream<KubernetesObject> beside(
+      Workload store, String kind, ObjectReferenceResolver cluster) {
+    return cluster.all(kind).stream()
+        .filter(other -> other.namespace().equals(store.object().namespace()));
+  }
+
+  private static String text(KubernetesObject object, String path) {
+    return object.root().text(path).orElse("");
+  }
+}

@@ -1,0 +1,58 @@
+package godmode.detectors.deploy.kubernetes;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.AttributeSeen;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.formats.ParsedRepository;
+import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.kubernetes.PodSpecs;
+import java.util.List;
+import java.util.Optional;
+
+/** Stores without a priority class beside workloads with one, which may preempt them. */
+@AutoService(Detector.class)
+public final class MissingPriorityClassDetector implements Detector {
+  @Override
+  public String id() {
+    return "kubernetes-priorities";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
+      EvidenceSink.Scoped out = sink.of(id(), unit.source());
+      List<Workload> all =
+          unit.objects().stream().flatMap(object -> cluster.workload(object).stream()).toList();
+      Optional<Workload> ranked =
+          all.stream().filter(one -> hasPriority(one) && !one.keepsState()).findFirst();
+      for (Workload store : all) {
+        if (ranked.isPresent()
+            && !store.isJob()
+            && store.keepsState()
+            && priority(store).isEmpty()) {
+          ObservedValue<String> said =
+              ObservedValue.stated(
+                  Attributes.OUTRANKED_BY, ranked.get().name(), store.object().at());
+          out.stated(new AttributeSeen(store.name(), said), said.at());
+        }
+      }
+    }
+  }
+
+  /** Agents on every node, and the classes of the system itself, rank above all on purpose. */
+  private static boolean hasPriority(Workload workload) {
+    return !workload.object().kind().equals("DaemonSet")
+        && priority(workload).filter(name -> !name.matches("system-.*|.*low.*")).isPresent();
+  }
+
+  private static Optional<String> priority(Workload workload) {
+    return PodSpecs.of(workload.object())
+        .flatMap(spec -> spec.text("priorityClassName"))
+        .filter(name -> !name.isEmpty());
+  }
+}

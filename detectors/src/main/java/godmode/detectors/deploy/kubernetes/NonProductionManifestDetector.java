@@ -1,0 +1,68 @@
+package godmode.detectors.deploy.kubernetes;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.SetupSeen;
+import godmode.core.evidence.EvidenceSink;
+import godmode.detectors.Detector;
+import godmode.detectors.deploy.environment.DevelopmentOnlyChartValues;
+import godmode.detectors.deploy.environment.NonProductionPurpose;
+import godmode.formats.ParsedRepository;
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.kubernetes.KubernetesObjects;
+import java.util.List;
+import java.util.Optional;
+
+/** Detects manifests for development, tests or demos. */
+@AutoService(Detector.class)
+public final class NonProductionManifestDetector implements Detector {
+  /** An object and its stated purpose. */
+  private record ObjectPurpose(KubernetesObject object, Optional<NonProductionPurpose> setup) {}
+
+  @Override
+  public String id() {
+    return "kubernetes-setups";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
+      List<ObjectPurpose> all =
+          unit.objects().stream()
+              .map(object -> new ObjectPurpose(object, setup(object, units)))
+              .toList();
+      EvidenceSink.Scoped out = sink.of(id(), unit.source());
+      boolean isWhole =
+          !all.isEmpty()
+              && all.stream().allMatch(meant -> meant.setup().isPresent())
+              && all.stream()
+                      .map(meant -> meant.setup().map(NonProductionPurpose::environment))
+                      .distinct()
+                      .count()
+                  == 1;
+      for (ObjectPurpose meant : isWhole ? all.subList(0, 1) : all) {
+        meant
+            .setup()
+            .ifPresent(
+                setup ->
+                    out.inferred(
+                        new SetupSeen(
+                            isWhole
+                                ? Optional.empty()
+                                : Optional.of(
+                                    OperatorStoreNames.of(
+                                        meant.object(),
+                                        ObjectReferenceResolver.around(unit, units, known),
+                                        known)),
+                            setup.environment()),
+                        setup.at()));
+      }
+    }
+  }
+
+  private static Optional<NonProductionPurpose> setup(
+      KubernetesObject object, ParsedRepository units) {
+    return NonProductionPurpose.of(object.at().file(), units)
+        .or(() -> DevelopmentOnlyChartValues.around(object.at(), units.snapshot()));
+  }
+}

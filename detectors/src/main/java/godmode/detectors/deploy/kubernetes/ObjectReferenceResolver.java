@@ -1,0 +1,291 @@
+package godmode.detectors.deploy.kubernetes;
+
+import godmode.core.catalog.CustomResourceMatch;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.ObservedValue;
+import godmode.detectors.deploy.charts.ChartResourceNames;
+import godmode.detectors.deploy.charts.ChartServer;
+import godmode.detectors.server.role.ClientFailover;
+import godmode.formats.ParsedRepository;
+import godmode.formats.helm.ExternalChart;
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.settings.RawSetting;
+import godmode.formats.yaml.ConfigNode;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Resolves references from one unit: first among its own objects, then in its environment, then in
+ * the default environment, on which overlays and variants build.
+ */
+final class ObjectReferenceResolver {
+  private final List<ObjectIndex> scopes;
+  private final List<ExternalChart> absent;
+
+  private final Workloads workloads;
+  private final IdentityHashMap<ConfigNode, List<RawSetting>> settings = new IdentityHashMap<>();
+
+  private ObjectReferenceResolver(
+      List<ObjectIndex> scopes, List<ExternalChart> absent, Workloads workloads) {
+    this.workloads = workloads;
+    this.scopes = scopes;
+    this.absent = absent;
+  }
+
+  /** The resolver of each unit, created on first use. */
+  private record Known(Map<KubernetesObjects, ObjectReferenceResolver> byUnit) {}
+
+  static ObjectReferenceResolver around(
+      KubernetesObjects unit, ParsedRepository units, TechnologyLookup catalog) {
+    Workloads all = Workloads.of(units, catalog);
+    Known known =
+        units
+            .derived(
+                Known.class,
+                () -> List.of(new Known(Collections.synchronizedMap(new IdentityHashMap<>()))))
+            .get(0);
+    return known.byUnit().computeIfAbsent(unit, unused -> find(unit, units, all));
+  }
+
+  private static ObjectReferenceResolver find(
+      KubernetesObjects unit, ParsedRepository units, Workloads all) {
+    ObjectIndex here = ObjectIndex.of(unit.environment(), units, all);
+    ObjectIndex standard = ObjectIndex.of(Environment.DEFAULT, units, all);
+    return new ObjectReferenceResolver(
+        List.of(new ObjectIndex(unit.objects(), all), here, standard),
+        absent(unit.environment(), units),
+        all);
+  }
+
+  /** The workload that an object is; empty if it runs no containers. */
+  Optional<Workload> workload(KubernetesObject object) {
+    return workloads.get(object);
+  }
+
+  /** The workloads of this unit that keep running, in the order of the files. */
+  List<Workload> servers() {
+    return scopes.get(0).workloads().stream().filter(workload -> !workload.isJob()).toList();
+  }
+
+  /** Charts are mostly released by other files than those that use what they deploy. */
+  private static List<ExternalChart> absent(Environment environment, ParsedRepository units) {
+    return units.of(KubernetesObjects.class).stream()
+        .filter(
+            other ->
+                other.environment().equals(environment)
+                    || other.environment().equals(Environment.DEFAULT))
+        .flatMap(other -> other.absent().stream())
+        .toList();
+  }
+
+  /** All settings of a workload's container, read once, highest precedence first. */
+  synchronized List<RawSetting> settings(Workload workload) {
+    return settings.computeIfAbsent(
+        workload.container(), unused -> List.copyOf(MainContainerSettings.all(workload, this)));
+  }
+
+  /** The nearest object of a kind and name. */
+  Optional<KubernetesObject> find(String kind, String name) {
+    return scopes.stream()
+        .flatMap(scope -> scope.named(name).stream())
+        .filter(object -> object.kind().equals(kind))
+        .findFirst();
+  }
+
+  /** All objects of a kind in this unit and environment. */
+  List<KubernetesObject> all(String kind) {
+    return scopes.get(1).ofKind(kind);
+  }
+
+  /** All workloads of this environment. */
+  List<Workload> workloads() {
+    return scopes.get(1).workloads();
+  }
+
+  /** All objects of a kind in this environment and in the default one, which others build on. */
+  List<KubernetesObject> everywhere(String kind) {
+    return scopes.stream().flatMap(scope -> scope.ofKind(kind).stream()).toList();
+  }
+
+  /** The workload that a Service stands for, if its selector picks exactly one, by name. */
+  Optional<Workload> behind(KubernetesObject service) {
+    List<Workload> selected = selected(ServiceSelector.of(service));
+    return selected.size() == 1 ? Optional.of(selected.get(0)) : Optional.empty();
+  }
+
+  /** Whether a workload is among those behind a name, as the members of a cluster are. */
+  boolean isBehind(Workload workload, String name) {
+    return allBehind(name).stream().anyMatch(other -> other.name().equals(workload.name()));
+  }
+
+  /** The workloads to which the Service of that name sends requests, sorted by name. */
+  List<Workload> allBehind(String name) {
+    return find("Service", name)
+        .map(service -> selected(ServiceSelector.of(service)))
+        .orElse(List.of());
+  }
+
+  /** Whether a Service of the workload has this port, so that an address with it may be its own. */
+  boolean exposes(Workload workload, String port) {
+    return scopes
+        .get(1)
+        .picking(workload)
+        .flatMap(service -> OperatorNodePools.in(service.object().root(), "spec.ports").stream())
+        .anyMatch(one -> one.text("port").filter(port::equals).isPresent());
+  }
+
+  /** Whether a Service sends requests to the pods of a workload. */
+  boolean isServed(Workload workload) {
+    List<Workload> namesakes =
+        scopes.stream()
+            .flatMap(scope -> scope.named(workload.name()).stream())
+            .flatMap(object -> workload(object).stream())
+            .toList();
+    return namesakes.stream()
+        .flatMap(scopes.get(1)::picking)
+        .filter(service -> service.object().root().get("spec.ports").isPresent())
+        .anyMatch(
+            service ->
+                selected(service).stream().anyMatch(one -> one.name().equals(workload.name())));
+  }
+
+  /** What a Service selects in the nearest scope in which it selects anything, sorted by name. */
+  private List<Workload> selected(ServiceSelector service) {
+    for (ObjectIndex scope : scopes) {
+      Map<String, Workload> selected = new TreeMap<>();
+      scope.pickedBy(service).forEach(one -> selected.putIfAbsent(one.name(), one));
+      if (!selected.isEmpty()) {
+        return List.copyOf(selected.values());
+      }
+    }
+    return List.of();
+  }
+
+  /** The workload of that name, or the one behind the Service of that name. */
+  Optional<Workload> target(String name) {
+    return find("Service", name).flatMap(this::behind).or(() -> workload(name));
+  }
+
+  /** The nearest workload of that name. */
+  Optional<Workload> workload(String name) {
+    return scopes.stream()
+        .flatMap(scope -> scope.named(name).stream())
+        .flatMap(object -> workload(object).stream())
+        .findFirst();
+  }
+
+  /** The Service that a host names: in the namespace that follows its name, or else in this one. */
+  Optional<KubernetesObject> service(String host, String namespace) {
+    String name = name(host);
+    List<String> labels = List.of(host.split("\\.", -1));
+    int after = labels.indexOf(name) + 1;
+    String meant = after > 0 && after < labels.size() ? labels.get(after) : namespace;
+    return scopes.stream()
+        .flatMap(scope -> scope.named(name).stream())
+        .filter(object -> object.kind().equals("Service"))
+        .filter(it -> meant.isEmpty() || it.namespace().isEmpty() || it.namespace().equals(meant))
+        .findFirst();
+  }
+
+  /** Whether something of that name can be addressed. */
+  boolean knows(String name) {
+    return find("Service", name).isPresent()
+        || target(name).isPresent()
+        || isAbsent(name)
+        || operated(name).isPresent();
+  }
+
+  /**
+   * The name in a host name of the cluster's own name server: {@code db.shop.svc.cluster.local} and
+   * {@code db-0.db.shop} are {@code db}; of other hosts, the host.
+   */
+  String name(String host) {
+    if (knows(host)) {
+      return host;
+    }
+    String[] labels = host.split("\\.", -1);
+    if (labels.length < 2) {
+      return host;
+    }
+    boolean internal = host.contains(".svc.") || host.endsWith(".svc");
+    boolean pod = labels[0].matches(".+-\\d+") && !knows(labels[0]) && knows(labels[1]);
+    if (pod) {
+      return labels[1];
+    }
+    boolean namespaced = labels.length == 2 && knows(labels[0]) && isNamespace(labels[1]);
+    return internal || namespaced ? labels[0] : host;
+  }
+
+  private boolean isNamespace(String label) {
+    return !label.isEmpty() && scopes.stream().anyMatch(scope -> scope.hasNamespace(label));
+  }
+
+  /** Whether a chart that is not in the repository deploys something of that name. */
+  private boolean isAbsent(String name) {
+    return absent.stream().anyMatch(chart -> ChartResourceNames.hasName(chart, name));
+  }
+
+  /** The resource whose operator creates a Service of that name. */
+  private Optional<KubernetesObject> operated(String service) {
+    return scopes.stream().flatMap(scope -> scope.operating(service).stream()).findFirst();
+  }
+
+  /** Which members of a store a host leads to. */
+  ClientFailover.Endpoint endpoint(String host, TechnologyLookup known) {
+    String name = name(host);
+    Optional<KubernetesObject> resource = operated(name);
+    if (resource.isPresent()) {
+      return OperatorProfile.of(resource.get())
+          .map(profile -> profile.services(resource.get().name()).get(name))
+          .orElse(ClientFailover.Endpoint.UNKNOWN);
+    }
+    boolean isOnePod =
+        !host.startsWith(name) || host.substring(name.length()).matches("-\\d+(\\..*)?");
+    boolean isOfChart =
+        absent.stream()
+            .filter(chart -> ChartResourceNames.hasName(chart, name))
+            .flatMap(chart -> ChartServer.of(chart, known).stream())
+            .anyMatch(server -> server.selectsAnyMember(name));
+    Optional<ServiceSelector> service = find("Service", name).map(ServiceSelector::of);
+    if (service.filter(ServiceSelector::selectsPrimary).isPresent()) {
+      return ClientFailover.Endpoint.PRIMARY;
+    }
+    int pods =
+        allBehind(name).stream()
+            .mapToInt(workload -> workload.replicas().map(ObservedValue::value).orElse(0))
+            .sum();
+    boolean isPinned = service.filter(ServiceSelector::selectsOnePod).isPresent();
+    if (!isOfChart && pods < 2) {
+      return ClientFailover.Endpoint.UNKNOWN;
+    }
+    return isOnePod || isPinned
+        ? ClientFailover.Endpoint.ONE_MEMBER
+        : ClientFailover.Endpoint.ANY_MEMBER;
+  }
+
+  /** What runs behind a name. */
+  Optional<Technology> technology(String name, TechnologyLookup known) {
+    Optional<Technology> outside =
+        absent.stream()
+            .filter(chart -> ChartResourceNames.hasName(chart, name))
+            .flatMap(chart -> ChartServer.of(chart, known).stream())
+            .map(ChartServer::technology)
+            .findFirst();
+    return outside.isPresent()
+        ? outside
+        : target(name)
+            .flatMap(Workload::technology)
+            .or(
+                () ->
+                    operated(name)
+                        .flatMap(resource -> OperatorDetector.cluster(resource, known))
+                        .map(CustomResourceMatch::technology));
+  }
+}

@@ -1,0 +1,30 @@
+package godmode.detectors.deploy.kubernetes;
+
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.formats.kubernetes.KubernetesObject;
+
+/**
+ * Names the component for a store that an operator creates. Kubernetes scopes names by kind, so an
+ * application and its database often share one. The store then gets its technology as a suffix:
+ * {@code shop-cloudnativepg}.
+ */
+final class OperatorStoreNames {
+  private OperatorStoreNames() {}
+
+  static String of(
+      KubernetesObject resource, ObjectReferenceResolver cluster, TechnologyLookup known) {
+    return known.byResource(resource.apiVersion(), resource.kind()).stream()
+        .findFirst()
+        .map(match -> of(resource.name(), match.technology(), cluster))
+        .orElse(resource.name());
+  }
+
+  /** For a name by which another object refers to the resource. */
+  static String of(String name, Technology technology, ObjectReferenceResolver cluster) {
+    boolean taken =
+        technology.type().keepsState()
+            && cluster.workload(name).filter(it -> !it.keepsState()).isPresent();
+    return taken ? name + "-" + technology.id() : name;
+  }
+}

@@ -1,0 +1,187 @@
+package godmode.detectors.deploy.kubernetes;
+
+import godmode.core.evidence.ObservedValue;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Counts the members, replicas per shard and voters of sharded databases. Nothing is reported if a
+ * group's size is not a plain number.
+ */
+final class ShardedMemberCounter {
+  /** Tablets of Vitess that have a database of their own. */
+  private static final Set<String> TABLETS = Set.of("replica", "rdonly");
+
+  /**
+   * A redundancy mode of FoundationDB.
+   *
+   * @param copies of each item
+   * @param storage the default number of storage servers
+   * @param coordinators that the operator chooses, each in a fault domain of its own
+   */
+  private record Redundancy(int copies, int storage, int coordinators) {}
+
+  private ShardedMemberCounter() {}
+
+  /** Each cluster has shards, and each of those as many replicas. */
+  static List<ObservedValue<?>> clickHouse(ConfigNode spec) {
+    List<ConfigNode> clusters = OperatorNodePools.in(spec, "configuration.clusters");
+    int nodes = 0;
+    Optional<ObservedValue<Integer>> copies = Optional.empty();
+    for (ConfigNode cluster : clusters) {
+      Optional<ConfigNode> layout = cluster.at("layout");
+      boolean listed =
+          Stream.of("shards", "replicas")
+              .anyMatch(part -> layout.flatMap(l -> l.at(part)).isPresent());
+      Optional<Integer> shards = count(layout, "shardsCount");
+      Optional<Integer> replicas = count(layout, "replicasCount");
+      if (listed || shards.isEmpty() || replicas.isEmpty()) {
+        return List.of();
+      }
+      nodes += shards.get() * replicas.get();
+      SourceLocation at =
+          layout
+              .flatMap(l -> l.at("replicasCount"))
+              .or(() -> layout)
+              .map(ConfigNode::place)
+              .orElse(cluster.place());
+      copies = Optional.of(ObservedValue.stated(Attributes.REPLICATION_FACTOR, replicas.get(), at));
+    }
+    return said(
+        nodes, clusters.size() == 1 ? copies : Optional.empty(), copies.map(ObservedValue::at));
+  }
+
+  /** "Default: 1" of both (reference of the resource). */
+  private static Optional<Integer> count(Optional<ConfigNode> layout, String field) {
+    Optional<ConfigNode> written = layout.flatMap(l -> l.at(field));
+    return written.isEmpty() ? Optional.of(1) : written.flatMap(OperatorNodePools::number);
+  }
+
+  /** All tablets that keep data, and the copies of a shard where all shards have as many. */
+  static List<ObservedValue<?>> vitess(ConfigNode spec) {
+    List<ObservedValue<Integer>> shards = new ArrayList<>();
+    for (ConfigNode keyspace : OperatorNodePools.in(spec, "keyspaces")) {
+      for (ConfigNode partitioning : OperatorNodePools.in(keyspace, "partitionings")) {
+        Optional<ConfigNode> equal = partitioning.at("equal");
+        int parts =
+            equal.flatMap(it -> it.at("parts")).flatMap(OperatorNodePools::number).orElse(0);
+        List<ConfigNode> templates =
+            new ArrayList<>(OperatorNodePools.in(partitioning, "custom.shards"));
+        for (int part = 0; part < parts; part++) {
+          equal.flatMap(it -> it.at("shardTemplate")).ifPresent(templates::add);
+        }
+        for (ConfigNode shard : templates) {
+          Optional<ObservedValue<Integer>> tablets = tablets(shard);
+          if (tablets.isEmpty()) {
+            return List.of();
+          }
+          shards.add(tablets.get());
+        }
+      }
+    }
+    int nodes = shards.stream().mapToInt(ObservedValue::value).sum();
+    boolean alike = shards.stream().map(ObservedValue::value).distinct().count() == 1;
+    Optional<ObservedValue<Integer>> first = shards.stream().findFirst();
+    return said(nodes, alike ? first : Optional.empty(), first.map(ObservedValue::at));
+  }
+
+  private static Optional<ObservedValue<Integer>> tablets(ConfigNode shard) {
+    List<ConfigNode> pools = OperatorNodePools.in(shard, "tabletPools");
+    boolean ours =
+        pools.stream().allMatch(p -> p.text("type").filter(TABLETS::contains).isPresent());
+    return ours
+        ? OperatorNodePools.sum(Attributes.REPLICATION_FACTOR, pools, "replicas", -1)
+        : Optional.empty();
+  }
+
+  /** Data is in TiKV; PD votes, and says where it is. */
+  static List<ObservedValue<?>> tidb(ConfigNode spec) {
+    List<ObservedValue<?>> said = new ArrayList<>();
+    spec.at("tikv")
+        .flatMap(group -> OperatorNodePools.sum(Attributes.MEMBERS, List.of(group), "replicas", -1))
+        .ifPresent(said::add);
+    spec.at("pd")
+        .flatMap(group -> OperatorNodePools.sum(Attributes.VOTERS, List.of(group), "replicas", -1))
+        .ifPresent(said::add);
+    return said;
+  }
+
+  /** The same for version 2 of the operator, in which each group is a resource that names it. */
+  static List<ObservedValue<?>> tidbGroups(KubernetesObject cluster, KubernetesObjects unit) {
+    List<ObservedValue<?>> said = new ArrayList<>();
+    OperatorNodePools.sum(Attributes.MEMBERS, groups("TiKVGroup", cluster, unit), "replicas", -1)
+        .ifPresent(said::add);
+    OperatorNodePools.sum(Attributes.VOTERS, groups("PDGroup", cluster, unit), "replicas", -1)
+        .ifPresent(said::add);
+    return said;
+  }
+
+  private static List<ConfigNode> groups(
+      String kind, KubernetesObject cluster, KubernetesObjects unit) {
+    return unit.objects().stream()
+        .filter(group -> group.kind().equals(kind))
+        .flatMap(group -> group.root().at("spec").stream())
+        .filter(spec -> spec.text("cluster.name").filter(cluster.name()::equals).isPresent())
+        .toList();
+  }
+
+  /** The redundancy mode says how many copies there are, and how many coordinators. */
+  static List<ObservedValue<?>> foundationDb(ConfigNode spec) {
+    Optional<ConfigNode> written =
+        spec.get("databaseConfiguration.redundancy_mode").filter(mode -> !mode.isNull());
+    Optional<Redundancy> mode = redundancy(written.map(ConfigNode::written).orElse("double"));
+    Optional<ConfigNode> storage =
+        spec.get("processCounts.storage").or(() -> spec.get("databaseConfiguration.storage"));
+    Optional<Integer> nodes =
+        storage.isPresent()
+            ? storage.flatMap(OperatorNodePools::number)
+            : mode.map(Redundancy::storage);
+    boolean oneRegion = OperatorNodePools.in(spec, "databaseConfiguration.regions").size() < 2;
+    if (mode.isEmpty() || nodes.isEmpty() || !oneRegion) {
+      return List.of();
+    }
+    SourceLocation at = written.map(ConfigNode::place).orElse(spec.place());
+    return List.of(
+        say(Attributes.MEMBERS, nodes.get(), storage.or(() -> written), at),
+        say(Attributes.REPLICATION_FACTOR, mode.get().copies(), written, at),
+        say(Attributes.VOTERS, mode.get().coordinators(), written, at));
+  }
+
+  /** A stated value if it is configured, and otherwise one inferred from the operator's default. */
+  private static ObservedValue<Integer> say(
+      Attribute<Integer> attribute,
+      int value,
+      Optional<ConfigNode> written,
+      SourceLocation otherwise) {
+    return written
+        .map(it -> ObservedValue.stated(attribute, value, it.place()))
+        .orElse(ObservedValue.byDefault(attribute, value, otherwise));
+  }
+
+  private static Optional<Redundancy> redundancy(String mode) {
+    return switch (mode) {
+      case "single" -> Optional.of(new Redundancy(1, 1, 1));
+      case "double" -> Optional.of(new Redundancy(2, 3, 3));
+      case "triple" -> Optional.of(new Redundancy(3, 5, 5));
+      case "three_data_hall" -> Optional.of(new Redundancy(3, 5, 9));
+      default -> Optional.empty();
+    };
+  }
+
+  private static List<ObservedValue<?>> said(
+      int nodes, Optional<ObservedValue<Integer>> copies, Optional<SourceLocation> at) {
+    List<ObservedValue<?>> said = new ArrayList<>();
+    at.ifPresent(place -> said.add(ObservedValue.stated(Attributes.MEMBERS, nodes, place)));
+    copies.ifPresent(said::add);
+    return said;
+  }
+}

@@ -1,0 +1,46 @@
+package godmode.detectors.deploy.kubernetes;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.Orchestrator;
+import godmode.detectors.Detector;
+import godmode.detectors.server.workload.StorageKindResolver;
+import godmode.formats.ParsedRepository;
+import godmode.formats.kubernetes.KubernetesObjects;
+
+/** Reports the product-independent behavior of a workload: its storage and update strategy. */
+@AutoService(Detector.class)
+public final class StorageAndUpdateStrategyDetector implements Detector {
+  @Override
+  public String id() {
+    return "kubernetes-platform";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
+      ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
+      EvidenceSink.Scoped out = sink.of(id(), unit.source());
+      for (Workload workload : cluster.servers()) {
+        out.attribute(
+            workload.name(),
+            ObservedValue.stated(
+                Attributes.ORCHESTRATOR, Orchestrator.KUBERNETES, workload.object().at()));
+        if (workload.isStateful()) {
+          PodStorage.of(workload, cluster)
+              .ifPresent(
+                  storage -> {
+                    out.attribute(workload.name(), storage);
+                    StorageKindResolver.unmounted(storage, DataDirectoryDetector.ofImage(workload))
+                        .ifPresent(path -> out.attribute(workload.name(), path));
+                  });
+          SharedVolumeClaimDetector.takes(workload)
+              .ifPresent(takes -> out.attribute(workload.name(), takes));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package godmode.detectors.deploy.kubernetes;
+
+import godmode.detectors.server.role.ProductFromNames;
+import godmode.detectors.server.workload.DataDirectoryMountCheck;
+import godmode.formats.kubernetes.PodSpecs;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A volume mounted into a container.
+ *
+ * @param written the mount
+ * @param volume its volume in the pod specification
+ * @param template the volume claim template that gives each pod its own claim
+ */
+record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<ConfigNode> template) {
+  /** Folders for scratch files, configuration and copies, which no server keeps its data in. */
+  private static final List<String> NOT_DATA =
+      List.of(
+          "/tmp", "/var/tmp", "/run", "/var/run", "/var/log", "/logs", "/etc", "/dev", "/backup");
+
+  /** The mounts of the container that a workload is for. */
+  static List<VolumeMount> of(Workload workload) {
+    List<ConfigNode> templates = items(workload.object().root().get("spec.volumeClaimTemplates"));
+    List<ConfigNode> volumes =
+        items(PodSpecs.of(workload.object()).flatMap(spec -> spec.at("volumes")));
+    List<VolumeMount> mounts = new ArrayList<>();
+    for (ConfigNode mount : items(workload.container().at("volumeMounts"))) {
+      Optional<String> name = mount.text("name");
+      mounts.add(
+          new VolumeMount(
+              mount,
+              volumes.stream().filter(v -> v.text("name").equals(name)).findFirst(),
+              templates.stream().filter(t -> t.text("metadata.name").equals(name)).findFirst()));
+    }
+    return mounts;
+  }
+
+  private static List<ConfigNode> items(Optional<ConfigNode> list) {
+    return list.map(ConfigNode::items).orElse(List.of());
+  }
+
+  String path() {
+    return written.text("mountPath").orElse("").replaceFirst("(?<=.)/+$", "");
+  }
+
+  /** The source of the volume, if it is of that kind: {@code hostPath}. */
+  Optional<ConfigNode> source(String kind) {
+    return volume.flatMap(found -> found.at(kind)).filter(ConfigNode::isMapping);
+  }
+
+  /** Whether all pods write into the same folder of the volume. */
+  boolean isShared() {
+    return !ofTemplate()
+        && written.at("subPathExpr").isEmpty()
+        && written.text("readOnly").filter("true"::equals).isEmpty();
+  }
+
+  boolean mayHoldData() {
+    String path = path();
+    return !path.isEmpty()
+        && NOT_DATA.stream().noneMatch(no -> path.equals(no) || path.startsWith(no + "/"));
+  }
+
+  /** Whether what is written there outlives the pod. */
+  boolean isDurable() {
+    return ofTemplate()
+        || volume.stream()
+            .flatMap(found -> found.entries().stream())
+            .map(ConfigNode.Entry::key)
+            .anyMatch(
+                kind ->
+                    switch (kind) {
+                      case "name", "emptyDir", "configMap", "secret", "downwardAPI", "projected" ->
+                          false;
+                      default -> true;
+                    });
+  }
+
+  boolean ofTemplate() {
+    return template.isPresent();
+  }
+
+  /** Whether the files do not show what is mounted. */
+  boolean isUnreadable() {
+    return !ofTemplate() && volume.filter(found -> found.entries().size() > 1).isEmpty();
+  }
+
+  /** Whether the container writes to a claim here. */
+  boolean isWritableClaim() {
+    return (ofTemplate() || source("persistentVolumeClaim").isPresent())
+        && written.text("readOnly").filter("true"::equals).isEmpty();
+  }
+
+  /** Whether its path or its name says that it is for data. */
+  boolean isNamedForData() {
+    String name = written.text("name").orElse("");
+    return Stream.of(path(), name)
+        .anyMatch(
+            text -> new DataDirectoryMountCheck.Folder(text, name, written.place()).isForData());
+  }
+
+  /** Whether its path or its name says that its contents can be made again. */
+  boolean isCache() {
+    return ProductFromNames.words(path() + "/" + written.text("name").orElse("")).stream()
+        .anyMatch(word -> word.matches("cache|scratch|te?mp|logs?"));
+  }
+}

@@ -1,0 +1,157 @@
+package godmode.detectors.server.proxies;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.ComponentSeen;
+import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ExistenceEvidenceKind;
+import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.detectors.Detector;
+import godmode.detectors.app.modules.Modules;
+import godmode.formats.ParsedRepository;
+import godmode.formats.compose.ComposeProject;
+import godmode.formats.compose.ComposeService;
+import godmode.formats.servers.Endpoint;
+import godmode.formats.yaml.ConfigNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Reports the targets of proxies whose configuration is in the repository. The file belongs to the
+ * container that mounts it, the application that contains it, or a proxy on the host. Traefik also
+ * takes routes from the labels of its backend containers, and nginx-proxy from their variables.
+ */
+@AutoService(Detector.class)
+public final class ProxyTargetDetector implements Detector {
+  private static final Pattern TRAEFIK_LABEL =
+      Pattern.compile(
+          "traefik\\.(http|tcp|udp)\\.(routers|services)\\..*|traefik\\.(frontend|port).*");
+
+  private static final Pattern NOT_RUN =
+      Pattern.compile("(?i)(.*/)?(tests?|docs?|examples?|samples?|fixtures|testdata|templates)/.*");
+
+  @Override
+  public String id() {
+    return "proxies";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (ComposeProject project : units.of(ComposeProject.class)) {
+      labelled(project, known, sink);
+      virtualHosts(project, known, sink);
+    }
+    Modules modules = Modules.of(units);
+    ProxyConfigOwners owners = new ProxyConfigOwners(units, modules);
+    for (SourceFile file : units.snapshot().files()) {
+      if (!NOT_RUN.matcher(file.path()).matches()) {
+        ProxyConfigFile.read(file).ifPresent(proxy -> routes(proxy, owners, known, sink));
+      }
+    }
+  }
+
+  /** What Traefik finds by itself in its project. */
+  private void labelled(ComposeProject project, TechnologyLookup known, EvidenceSink sink) {
+    List<ComposeService> proxies =
+        project.services().stream().filter(one -> runs(one, "traefik", known)).toList();
+    if (proxies.size() != 1) {
+      return;
+    }
+    EvidenceSink.Scoped out = sink.of(id(), ProxyConfigOwners.source(project));
+    for (ComposeService service : project.services()) {
+      service.labels().entrySet().stream()
+          .filter(label -> TRAEFIK_LABEL.matcher(label.getKey()).matches())
+          .findFirst()
+          .filter(label -> !service.equals(proxies.get(0)) && isOn(service))
+          .ifPresent(
+              label ->
+                  out.stated(
+                      route(proxies.get(0).name(), service.name()), label.getValue().place()));
+    }
+  }
+
+  /** What nginx-proxy finds by itself in its project. */
+  private void virtualHosts(ComposeProject project, TechnologyLookup known, EvidenceSink sink) {
+    List<ComposeService> proxies =
+        project.services().stream().filter(one -> runs(one, "nginx-proxy", known)).toList();
+    for (ComposeService service :
+        proxies.size() == 1 ? project.services() : List.<ComposeService>of()) {
+      ConfigNode host = service.environment().get("VIRTUAL_HOST");
+      if (host != null && !service.equals(proxies.get(0))) {
+        sink.of(id(), ProxyConfigOwners.source(project))
+            .stated(route(proxies.get(0).name(), service.name()), host.place());
+      }
+    }
+  }
+
+  private static boolean isOn(ComposeService service) {
+    return Optional.ofNullable(service.labels().get("traefik.enable"))
+        .filter(value -> value.written().equals("false"))
+        .isEmpty();
+  }
+
+  static boolean runs(ComposeService service, String technology, TechnologyLookup known) {
+    return service
+        .image()
+        .flatMap(image -> known.byImage(image.written()))
+        .filter(found -> found.id().equals(technology))
+        .isPresent();
+  }
+
+  private static ConnectionSeen route(String from, String to) {
+    return new ConnectionSeen(from, to, ConnectionKind.ROUTE, "http", List.of());
+  }
+
+  private void routes(
+      ProxyConfigFile proxy, ProxyConfigOwners owners, TechnologyLookup known, EvidenceSink sink) {
+    List<ProxyConfigOwners.Owner> running = owners.of(proxy);
+    for (ProxyConfigOwners.Owner owner : running) {
+      EvidenceSink.Scoped out = sink.of(id(), owner.source());
+      for (Endpoint target : proxy.targets()) {
+        owners
+            .behind(target, proxy.path(), owner)
+            .filter(name -> !name.equals(owner.name()))
+            .ifPresent(name -> out.stated(route(owner.name(), name), target.at()));
+      }
+    }
+    if (running.isEmpty()) {
+      onTheHost(proxy, owners, known, sink);
+    }
+  }
+
+  /** Only where it leads to a part of this system; a file that leads elsewhere may be a sample. */
+  private void onTheHost(
+      ProxyConfigFile proxy, ProxyConfigOwners owners, TechnologyLookup known, EvidenceSink sink) {
+    ProxyConfigOwners.Owner host =
+        new ProxyConfigOwners.Owner(
+            proxy.technology(),
+            new Evidence.Source(proxy.path(), SourceFileKind.APPLICATION, Environment.DEFAULT),
+            true,
+            false);
+    EvidenceSink.Scoped out = sink.of(id(), host.source());
+    Optional<Technology> technology = known.byId(proxy.technology());
+    for (Endpoint target : proxy.targets()) {
+      owners
+          .behind(target, proxy.path(), host)
+          .ifPresent(
+              name -> {
+                out.stated(
+                    new ComponentSeen(
+                        host.name(),
+                        Optional.of(ComponentType.GATEWAY),
+                        technology.map(Technology::id),
+                        ExistenceEvidenceKind.BUILT),
+                    target.at());
+                out.stated(route(host.name(), name), target.at());
+              });
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package godmode.detectors.server.role;
+
+import godmode.core.catalog.Technology;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a container runs. It is resolved once for each container, and every detector reads it.
+ *
+ * @param directness whether the image names it, or it is inferred from other signs
+ * @param places where that is written
+ */
+public record ContainerProduct(
+    Optional<ComponentType> type,
+    Optional<Technology> technology,
+    InferenceLevel directness,
+    List<SourceLocation> places) {
+  public ContainerProduct {
+    places = List.copyOf(places);
+  }
+
+  /** A program that the catalog does not know. */
+  public static ContainerProduct unknown(SourceLocation at) {
+    return new ContainerProduct(
+        Optional.empty(), Optional.empty(), InferenceLevel.STATED, List.of(at));
+  }
+
+  /** A technology that the image names. */
+  public static ContainerProduct stated(
+      ComponentType type, Technology technology, SourceLocation... places) {
+    return new ContainerProduct(
+        Optional.of(type), Optional.of(technology), InferenceLevel.STATED, List.of(places));
+  }
+
+  /** A technology that other signs show. */
+  public static ContainerProduct inferred(Technology technology, SourceLocation... places) {
+    return inferred(technology.type(), Optional.of(technology), places);
+  }
+
+  /** A kind of component that other signs show. */
+  public static ContainerProduct inferred(
+      ComponentType type, Optional<Technology> technology, SourceLocation... places) {
+    return new ContainerProduct(
+        Optional.of(type), technology, InferenceLevel.INFERRED, List.of(places));
+  }
+
+  /** Something that runs to completion. */
+  public static ContainerProduct job(SourceLocation at) {
+    return new ContainerProduct(
+        Optional.of(ComponentType.JOB), Optional.empty(), InferenceLevel.STATED, List.of(at));
+  }
+
+  public boolean isKnown() {
+    return type.isPresent();
+  }
+
+  public boolean isJob() {
+    return type.filter(ComponentType.JOB::equals).isPresent();
+  }
+
+  /** Whether it is the technology with this catalog id. */
+  public boolean runs(String id) {
+    return technology.filter(known -> known.id().equals(id)).isPresent();
+  }
+
+  /** Whether it is a store, broker or coordinator that can lose data or a quorum with a member. */
+  public boolean isStateful() {
+    return technology.filter(Technology::stateful).isPresent()
+        && type.filter(ComponentType::keepsState).isPresent();
+  }
+}

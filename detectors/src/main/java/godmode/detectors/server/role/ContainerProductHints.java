@@ -1,0 +1,29 @@
+package godmode.detectors.server.role;
+
+import godmode.core.fact.SourceLocation;
+import godmode.formats.settings.RawSetting;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+
+/**
+ * What a container shows of its product, on any platform.
+ *
+ * @param name of the Compose service or the workload
+ * @param words entry point and arguments
+ * @param hasEntryPoint whether the first word is the program, and no argument of an unknown one
+ * @param variables those that are written for it
+ * @param sharedVariables the names of those that containers of other images get from the same place
+ * @param isOwnCode whether it is built here on a base image that is no server
+ */
+public record ContainerProductHints(
+    String name,
+    String image,
+    SourceLocation imageAt,
+    List<String> words,
+    SourceLocation commandAt,
+    boolean hasEntryPoint,
+    List<RawSetting> variables,
+    Set<String> sharedVariables,
+    SortedSet<Integer> ports,
+    boolean isOwnCode) {}

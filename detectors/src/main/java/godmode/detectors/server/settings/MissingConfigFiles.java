@@ -1,0 +1,52 @@
+package godmode.detectors.server.settings;
+
+import godmode.core.fact.SourceLocation;
+import godmode.formats.settings.RawSetting;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Files of settings that a server loads and that are not in the repository. */
+public final class MissingConfigFiles {
+  private static final String KEY = "UNREAD_FILE";
+
+  private static final Pattern FILE =
+      Pattern.compile(
+          "(?<![\\w.-])[\\w.-]{1,100}\\.(properties|conf|cfg|cnf|ya?ml|toml|hcl)(?![\\w.-])");
+
+  private MissingConfigFiles() {}
+
+  /**
+   * Stands among the settings for such a file, so that no default is taken for what it may set.
+   *
+   * @param why one clause
+   */
+  public static List<RawSetting> marker(String why, SourceLocation at) {
+    return List.of(RawSetting.unseen(why, at), new RawSetting(KEY, why, at));
+  }
+
+  static boolean isMarker(RawSetting setting) {
+    return setting.key().equals(KEY);
+  }
+
+  /** Whether a file is called as files of settings are. */
+  public static boolean isSettingsFile(String path) {
+    return FILE.matcher(path.substring(path.lastIndexOf('/') + 1)).matches();
+  }
+
+  /**
+   * The marker for the first file of settings that a command or its script names. Leave out the
+   * files that the container is given. A file that the script writes itself does not count.
+   */
+  public static List<RawSetting> namedIn(String script, SourceLocation at) {
+    return FILE.matcher(script)
+        .results()
+        .map(MatchResult::group)
+        .filter(
+            file ->
+                !Pattern.compile(">\\s*\\S{0,200}" + Pattern.quote(file)).matcher(script).find())
+        .findFirst()
+        .map(file -> marker(file + " is not in the repository", at))
+        .orElse(List.of());
+  }
+}

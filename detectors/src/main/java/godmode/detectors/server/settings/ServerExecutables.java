@@ -1,0 +1,106 @@
+package godmode.detectors.server.settings;
+
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.ComponentType;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Servers that a command starts, whatever their image is called. */
+public final class ServerExecutables {
+  /** A server of Redis or Valkey with this switch is a Sentinel. */
+  private static final String SENTINEL_SWITCH = "--sentinel";
+
+  private static final String SENTINEL = "sentinel";
+
+  private static final Set<String> SENTINELS = Set.of("redis-sentinel", "valkey-sentinel");
+
+  private static final Pattern BITNAMI_SENTINEL =
+      Pattern.compile("(.*/)?bitnami(legacy|secure)?/(redis|valkey)-sentinel([:@].*)?");
+
+  /** Several servers of Consul; one alone is for development. */
+  private static final Pattern EXPECTS_SERVERS =
+      Pattern.compile("-bootstrap-expect[= ](?:[2-9]|\\d{2})");
+
+  private ServerExecutables() {}
+
+  /**
+   * What a server is for. An agent of Consul that expects other servers is one of those that keep
+   * the data and vote; other agents answer and ask.
+   *
+   * @param command entry point and arguments in one text; may be empty
+   */
+  public static ComponentType type(Technology technology, String command) {
+    return technology.id().equals("consul") && EXPECTS_SERVERS.matcher(command).find()
+        ? ComponentType.COORDINATION
+        : technology.type();
+  }
+
+  /**
+   * The technology whose server a command starts, whatever the image is called.
+   *
+   * @param command entry point and arguments; a script may be one of them
+   */
+  public static Optional<Technology> server(List<String> command, TechnologyLookup known) {
+    if (command.isEmpty() || isSentinel(command)) {
+      return Optional.empty();
+    }
+    List<String> started =
+        Stream.concat(
+                CommandParser.started(command).stream().map(words -> words.get(0)),
+                // a script that may also start what follows it
+                command.stream()
+                    .map(word -> word.substring(word.lastIndexOf('/') + 1))
+                    .filter(word -> word.endsWith(".sh")))
+            .toList();
+    return known.all().stream()
+        .filter(technology -> technology.spelling().programs().stream().anyMatch(started::contains))
+        .findFirst();
+  }
+
+  /**
+   * Whether a command starts a Sentinel of Redis or Valkey. One that only asks a host of that name
+   * does not.
+   *
+   * @param command entry point and arguments; a script may be one of them
+   */
+  public static boolean isSentinel(List<String> command) {
+    return CommandParser.started(command).stream()
+        .anyMatch(
+            program ->
+                SENTINELS.contains(program.get(0))
+                    || (!program.get(0).endsWith("-cli") && program.contains(SENTINEL_SWITCH)));
+  }
+
+  /**
+   * Whether a command starts a Sentinel, or a script that does: a container that is called so, and
+   * whose command starts nothing else that we know.
+   *
+   * @param name of the container
+   */
+  public static boolean isSentinel(List<String> command, String name) {
+    boolean called = List.of(name.toLowerCase(Locale.ROOT).split("[^a-z]+", -1)).contains(SENTINEL);
+    return isSentinel(command)
+        || (called
+            && CommandParser.started(command).stream()
+                .allMatch(program -> program.get(0).endsWith(".sh"))
+            && !command.isEmpty());
+  }
+
+  /**
+   * How many Sentinels of an image must see the primary down where nothing is set. The official
+   * images have no such number: their configuration must name it.
+   *
+   * @param image with registry and tag
+   * @see <a href="https://github.com/bitnami/containers/tree/main/bitnami/redis-sentinel">Bitnami,
+   *     REDIS_SENTINEL_QUORUM</a>
+   */
+  public static OptionalInt defaultQuorum(String image) {
+    return BITNAMI_SENTINEL.matcher(image).matches() ? OptionalInt.of(2) : OptionalInt.empty();
+  }
+}

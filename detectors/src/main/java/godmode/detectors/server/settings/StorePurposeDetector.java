@@ -1,0 +1,61 @@
+package godmode.detectors.server.settings;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.AttributeSeen;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.Attribute;
+import godmode.detectors.Detector;
+import godmode.detectors.app.modules.Module;
+import godmode.formats.ParsedRepository;
+import godmode.formats.build.BuildModule;
+import godmode.formats.build.Dependency;
+import java.util.Map;
+
+/**
+ * Infers from an application's libraries how it uses a store. A job library, for example, makes it
+ * a queue and not just a cache.
+ */
+@AutoService(Detector.class)
+public final class StorePurposeDetector implements Detector {
+  @Override
+  public String id() {
+    return "store-use";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (BuildModule module : units.of(BuildModule.class)) {
+      for (Technology technology : known.all()) {
+        for (Map.Entry<String, java.util.List<String>> use :
+            technology.spelling().usedAs().entrySet()) {
+          module.dependencies().stream()
+              .filter(Dependency::runs)
+              .filter(dependency -> use.getValue().contains(dependency.coordinate()))
+              .findFirst()
+              .ifPresent(dependency -> say(module, technology, use.getKey(), dependency, sink));
+        }
+      }
+    }
+  }
+
+  private void say(
+      BuildModule module,
+      Technology technology,
+      String use,
+      Dependency dependency,
+      EvidenceSink sink) {
+    Evidence.Source source =
+        new Evidence.Source(module.folder(), SourceFileKind.APPLICATION, Environment.DEFAULT);
+    ObservedValue<String> said =
+        ObservedValue.stated(
+            Attribute.setting("uses-" + technology.id(), "as"), use, dependency.at());
+    sink.of(id(), source)
+        .stated(new AttributeSeen(Module.id(module.folder()), said), dependency.at());
+  }
+}

@@ -1,0 +1,70 @@
+package godmode.detectors.server.topics;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.ChannelSeen;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.formats.ParsedRepository;
+import godmode.formats.TestFolders;
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.kubernetes.PodSpecs;
+import godmode.formats.yaml.ConfigNode;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Topics and streams that shell scripts and containers in a cluster create. */
+@AutoService(Detector.class)
+public final class TopicsInScriptsDetector implements Detector {
+  @Override
+  public String id() {
+    return "scripted-topics";
+  }
+
+  @Override
+  public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    for (SourceFile file : units.files().ending(List.of("sh", "bash"))) {
+      if (!TestFolders.isIn(file.path())) {
+        EvidenceSink.Scoped out =
+            sink.of(
+                id(),
+                new Evidence.Source(file.path(), SourceFileKind.APPLICATION, Environment.DEFAULT));
+        file.text().ifPresent(text -> say(text, SourceLocation.startOf(file.path()), out));
+      }
+    }
+    for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
+      EvidenceSink.Scoped out = sink.of(id(), unit.source());
+      for (KubernetesObject object : unit.objects()) {
+        PodSpecs.containers(object).forEach(container -> commands(container, out));
+      }
+    }
+  }
+
+  /** A script in one argument, or a command whose words are arguments. */
+  private static void commands(ConfigNode container, EvidenceSink.Scoped out) {
+    List<ConfigNode> words =
+        Stream.of("command", "args")
+            .flatMap(field -> container.at(field).map(ConfigNode::items).orElse(List.of()).stream())
+            .toList();
+    List<ConfigNode> scripts = words.stream().filter(word -> word.written().contains(" ")).toList();
+    scripts.forEach(script -> say(script.written(), script.textPlace(), out));
+    if (scripts.isEmpty() && !words.isEmpty()) {
+      String command = words.stream().map(ConfigNode::written).collect(Collectors.joining(" "));
+      say(command, words.get(0).place(), out);
+    }
+  }
+
+  private static void say(String text, SourceLocation start, EvidenceSink.Scoped out) {
+    for (CreatedTopic topic : CreatedTopic.in(text, start)) {
+      String broker = "tech:" + topic.technology();
+      out.stated(new ChannelSeen(broker, topic.name(), topic.properties()), topic.at());
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package godmode.detectors.server.workload;
+
+import godmode.core.evidence.ObservedValue;
+import godmode.core.fact.Attribute;
+import godmode.formats.settings.RawSetting;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Applications whose variables show that Celery keeps their jobs in Redis or Valkey. */
+public final class CeleryRedisQueues {
+  private CeleryRedisQueues() {}
+
+  /** What the application uses these stores as; nothing where no variable says it. */
+  public static List<ObservedValue<String>> in(List<RawSetting> settings) {
+    return settings.stream()
+        .filter(setting -> setting.key().matches("\\w*CELERY_+BROKER(_URL)?"))
+        .filter(setting -> setting.value().matches("rediss?://.*"))
+        .limit(1)
+        .flatMap(
+            broker ->
+                Stream.of("uses-redis", "uses-valkey")
+                    .map(
+                        store ->
+                            ObservedValue.stated(
+                                Attribute.setting(store, "as"), "queue", broker.at())))
+        .toList();
+  }
+}

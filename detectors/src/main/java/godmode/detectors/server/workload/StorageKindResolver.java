@@ -1,0 +1,122 @@
+package godmode.detectors.server.workload;
+
+import godmode.core.catalog.Technology;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.Storage;
+import godmode.detectors.server.role.ConfiguredDataDirectories;
+import godmode.detectors.server.role.NatsJetStreamCheck;
+import godmode.detectors.server.settings.ServerSettingsReader;
+import godmode.formats.settings.RawSetting;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides where a container keeps its data, on any platform. */
+public final class StorageKindResolver {
+  /**
+   * A volume that can hold data.
+   *
+   * @param path where it is mounted
+   * @param at where its kind is written
+   */
+  public record Volume(String path, Storage kind, SourceLocation at) {}
+
+  private StorageKindResolver() {}
+
+  /**
+   * The storage of a product that keeps data; empty if the volumes do not show it.
+   *
+   * @param directory where its image keeps data
+   * @param isConfigured whether a file of settings may name another directory
+   * @param likely the volume that holds the data if its directory is not known
+   */
+  public static Optional<ObservedValue<Storage>> of(
+      List<RawSetting> settings,
+      Optional<DataDirectory> directory,
+      boolean isConfigured,
+      List<Volume> volumes,
+      Optional<Volume> likely,
+      SourceLocation container) {
+    List<String> configured = ConfiguredDataDirectories.in(settings);
+    Optional<Volume> holding =
+        volumes.stream()
+            .filter(
+                volume ->
+                    configured.stream()
+                        .anyMatch(folder -> (folder + "/").startsWith(volume.path() + "/")))
+            .max(
+                Comparator.comparing((Volume volume) -> volume.kind().survivesRestart())
+                    .thenComparingInt(volume -> volume.path().length()))
+            .or(
+                () ->
+                    volumes.stream()
+                        .filter(
+                            volume -> directory.filter(it -> it.isIn(volume.path())).isPresent())
+                        .max(Comparator.comparingInt(volume -> volume.path().length())));
+    if (holding.isEmpty() && directory.isPresent() && !isConfigured) {
+      return Optional.of(
+          ObservedValue.byDefault(
+              Attributes.STORAGE, Storage.CONTAINER, likely.map(Volume::at).orElse(container)));
+    }
+    return holding.or(() -> likely).map(StorageKindResolver::on);
+  }
+
+  /** Whether a server writes its data to an object store, so that its volumes do not matter. */
+  public static boolean isInObjectStore(List<RawSetting> settings) {
+    return settings.stream()
+        .anyMatch(
+            one ->
+                one.key().matches("(?i)(.*[-_.])?object[-_]store")
+                    && one.value().matches("s3|gcs|google|azure"));
+  }
+
+  /** Where a volume would have to be mounted, for data that is on none. */
+  public static Optional<ObservedValue<String>> unmounted(
+      ObservedValue<Storage> storage, Optional<DataDirectory> directory) {
+    return directory
+        .filter(known -> !storage.value().survivesRestart() && !known.isNamedAfterContainer())
+        .map(
+            known ->
+                ObservedValue.byDefault(Attributes.DATA_DIRECTORY, known.path(), storage.at()));
+  }
+
+  /** The fact that data is on this volume. */
+  public static ObservedValue<Storage> on(Volume volume) {
+    return ObservedValue.stated(Attributes.STORAGE, volume.kind(), volume.at());
+  }
+
+  /** The fact that its settings keep the product from writing to disk, whatever is mounted. */
+  public static Optional<ObservedValue<Storage>> inMemory(
+      Technology technology, List<RawSetting> settings, SourceLocation container) {
+    if (!NatsJetStreamCheck.storesMessages(Optional.of(technology), () -> settings)
+        || lacksSwitch(technology, settings)) {
+      return Optional.of(ObservedValue.byDefault(Attributes.STORAGE, Storage.MEMORY, container));
+    }
+    return switchedOff(technology, settings, container);
+  }
+
+  /** The fact that a written setting switches persistence off. */
+  public static Optional<ObservedValue<Storage>> switchedOff(
+      Technology technology, List<RawSetting> settings, SourceLocation container) {
+    return ServerSettingsReader.described(technology, settings, container).values().stream()
+        .filter(value -> value.value() == Storage.MEMORY)
+        .findFirst()
+        .map(
+            off ->
+                new ObservedValue<>(
+                    Attributes.STORAGE, Storage.MEMORY, off.at(), off.directness(), off.key()));
+  }
+
+  /** Mosquitto writes nothing to disk unless {@code persistence} is set. */
+  private static boolean lacksSwitch(Technology technology, List<RawSetting> settings) {
+    return technology.id().equals("mosquitto")
+        && settings.stream()
+            .noneMatch(
+                one ->
+                    one.isUnseen()
+                        || (one.key().matches("(?i)(.*_)?persistence")
+                            && !one.value().equals("false")));
+  }
+}

@@ -1,0 +1,93 @@
+package godmode.detectors.app.modules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.evidence.SourceFile;
+import godmode.formats.MemorySnapshot;
+import godmode.formats.ParsedRepository;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ContainersBuiltFromModuleTest {
+  private static List<String> running(MemorySnapshot files, String path, Optional<String> around) {
+    SourceFile file = files.file(path).orElseThrow();
+    return ContainersBuiltFromModule.of(ParsedRepository.of(files)).running(file, around).stream()
+        .map(ContainersBuiltFromModule.Program::name)
+        .toList();
+  }
+
+  private static final MemorySnapshot GO =
+      new MemorySnapshot()
+          .with(
+              "compose.yaml",
+              """
+              services:
+                api: {build: {context: ., args: {CMD: api}}}
+                jobs: {build: ., command: /bin/worker}
+              """)
+          .with("go.mod", "module example.com/shop\n")
+          .with("cmd/api/main.go", "package main\nimport \"example.com/shop/internal/web\"\n")
+          .with("cmd/worker/main.go", "package main\nimport \"example.com/shop/internal/store\"\n")
+          .with("internal/web/web.go", "package web\nimport \"example.com/shop/internal/users\"\n")
+          .with("internal/users/users.go", "package users\n")
+          .with("internal/store/store.go", "package store\n");
+
+  @Test
+  void each_program_of_a_go_module_has_its_sources_and_the_packages_it_imports() {
+    Optional<String> root = Optional.of("");
+    assertThat(running(GO, "cmd/api/main.go", root)).containsExactly("api");
+    assertThat(running(GO, "cmd/worker/main.go", root)).containsExactly("jobs");
+    assertThat(running(GO, "internal/users/users.go", root)).containsExactly("api");
+    assertThat(running(GO, "internal/store/store.go", root)).containsExactly("jobs");
+  }
+
+  @Test
+  void the_folder_of_a_dockerfile_is_that_of_its_program_and_the_rest_is_for_all() {
+    MemorySnapshot files =
+        new MemorySnapshot()
+            .with(
+                "compose.yaml",
+                """
+                services:
+                  web: {build: {context: ., dockerfile: apps/front/Dockerfile}}
+                  api: {build: {context: ., dockerfile: docker/api.Dockerfile}}
+                """)
+            .with("apps/front/main.ts", "")
+            .with("apps/api/main.ts", "")
+            .with("libs/db.ts", "");
+
+    assertThat(running(files, "apps/front/main.ts", Optional.empty())).containsExactly("web");
+    assertThat(running(files, "apps/api/main.ts", Optional.empty())).containsExactly("api");
+    assertThat(running(files, "libs/db.ts", Optional.empty())).containsExactly("web", "api");
+    assertThat(running(files, "libs/db.ts", Optional.of("libs"))).isEmpty();
+  }
+
+  @Test
+  void shared_sources_run_in_every_container_of_their_image_and_in_no_web_server() {
+    MemorySnapshot files =
+        new MemorySnapshot()
+            .with(
+                "compose.yaml",
+                """
+                services:
+                  api: {build: ., image: shop}
+                  mails: {image: shop}
+                  files: {build: {context: ., dockerfile: Dockerfile.files}}
+                """)
+            .with("Dockerfile.files", "FROM python AS made\nFROM nginx:1.27\n")
+            .with("shop/db.py", "");
+
+    assertThat(running(files, "shop/db.py", Optional.of(""))).containsExactly("api", "mails");
+  }
+
+  @Test
+  void a_build_without_a_context_is_made_beside_its_compose_file() {
+    MemorySnapshot files =
+        new MemorySnapshot()
+            .with("checks/compose.yaml", "services: {probe: {build: {dockerfile: Dockerfile}}}")
+            .with("libs/db.ts", "");
+
+    assertThat(running(files, "libs/db.ts", Optional.empty())).isEmpty();
+  }
+}

@@ -1,0 +1,44 @@
+package godmode.detectors.app.modules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.formats.MemorySnapshot;
+import godmode.formats.ParsedRepository;
+import org.junit.jupiter.api.Test;
+
+class DeployedModuleSettingsTest {
+  private static ParsedRepository units(String compose) {
+    return ParsedRepository.of(
+        new MemorySnapshot()
+            .with("compose.yml", compose)
+            .with("loans-service/Dockerfile", "FROM python\n")
+            .with("loans-service/requirements.txt", "flask\n"));
+  }
+
+  @Test
+  void an_image_may_leave_out_the_word_service() {
+    ParsedRepository units = units("services: {loans: {image: lib/loans}}");
+
+    assertThat(DeployedModuleSettings.of(units, Modules.of(units)).moduleOf("loans"))
+        .contains("path:loans-service");
+  }
+
+  @Test
+  void a_module_that_is_deployed_under_its_own_name_is_not_the_image_of_a_shorter_one() {
+    ParsedRepository units =
+        units("services: {loans: {image: lib/loans}, loans-service: {image: lib/a}}");
+
+    assertThat(DeployedModuleSettings.of(units, Modules.of(units)).moduleOf("loans")).isEmpty();
+  }
+
+  @Test
+  void a_dockerfile_below_its_context_builds_the_module_that_it_lies_in() {
+    ParsedRepository units =
+        units(
+            "services: {desk: {environment: {A: b},"
+                + " build: {context: ., dockerfile: loans-service/Dockerfile}}}");
+
+    assertThat(DeployedModuleSettings.of(units, Modules.of(units)).variables("path:loans-service"))
+        .containsExactly("A");
+  }
+}

@@ -1,0 +1,55 @@
+package godmode.detectors.server.role;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class RoleFromCommandTest {
+  @ParameterizedTest
+  @CsvSource({
+    "pulsar, bin/apply-config-from-env.py conf/broker.conf && exec bin/pulsar broker,"
+        + " pulsar-broker",
+    "pulsar, bin/pulsar bookie, bookkeeper",
+    "pulsar, bin/pulsar zookeeper, zookeeper",
+    "pulsar, bin/pulsar standalone, pulsar",
+    "pulsar, sleep infinity, command-line-client",
+    "kafka, /opt/kafka/bin/zookeeper-server-start.sh config/zookeeper.properties, zookeeper",
+    "kafka, /opt/kafka/bin/kafka-server-start.sh config/server.properties, kafka",
+    "postgresql, while true; do pg_dump shop > /backup/shop.sql; sleep 3600; done,"
+        + " command-line-client",
+    "postgresql, chown -R postgres /data && exec docker-entrypoint.sh postgres, postgresql",
+    "s3, exec /usr/bin/weed -v=1 master -port=9333, seaweedfs-master",
+    "s3, weed volume -mserver master:9333, s3",
+    "vitess, mkdir -p /vt && su -p -c \"/vt/bin/vtgate -cell a\", vitess-gateway",
+    "vitess, /vt/bin/vttablet -topo etcd, vitess",
+    "mongodb, mongos --configdb csvr/config:27017, mongos",
+    "mongodb, mongod --shardsvr & mongos --configdb c, mongodb",
+    "mongodb, start --config /etc/mongos.conf, mongodb",
+    "redis, mongos, redis",
+    "redis, redis-cli -h redis ping, command-line-client",
+    "redis, redis-server --appendonly yes, redis"
+  })
+  void the_command_decides_what_an_image_does(String image, String command, String runs) {
+    assertThat(RoleFromCommand.of(image, image, List.of("sh", "-c", command))).isEqualTo(runs);
+  }
+
+  @Test
+  void without_a_command_the_image_decides() {
+    assertThat(RoleFromCommand.of("kafka", "apache/kafka", List.of())).isEqualTo("kafka");
+    assertThat(RoleFromCommand.of("mysql", "mysql", List.of("--default-authentication-plugin=x")))
+        .isEqualTo("mysql");
+  }
+
+  @Test
+  void a_tag_chooses_the_role_where_the_makers_say_so() {
+    assertThat(RoleFromCommand.of("influxdb", "influxdb:1.11-meta-alpine", List.of()))
+        .isEqualTo("influxdb-meta");
+    assertThat(RoleFromCommand.of("influxdb", "hub:5000/influxdb:data", List.of()))
+        .isEqualTo("influxdb-data");
+    assertThat(RoleFromCommand.of("influxdb", "meta:5000/influxdb", List.of()))
+        .isEqualTo("influxdb");
+  }
+}

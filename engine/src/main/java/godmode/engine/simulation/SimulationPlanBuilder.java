@@ -1,0 +1,205 @@
+package godmode.engine.simulation;
+
+import godmode.engine.UserError;
+import godmode.record.ValidationMessages;
+import godmode.simulate.timed.experiment.ExperimentPlan;
+import godmode.simulate.timed.experiment.ProtocolMetadata;
+import godmode.simulate.timed.experiment.ProtocolParameter;
+import godmode.simulate.timed.experiment.ServerPlacement;
+import godmode.simulate.timed.fault.FaultMix;
+import godmode.simulate.timed.network.FaultRates;
+import godmode.simulate.timed.network.Latency;
+import godmode.simulate.timed.network.Sites;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Validates a simulation request and turns it into a plan. */
+final class SimulationPlanBuilder {
+  static final int NODES_MAX = 63;
+
+  private static final int CLIENTS_MAX = 100;
+  private static final List<String> OF_THE_RUN =
+      List.of(
+          "clients",
+          "duration",
+          "latency",
+          "jitter",
+          "loss",
+          "duplication",
+          "reordering",
+          "in-order",
+          "fault-every",
+          "fault-lasts");
+
+  private final ProtocolMetadata card;
+  private final SimulationRequest request;
+
+  SimulationPlanBuilder(ProtocolMetadata card, SimulationRequest request) {
+    this.card = card;
+    this.request = request;
+  }
+
+  /** A plan, and what to say about its network. */
+  record Read(ExperimentPlan plan, List<String> network) {}
+
+  Read read() throws IOException {
+    ExperimentPlan plan = ExperimentPlan.of(1);
+    for (Map.Entry<String, String> number : request.with().entrySet()) {
+      plan = with(plan, number.getKey(), number.getValue());
+    }
+    List<String> network = new ArrayList<>();
+    plan = plan.at(place(network));
+    FaultMix mix =
+        new FaultMix(
+            FaultParser.sources(request.faults(), card, plan.place().sites().names().size()),
+            plan.faults().every(),
+            plan.faults().lasts());
+    plan = plan.under(mix);
+    return new Read(mutant().map(plan::lacking).orElse(plan), network);
+  }
+
+  private Optional<String> said(String key) {
+    return Optional.ofNullable(request.with().get(key));
+  }
+
+  private ServerPlacement place(List<String> network) throws IOException {
+    SimulationRequest.Where where = request.where();
+    Latency near =
+        said("latency")
+            .map(text -> QuantityParser.latency("--latency", text))
+            .orElse(ExperimentPlan.NEAR);
+    Optional<Integer> jitter = said("jitter").map(text -> QuantityParser.share("--jitter", text));
+    if (where.sites().isEmpty()) {
+      if (where.matrix().isPresent() || jitter.isPresent()) {
+        throw new UserError(
+            (jitter.isPresent() ? "--jitter" : "--matrix")
+                + " needs several sites; set them with --sites eu=2,us=2,ap=1");
+      }
+      int nodes = where.nodes().orElse(SimulationRequest.NODES);
+      return new ServerPlacement(names(nodes), Collections.nCopies(nodes, 0), Sites.one(near));
+    }
+    Map<String, Integer> sites = SiteListParser.read(where.sites().get(), NODES_MAX);
+    int servers = sites.values().stream().mapToInt(Integer::intValue).sum();
+    if (where.nodes().filter(nodes -> nodes != servers).isPresent() || servers > NODES_MAX) {
+      throw new UserError(
+          "--sites "
+              + where.sites().get()
+              + " has "
+              + servers
+              + " servers, "
+              + where
+                  .nodes()
+                  .map(nodes -> "and --nodes is " + nodes + "; remove one of them")
+                  .orElse("")
+              + (servers > NODES_MAX ? "and there can be " + NODES_MAX : ""));
+    }
+    RoundTripTimes matrix = matrix(where, sites, jitter);
+    network.add("round-trips=" + matrix.name());
+    return SiteListParser.place(sites, where.names(), matrix, near);
+  }
+
+  private static RoundTripTimes matrix(
+      SimulationRequest.Where where, Map<String, Integer> sites, Optional<Integer> jitter)
+      throws IOException {
+    if (where.roundTrip().isPresent() && where.matrix().isEmpty()) {
+      return RoundTripTimes.equal(sites.keySet(), where.roundTrip().get(), jitter);
+    }
+    return RoundTripTimes.named(where.matrix().orElse(RoundTripTimes.PUBLISHED.get(0)), jitter);
+  }
+
+  private List<String> names(int nodes) {
+    if (nodes < 1 || nodes > NODES_MAX) {
+      throw new UserError(
+          "--nodes " + nodes + " is out of range; use a whole number from 1 to " + NODES_MAX);
+    }
+    return request.where().names().isEmpty()
+        ? ExperimentPlan.of(nodes).names()
+        : request.where().names();
+  }
+
+  private ExperimentPlan with(ExperimentPlan plan, String key, String text) {
+    String name = "--" + (OF_THE_RUN.contains(key) ? "" : "with ") + key;
+    FaultRates rates = plan.rates();
+    FaultMix faults = plan.faults();
+    return switch (key) {
+      case "clients" -> plan.lasting(clients(name, text), plan.duration());
+      case "duration" -> plan.lasting(plan.clients(), QuantityParser.positive(name, text));
+      case "latency", "jitter" -> plan;
+      case "loss" ->
+          plan.losing(QuantityParser.share(name, text), rates.duplication(), rates.reordering());
+      case "duplication" ->
+          plan.losing(rates.loss(), QuantityParser.share(name, text), rates.reordering());
+      case "reordering" ->
+          plan.losing(rates.loss(), rates.duplication(), QuantityParser.share(name, text));
+      case "in-order" ->
+          plan.over(
+              new FaultRates(
+                  rates.loss(),
+                  rates.duplication(),
+                  rates.reordering(),
+                  QuantityParser.flag(name, text)));
+      case "fault-every" ->
+          plan.under(new FaultMix(List.of(), QuantityParser.positive(name, text), faults.lasts()));
+      case "fault-lasts" ->
+          plan.under(new FaultMix(List.of(), faults.every(), QuantityParser.positive(name, text)));
+      default -> plan.with(key, number(name, key, text));
+    };
+  }
+
+  private int clients(String name, String text) {
+    if (!card.others().clients()) {
+      throw new UserError(name + " is '" + text + "'; " + card.name() + " has no clients");
+    }
+    return QuantityParser.number(name, text, 1, CLIENTS_MAX);
+  }
+
+  private long number(String name, String key, String text) {
+    ProtocolParameter knob =
+        card.knobs().stream()
+            .filter(known -> known.name().equals(key))
+            .findFirst()
+            .orElseThrow(
+                () -> {
+                  List<String> all = new ArrayList<>(OF_THE_RUN);
+                  if (!card.others().clients()) {
+                    all.remove("clients");
+                  }
+                  card.knobs().forEach(known -> all.add(known.name()));
+                  return new UserError(
+                      card.name()
+                          + " has no option "
+                          + ValidationMessages.quote(key)
+                          + "; use one of "
+                          + String.join(", ", all));
+                });
+    return switch (knob.kind()) {
+      case TIME -> QuantityParser.time(name, text);
+      case COUNT -> QuantityParser.number(name, text, 0, 100_000_000);
+      case FLAG -> QuantityParser.flag(name, text) ? 1 : 0;
+      case CHOICE -> {
+        if (!knob.choices().contains(text)) {
+          throw new UserError(
+              name + " is '" + text + "'; use one of " + String.join(", ", knob.choices()));
+        }
+        yield knob.choices().indexOf(text);
+      }
+    };
+  }
+
+  private Optional<String> mutant() {
+    Optional<String> asked = request.mutant();
+    if (asked.isPresent() && !card.mutants().containsKey(asked.get())) {
+      throw new UserError(
+          card.name()
+              + " has no mutant "
+              + ValidationMessages.quote(asked.get())
+              + "; use one of "
+              + String.join(", ", card.mutants().keySet()));
+    }
+    return asked;
+  }
+}

@@ -1,0 +1,87 @@
+package godmode.flows;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.JavaType;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.flows.trace.CallSite;
+import godmode.flows.trace.UncalledMethods;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Follows the callers of a method back to its entry points. */
+public final class EntryPointFinder {
+  private static final LibraryNames NAMES = LibraryNames.of("containers.yaml");
+
+  /** A method with more transitive callers than this is taken to be in general use. */
+  private static final int CALLERS_MAX = 50;
+
+  private EntryPointFinder() {}
+
+  /**
+   * Whether a request, a listener or a schedule may reach a method. That is ruled out only if every
+   * chain of callers is complete, and ends in start-up code, a command line or dead code.
+   */
+  public static boolean mayServe(TracedMethod method) {
+    return !allChainsEndIn(method, EntryPointFinder::runsOnce);
+  }
+
+  /** Whether a method is started only by jobs that their scheduler never runs concurrently. */
+  public static boolean isExclusive(TracedMethod method) {
+    return allChainsEndIn(
+        method,
+        job ->
+            job.type().has(NAMES.all("exclusive"))
+                && NAMES.has("job-methods", job.method().name()));
+  }
+
+  private static boolean runsOnce(TracedMethod method) {
+    JavaType type = method.type();
+    return FrameworkAnnotations.isStartup(type, method.method())
+        || (NAMES.has("one-off-methods", method.method().name())
+            && NAMES.all("one-off-libraries").stream().anyMatch(type::imports));
+  }
+
+  private static boolean allChainsEndIn(TracedMethod method, Predicate<TracedMethod> isRoot) {
+    UncalledMethods uncalled = UncalledMethods.of(method.repository());
+    Set<JavaType.Method> seen = new HashSet<>(Set.of(method.method()));
+    Deque<TracedMethod> open = new ArrayDeque<>(List.of(method));
+    while (!open.isEmpty()) {
+      TracedMethod next = open.remove();
+      if (seen.size() > CALLERS_MAX || keepsServing(next)) {
+        return false;
+      }
+      if (isRoot.test(next) || uncalled.isUncalled(next.type(), next.method())) {
+        continue;
+      }
+      if (!uncalled.areAllCallersKnown(next.type(), next.method())) {
+        return false;
+      }
+      for (TracedMethod caller : next.callers()) {
+        if (caller.callsOf(next).stream().anyMatch(CallSite::mayRunElsewhere)) {
+          return false; // a registered handler or a worker thread
+        }
+        if (seen.add(caller.method())) {
+          open.add(caller);
+        }
+      }
+    }
+    return true;
+  }
+
+  /** A method that registers handlers, starts a worker, or polls like a plain Kafka consumer. */
+  private static boolean keepsServing(TracedMethod method) {
+    return method.anyCallSite(CallSite::mayRunElsewhere)
+        || (method.method().name().equals("main")
+            && method.any(node -> node.is(Kind.LOOP, "while") || node.calls(NAMES.all("serving"))))
+        || polls(method);
+  }
+
+  static boolean polls(TracedMethod method) {
+    return method.any(
+        loop -> loop.is(Kind.LOOP) && loop.any(node -> node.calls(NAMES.all("receiving"))));
+  }
+}

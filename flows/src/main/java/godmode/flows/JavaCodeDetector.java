@@ -1,0 +1,45 @@
+package godmode.flows;
+
+import godmode.code.program.JavaType;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.EvidenceSink;
+import godmode.detectors.Detector;
+import godmode.flows.trace.Program;
+import godmode.formats.ParsedRepository;
+import java.util.stream.Stream;
+
+/** A detector that queries Java code, usually one method at a time. */
+public abstract class JavaCodeDetector implements Detector {
+  private final String id;
+
+  protected JavaCodeDetector(String id) {
+    this.id = id;
+  }
+
+  @Override
+  public final String id() {
+    return id;
+  }
+
+  @Override
+  public final void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    CodeFlowMatch.folded(find(units).toList(), units).forEach(flow -> flow.report(units, sink, id));
+  }
+
+  /** The flows of a repository: those of its types, then those of its methods. */
+  protected Stream<CodeFlowMatch> find(ParsedRepository units) {
+    return Stream.concat(
+        Program.of(units).types().stream().flatMap(type -> find(units, type)),
+        TracedMethod.all(units).flatMap(this::find));
+  }
+
+  /** The flows that begin in a type as a whole, or in one of its fields. */
+  protected Stream<CodeFlowMatch> find(ParsedRepository units, JavaType type) {
+    return Stream.empty();
+  }
+
+  /** The flows that begin in a method. */
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    return Stream.empty();
+  }
+}

@@ -1,0 +1,68 @@
+package godmode.flows;
+
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides whether two calls of a method work on a common value. */
+public record SharedValueAnalysis(TracedMethod method) {
+  /** The variables that reach a call, and the expressions that compute them. */
+  private record Inputs(Set<String> variables, List<AstNode> expressions) {
+    boolean contain(AstNode call) {
+      return expressions.stream().anyMatch(expression -> expression.has(call));
+    }
+  }
+
+  /** Whether a value reaches both calls, or the result of one reaches the other. */
+  public boolean link(AstNode one, AstNode other) {
+    Inputs first = inputs(one);
+    Inputs second = inputs(other);
+    return !Collections.disjoint(first.variables(), second.variables())
+        || first.contain(other)
+        || second.contain(one);
+  }
+
+  private Inputs inputs(AstNode call) {
+    Set<String> variables = new HashSet<>();
+    List<AstNode> expressions = new ArrayList<>(List.of(call));
+    // A method reference or a lambda gets its values from the chain that it is a part of.
+    method.body().ancestors(call).stream()
+        .filter(outer -> outer.is(Kind.CALL))
+        .map(AstNode::receiver)
+        .forEach(expressions::add);
+    for (int i = 0; i < expressions.size(); i++) {
+      for (String variable : variables(expressions.get(i)).toList()) {
+        if (variables.add(variable)) {
+          expressions.addAll(method.values().of(variable));
+          method.values().callsOn(variable).forEach(on -> expressions.addAll(on.arguments()));
+        }
+      }
+    }
+    return new Inputs(variables, expressions);
+  }
+
+  /** Variables, and fields that are passed as values. Collaborators and constants are neither. */
+  private Stream<String> variables(AstNode expression) {
+    Stream<AstNode> passed =
+        expression.all(node -> node.is(Kind.CALL, Kind.NEW)).stream()
+            .flatMap(call -> call.arguments().stream())
+            .filter(argument -> argument.name().matches("\\p{Ll}.*"));
+    Stream<AstNode> local =
+        expression.all(Kind.NAME).stream()
+            .filter(name -> method.isVariable(name.text()) || isLambdaParameter(name));
+    return Stream.concat(passed, local).map(AstNode::name).filter(name -> !name.isEmpty());
+  }
+
+  private boolean isLambdaParameter(AstNode name) {
+    return method.body().ancestors(name).stream()
+        .anyMatch(
+            outer ->
+                outer.is(Kind.LAMBDA)
+                    && List.of(outer.text().split(",", -1)).contains(name.text()));
+  }
+}

@@ -1,0 +1,155 @@
+package godmode.flows.calls;
+
+import com.google.auto.service.AutoService;
+import godmode.code.program.JavaType.Method;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
+import godmode.formats.ParsedRepository;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the clients that requests block on, and the timeouts that bound the wait. */
+@AutoService(Detector.class)
+public final class BlockingCallTimeoutDetector extends JavaCodeDetector {
+  /** The maximum depth of a call chain; a chain this long is already far too deep. */
+  private static final int DEPTH_MAX = 50;
+
+  public BlockingCallTimeoutDetector() {
+    super("java-awaited-calls");
+  }
+
+  /** A synchronous call chain and the hosts that it calls. */
+  private record CallChain(List<String> hosts, List<CodeFlowStep> steps) {
+    static final CallChain NONE = new CallChain(List.of(), List.of());
+    static final Comparator<CallChain> BY_LENGTH =
+        Comparator.comparingInt(row -> row.hosts().size());
+  }
+
+  /**
+   * A call that a request waits for.
+   *
+   * @param host empty if it is not known
+   */
+  private record Awaited(RemoteCall call, String host, String cutOffBy, CallChain row) {
+    boolean isOpen() {
+      return cutOffBy.equals(CircuitBreakers.NOTHING);
+    }
+
+    /** The type that makes the call, or is it. */
+    String client() {
+      return call.declared().orElse(call.in().type()).name();
+    }
+
+    /**
+     * Protecting one path to a host shows awareness of the hazard, so the host counts as protected.
+     */
+    Awaited or(Awaited other) {
+      boolean better =
+          isOpen() == other.isOpen() ? CallChain.BY_LENGTH.compare(other.row, row) > 0 : isOpen();
+      return better ? other : this;
+    }
+  }
+
+  @Override
+  protected Stream<CodeFlowMatch> find(ParsedRepository units) {
+    Map<Method, CallChain> rows = new HashMap<>();
+    CircuitBreakers breakers = new CircuitBreakers(units);
+    Map<String, Map<String, Awaited>> clients = new LinkedHashMap<>();
+    for (TracedMethod method : TracedMethod.all(units).toList()) {
+      Optional<CodeFlowStep> start = HttpEndpoints.start(method);
+      for (TracedSideEffect event :
+          start.isPresent() ? awaited(method) : List.<TracedSideEffect>of()) {
+        RemoteCall call = RemoteCall.of(method, event);
+        String host = call.host().orElse("");
+        CallChain row = row(start.orElseThrow(), method, event, rows, 1);
+        Awaited found = new Awaited(call, host, breakers.on(method, event), row);
+        clients
+            .computeIfAbsent(
+                call.in().type().folder() + " " + found.client(), unused -> new LinkedHashMap<>())
+            .merge(host, found, Awaited::or);
+      }
+    }
+    return clients.values().stream().map(byHost -> flow(List.copyOf(byHost.values())));
+  }
+
+  /** The remote calls whose responses a method waits for. */
+  static List<TracedSideEffect> awaited(TracedMethod method) {
+    return method.normalEffects(effect -> effect.is(SideEffect.Kind.REMOTE_CALL)).stream()
+        .filter(TracedSideEffect::isInline)
+        .toList();
+  }
+
+  /** The longest call chain that starts with a call. */
+  private static CallChain row(
+      CodeFlowStep start,
+      TracedMethod from,
+      TracedSideEffect event,
+      Map<Method, CallChain> known,
+      int depth) {
+    RemoteCall call = RemoteCall.of(from, event);
+    CallChain rest =
+        HttpEndpoints.of(from.repository())
+            .answering(call)
+            .filter(next -> depth < DEPTH_MAX)
+            .map(next -> row(next, known, depth + 1))
+            .orElse(CallChain.NONE);
+    String host = call.host().orElse("");
+    return new CallChain(
+        Stream.concat(Stream.of(host), rest.hosts().stream()).toList(),
+        Stream.of(List.of(start), event.steps(), rest.steps()).flatMap(List::stream).toList());
+  }
+
+  private static CallChain row(TracedMethod answering, Map<Method, CallChain> known, int depth) {
+    // Reaching this method again means a cycle.
+    CallChain row = known.putIfAbsent(answering.method(), CallChain.NONE);
+    if (row == null) {
+      CodeFlowStep start =
+          new CodeFlowStep(answering.name() + " answers it", answering.method().at());
+      row =
+          awaited(answering).stream()
+              .map(event -> row(start, answering, event, known, depth))
+              .filter(next -> !next.hosts().get(0).isEmpty())
+              .max(CallChain.BY_LENGTH)
+              .orElse(CallChain.NONE);
+      known.put(answering.method(), row);
+    }
+    return row;
+  }
+
+  /** Reports each client once, with its unprotected calls if there are any. */
+  private static CodeFlowMatch flow(List<Awaited> calls) {
+    List<Awaited> open = calls.stream().filter(Awaited::isOpen).toList();
+    List<Awaited> told = open.isEmpty() ? calls : open;
+    List<Awaited> named = told.stream().filter(call -> !call.host().isEmpty()).toList();
+    Awaited first =
+        named.stream()
+            .max(Comparator.comparing(Awaited::row, CallChain.BY_LENGTH))
+            .orElse(told.get(0));
+    SourceLocation at = first.call().act().call().at();
+    CodeFlowMatch flow =
+        new CodeFlowMatch(
+                calls.get(0).call().in().type(), first.client(), CodeFlowKind.AWAITED_CALL)
+            .steps(first.row().steps());
+    if (!named.isEmpty()) {
+      flow.fact(
+              Attributes.CALLED, String.join(", ", named.stream().map(Awaited::host).toList()), at)
+          .fact(Attributes.CALL_CHAIN, String.join(", ", first.row().hosts()), at);
+    }
+    boolean known =
+        told.stream().noneMatch(call -> call.cutOffBy().equals(CircuitBreakers.PERHAPS));
+    return known ? flow.fact(Attributes.CIRCUIT_BREAKER, first.cutOffBy(), at) : flow;
+  }
+}

@@ -1,0 +1,109 @@
+package godmode.flows.calls;
+
+import com.google.auto.service.AutoService;
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.JavaType.Method;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.flows.CallChainStep;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.Program.Declared;
+import godmode.flows.trace.TracedSideEffect;
+import godmode.formats.ParsedRepository;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds requests that make repeated synchronous calls to one other service. */
+@AutoService(Detector.class)
+public final class ChattyCallDetector extends JavaCodeDetector {
+  private static final Set<String> CACHING = LibraryNames.of("clients.yaml").all("caching");
+
+  public ChattyCallDetector() {
+    super("java-repeated-calls");
+  }
+
+  /** Calls that belong together, and how many they are. */
+  private record Repeated(
+      TracedMethod request, List<TracedSideEffect> calls, String times, SourceLocation at) {}
+
+  @Override
+  protected Stream<CodeFlowMatch> find(ParsedRepository units) {
+    Set<SourceLocation> told = new HashSet<>(); // several requests may reach one loop
+    return TracedMethod.all(units)
+        .filter(method -> HttpEndpoints.start(method).isPresent())
+        .flatMap(ChattyCallDetector::repeated)
+        .filter(found -> told.add(found.at()))
+        .map(ChattyCallDetector::flow);
+  }
+
+  private static Stream<Repeated> repeated(TracedMethod request) {
+    List<TracedSideEffect> calls =
+        BlockingCallTimeoutDetector.awaited(request).stream()
+            .filter(event -> !isCached(request, event))
+            .toList();
+    for (TracedSideEffect event : calls) {
+      List<CallChainStep> way = request.callChain(event);
+      for (int i = 0; i < way.size(); i++) {
+        Optional<PerElementCallLoop> loop =
+            PerElementCallLoop.around(way.get(i).in(), way.get(i).code());
+        if (loop.isPresent() && way.stream().skip(i + 1L).noneMatch(ChattyCallDetector::isChosen)) {
+          String times = "once per element of " + loop.get().words();
+          return Stream.of(new Repeated(request, List.of(event), times, loop.get().loop().at()));
+        }
+      }
+    }
+    // One host may front several services, but a client talks to one of them.
+    Map<List<?>, List<TracedSideEffect>> byClient = new LinkedHashMap<>();
+    for (TracedSideEffect event : calls) {
+      host(request, event)
+          .filter(host -> request.callChain(event).stream().noneMatch(ChattyCallDetector::isChosen))
+          .map(host -> List.of(event.last().type(), event.callSite().on(), host))
+          .ifPresent(key -> byClient.computeIfAbsent(key, unused -> new ArrayList<>()).add(event));
+    }
+    return byClient.values().stream()
+        .filter(all -> all.size() > 1)
+        .map(
+            all ->
+                new Repeated(
+                    request, all, all.size() + " times", all.get(0).callSite().call().at()));
+  }
+
+  /** Whether responses are cached, or several calls are collapsed into one. */
+  private static boolean isCached(TracedMethod request, TracedSideEffect event) {
+    Stream<Method> asked =
+        RemoteCall.of(request, event).declared().stream()
+            .flatMap(client -> client.methods(event.callSite().call().text()).stream());
+    return Stream.concat(event.path().stream().map(Declared::member), asked)
+        .anyMatch(method -> method.has(CACHING));
+  }
+
+  /** Whether a method makes the call conditionally. */
+  private static boolean isChosen(CallChainStep call) {
+    return call.in().body().ancestors(call.code()).stream()
+        .anyMatch(outer -> outer.is(Kind.IF, Kind.CONDITIONAL) && !outer.part(0).has(call.code()));
+  }
+
+  private static Optional<String> host(TracedMethod request, TracedSideEffect event) {
+    return RemoteCall.of(request, event).host();
+  }
+
+  private static CodeFlowMatch flow(Repeated found) {
+    CodeFlowMatch flow = found.request().flow(CodeFlowKind.REPEATED_CALL);
+    flow.steps(HttpEndpoints.start(found.request()).stream().toList());
+    found.calls().forEach(event -> flow.steps(event.steps()));
+    host(found.request(), found.calls().get(0))
+        .ifPresent(host -> flow.fact(Attributes.CALLED, host, found.at()));
+    return flow.fact(Attributes.CALLS_MADE, found.times(), found.at());
+  }
+}

@@ -1,0 +1,188 @@
+package godmode.flows.calls;
+
+import godmode.code.libraries.NamePattern;
+import godmode.code.program.JavaType;
+import godmode.code.program.JavaType.Method;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.code.values.VariableDefinitions;
+import godmode.flows.ConfiguredValues;
+import godmode.flows.ModuleSettings;
+import godmode.flows.SwallowedExceptions;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.Program;
+import godmode.formats.ParsedRepository;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the timeout of a client: one set on the client or on the objects it is built from, else its
+ * library's default. The timeout is unknown if unanalyzed code takes part.
+ */
+final class ClientTimeoutResolver {
+  private static final NamePattern ANSWER =
+      NamePattern.of("(?is).*(read|receive|socket|response|smtps?|\\bso|setSo)[._]?timeout.*");
+  private static final NamePattern CALL =
+      NamePattern.of("(?i)(?!get|.*(connect|alive|idle|acquire|handshake)).*timeout.*");
+
+  private static final Pattern CLOSING = Pattern.compile("close.*|shutdown.*|disconnect|add|put");
+  private static final int DEPTH_MAX = 4;
+
+  private final ConstructedClient client;
+  private final ClientLibrary library;
+  private final TracedMethod in;
+
+  /** The method that creates the client, and its helpers in the same class. */
+  private final List<AstNode> making;
+
+  /** The code of the classes that use it, if a timeout can be set per request there. */
+  private final List<AstNode> users;
+
+  private ClientTimeoutResolver(ConstructedClient client) {
+    this.client = client;
+    this.library = client.library();
+    this.in = client.in();
+    Stream<AstNode> helping = in.all(AstNode::isOwnCall).stream().flatMap(this::bodies);
+    this.making = Stream.concat(Stream.of(in.body()), helping).distinct().toList();
+    this.users =
+        library.is("per-request")
+            ? Stream.concat(Stream.of(in.type()), new ClientUsageFinder(client).types().stream())
+                .distinct()
+                .flatMap(type -> type.bodies().stream())
+                .toList()
+            : List.of();
+  }
+
+  static Optional<Timeout> of(ConstructedClient client) {
+    return new ClientTimeoutResolver(client).find().map(found -> found.at(client));
+  }
+
+  private Optional<Timeout> find() {
+    if (making.stream().anyMatch(body -> body.any(ClientTimeoutResolver::isLimit))
+        || users.stream().anyMatch(body -> body.any(ClientTimeoutResolver::limitsRequest))) {
+      return Optional.of(Timeout.set(time()));
+    }
+    if (isSetForAll(in.repository(), in.type(), library)) {
+      return Optional.of(Timeout.SET);
+    }
+    boolean unknown =
+        in.method().annotations().stream().anyMatch(use -> library.says("unknown", use.name()))
+            || related().anyMatch(piece -> piece.any(code -> library.says("unknown", code)))
+            || isCarried()
+            || isHandedOn(client.holder())
+            || (client.code().calls("build") && InjectedClientBuilders.mayHaveLimit(client));
+    return unknown ? Optional.empty() : DefaultTimeouts.of(client);
+  }
+
+  private static boolean isLimit(AstNode code) {
+    return limitsRequest(code) || (code.is(Kind.CALL) && CALL.matches(code.text()));
+  }
+
+  private static boolean limitsRequest(AstNode code) {
+    return code.calls("timeout") || ANSWER.matches(code.is(Kind.NEW) ? code.type() : code.text());
+  }
+
+  /** The operations on this client, excluding other clients that the same method creates. */
+  private Stream<AstNode> related() {
+    Set<String> names = new HashSet<>(in.values().derivedFrom(client.code()));
+    if (client.code().calls("build")) {
+      names.add(client.code().root(Kind.CALL).name());
+      names.add(ConstructedClient.builder(in, client.code()).name());
+    }
+    Predicate<AstNode> uses =
+        code -> code.has(client.code()) || code.parts().stream().anyMatch(p -> isOneOf(p, names));
+    List<AstNode> own = in.all(code -> code.is(Kind.CALL, Kind.NEW) && uses.test(code));
+    return Stream.of(own, making.subList(1, making.size()), users).flatMap(List::stream);
+  }
+
+  private static boolean isOneOf(AstNode chain, Set<String> variables) {
+    return chain.variable(Kind.CALL).filter(variables::contains).isPresent();
+  }
+
+  /** The duration of the single timeout that is set where the client is created. */
+  private Optional<ConfiguredValues.Time> time() {
+    List<AstNode> limits =
+        making.stream()
+            .flatMap(body -> body.all(code -> code.is(Kind.CALL) && isLimit(code)).stream())
+            .filter(call -> !call.arguments().isEmpty() && !call.text().contains("rite"))
+            .toList();
+    if (limits.size() != 1) {
+      return Optional.empty();
+    }
+    ConfiguredValues values = ConfiguredValues.of(in.repository());
+    List<AstNode> given = limits.get(0).arguments();
+    return given.size() == 1
+        ? values.time(in.type(), given.get(0))
+        : values.time(in.type(), given.get(0), given.get(1));
+  }
+
+  /** Whether the module of a type limits all clients of a library, in code or by a setting. */
+  static boolean isSetForAll(ParsedRepository units, JavaType type, ClientLibrary library) {
+    return (library.has("module")
+            && Program.of(units).inModule(type.folder()).stream()
+                .anyMatch(other -> other.any(code -> library.says("module", code.text()))))
+        || (library.has("settings")
+            && ModuleSettings.of(units).has(type.folder(), key -> library.says("settings", key)));
+  }
+
+  /** Whether it receives something that may carry a timeout, such as a factory or configuration. */
+  private boolean isCarried() {
+    Stream<AstNode> later =
+        in.type().bodies().stream()
+            .flatMap(body -> body.all(code -> code.text().startsWith("set")).stream());
+    return Stream.concat(Stream.of(client.code()), later)
+        .filter(code -> library.says("carriers", code.is(Kind.NEW) ? "new" : code.text()))
+        .flatMap(code -> code.argument(0).stream())
+        .anyMatch(given -> !isPlain(given, DEPTH_MAX));
+  }
+
+  /** Whether a value is created in code whose settings have all been analyzed. */
+  private boolean isPlain(AstNode value, int depth) {
+    if (value.is(Kind.NEW)) {
+      return library.says("plain", value)
+          && value.parts().stream().allMatch(part -> isPlain(part, depth));
+    }
+    if (value.is(Kind.CALL) && !value.isOwnCall()) {
+      return library.says("plain", value) || library.says("plain", value.root(Kind.CALL));
+    }
+    List<AstNode> origins = origins(value);
+    return depth > 0
+        && !origins.isEmpty()
+        && !isHandedOn(value.name())
+        && origins.stream().allMatch(origin -> isPlain(origin, depth - 1));
+  }
+
+  /** What a method of the class returns, or what a variable is given in the code that was read. */
+  private List<AstNode> origins(AstNode value) {
+    if (value.isOwnCall()) {
+      return bodies(value).flatMap(body -> VariableDefinitions.returned(body).stream()).toList();
+    }
+    return making.stream()
+        .filter(body -> body.has(value) && in.parameter(value.name()) < 0)
+        .flatMap(body -> new VariableDefinitions(body).of(value.name()).stream())
+        .toList();
+  }
+
+  /** Whether a variable is passed to another class, as in {@code limits.apply(client);}. */
+  private boolean isHandedOn(String variable) {
+    return !variable.isEmpty()
+        && making.stream()
+            .flatMap(body -> body.all(Kind.BLOCK).stream())
+            .flatMap(block -> block.parts(Kind.CALL).stream())
+            .filter(call -> bodies(call).findAny().isEmpty() && !call.calls(CLOSING))
+            .filter(call -> !call.text().startsWith("set") && !SwallowedExceptions.logs(call))
+            .flatMap(call -> call.arguments().stream())
+            .anyMatch(given -> given.name().equals(variable));
+  }
+
+  private Stream<AstNode> bodies(AstNode call) {
+    return call.isOwnCall()
+        ? in.type().methods(call.text(), call.arguments().size()).stream().map(Method::body)
+        : Stream.empty();
+  }
+}

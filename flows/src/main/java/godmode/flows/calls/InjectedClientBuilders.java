@@ -1,0 +1,49 @@
+package godmode.flows.calls;
+
+import godmode.code.program.JavaType;
+import godmode.code.program.JavaType.Method;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.flows.FrameworkAnnotations;
+import godmode.flows.ModuleSettings;
+import godmode.flows.TracedMethod;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes client builders that a framework or caller injects. */
+final class InjectedClientBuilders {
+  /** The customizers that Spring Boot applies before it injects a builder. */
+  private static final Pattern CUSTOMIZER =
+      Pattern.compile(
+          "(Rest(Template|Client)|WebClient|ClientHttp\\w+)Customizer.*|HttpClientSettings"
+              + "|ClientHttp(RequestFactory|Connector).*");
+
+  private static final Set<String> INJECTING = Set.of("Bean", "Autowired", "Inject");
+
+  private InjectedClientBuilders() {}
+
+  /** Whether a caller or the module may set a timeout on a builder before it is injected. */
+  static boolean mayHaveLimit(ConstructedClient client) {
+    TracedMethod in = client.in();
+    AstNode builder = ConstructedClient.builder(in, client.code());
+    boolean byCaller = in.parameter(builder.name()) >= 0 && !in.method().name().equals("new");
+    boolean injected =
+        byCaller
+            ? in.method().has(INJECTING)
+            : builder.is(Kind.NEW) || FrameworkAnnotations.isBean(in.program(), in.type());
+    String own = client.library().name() + "\\.?Builder";
+    String folder = in.type().folder();
+    return !injected
+        || ModuleSettings.of(in.repository())
+            .has(folder, key -> key.startsWith("spring.http") && key.endsWith("readtimeout"))
+        || in.program().inModule(folder).stream()
+            .flatMap(InjectedClientBuilders::beans)
+            .anyMatch(bean -> CUSTOMIZER.matcher(bean).matches() || bean.matches(own));
+  }
+
+  private static Stream<String> beans(JavaType type) {
+    Stream<Method> makers = type.methods().stream().filter(method -> method.has("Bean"));
+    return Stream.concat(makers.map(Method::result), type.supertypes().stream());
+  }
+}

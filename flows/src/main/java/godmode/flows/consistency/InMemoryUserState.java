@@ -1,0 +1,200 @@
+package godmode.flows.consistency;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.AnnotationUse;
+import godmode.code.program.JavaType;
+import godmode.code.program.JavaType.Method;
+import godmode.code.program.JavaType.Variable;
+import godmode.code.program.StringValue;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.code.syntax.Declaration;
+import godmode.code.values.ArithmeticExpressions;
+import godmode.code.values.VariableDefinitions;
+import godmode.flows.FrameworkAnnotations;
+import godmode.flows.ScheduledTasks;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.CallSite;
+import godmode.flows.trace.Program;
+import godmode.flows.trace.TypeReference;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A collection field that holds user data, as opposed to the process's own working state.
+ *
+ * @param owner the type that declares the field
+ */
+record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Variable field) {
+  static final LibraryNames NAMES = LibraryNames.of("memory.yaml");
+
+  /** Where the words of a name begin. */
+  private static final Pattern WORDS =
+      Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|[_ ]");
+
+  /** The state that a call modifies, unless the code shows that it is not user state. */
+  static Optional<InMemoryUserState> changedBy(TracedMethod method, AstNode call) {
+    if (!call.calls(NAMES.all("putting"))
+        || !call.receiver().is(Kind.NAME, Kind.FIELD)
+        || call.arguments().stream().allMatch(given -> given.is(Kind.TEXT, Kind.LITERAL))) {
+      return Optional.empty();
+    }
+    return method
+        .program()
+        .field(method.type(), call.receiver().text())
+        .map(field -> new InMemoryUserState(method, call, field.type(), field.member()))
+        .filter(state -> state.isCollection() && !state.isOwnWork() && !state.isLookedUp())
+        .filter(InMemoryUserState::isLasting);
+  }
+
+  private boolean isCollection() {
+    return value().filter(made -> !NAMES.matches("fixed", made.text())).isPresent()
+        && (NAMES.matches("maps", field.type())
+            || (NAMES.matches("caches", field.type()) && isGiven())
+            || (NAMES.matches("lists", field.type())
+                && (field.isStatic() || FrameworkAnnotations.isBean(method.program(), owner))));
+  }
+
+  /** The field's initial value, also if a constructor assigns it. */
+  private Optional<AstNode> value() {
+    Stream<AstNode> made =
+        owner.methods("new").stream()
+            .flatMap(
+                constructor ->
+                    new VariableDefinitions(constructor.body()).of(field.name()).stream());
+    return field.value().is(Kind.NONE)
+        ? made.filter(value -> value.is(Kind.NEW) || value.calls("build")).findFirst()
+        : Optional.of(field.value());
+  }
+
+  private boolean isGiven() {
+    return NAMES.matches("given", field.name()) || NAMES.matches("given", field.type());
+  }
+
+  /** Orders are user state even when pending; other such words indicate the process's own work. */
+  private boolean isOwnWork() {
+    boolean business = LibraryNames.of("stores.yaml").hasWord("business", field.name());
+    String name = business ? field.name().replaceAll("(?i)pending|context", "") : field.name();
+    String made = value().map(AstNode::text).orElse("");
+    String names = String.join(" ", name, method.type().name(), owner.name(), made);
+    Stream<String> words = WORDS.splitAsStream(names).map(word -> word.toLowerCase(Locale.ROOT));
+    Optional<JavaType> held =
+        new TypeReference(field.type(), owner).element().flatMap(method.program()::resolve);
+    return NAMES.matches("working", field.type())
+        || (!isGiven() && words.anyMatch(word -> NAMES.matches("transient", word)))
+        || held.map(JavaType::fields).orElse(List.of()).stream()
+            .anyMatch(part -> NAMES.matches("awaited", part.type()));
+  }
+
+  /** Whether it caches external data, or holds the response to a request in flight. */
+  private boolean isLookedUp() {
+    return put.arguments().size() == 2
+        && (put.part(1).text().matches("(?i)(get)?(request|correlation)Id")
+            || method.dependsOnValue(
+                put.last(),
+                code ->
+                    code.is(Kind.CALL, Kind.REFERENCE) && NAMES.matches("lookups", code.text())));
+  }
+
+  /** Whether the field outlives a request, and its type is the one that runs in production. */
+  private boolean isLasting() {
+    Program program = method.program();
+    boolean variant =
+        owner.name().matches("(In)?Mem(ory)?[A-Z].*|.*InMemory.*")
+            && owner.supertypes().stream()
+                .anyMatch(above -> program.naming(new TypeReference(above, owner)).size() > 1);
+    List<JavaType> kinds =
+        Stream.concat(Stream.of(owner, method.type()), program.subtypes(owner).stream()).toList();
+    return !variant
+        && kinds.stream()
+            .flatMap(kind -> kind.annotations().stream())
+            .noneMatch(InMemoryUserState::isPassing)
+        && !owner.name().matches("(Mock|Fake|Dummy|Stub)[A-Z].*")
+        && (field.isStatic() || kinds.stream().anyMatch(kind -> isHeld(program, kind)));
+  }
+
+  private static boolean isPassing(AnnotationUse use) {
+    List<String> values = use.all().stream().map(StringValue::text).toList();
+    return NAMES.matches("passing", use.name())
+        || (use.name().equals("Scope") && !values.contains("singleton"))
+        || (NAMES.has("choosing", use.name())
+            && values.stream().anyMatch(value -> NAMES.matches("elsewhere", value)));
+  }
+
+  /** Whether a container keeps objects of a type, or a field does. */
+  private static boolean isHeld(Program program, JavaType type) {
+    List<String> names =
+        Stream.concat(
+                Stream.of(type.name()),
+                program.supertypeRefs(type).stream().map(TypeReference::simple))
+            .toList();
+    return type.kind() == Declaration.Kind.ENUM
+        || FrameworkAnnotations.isBean(program, type)
+        || program.types().stream()
+            .flatMap(holder -> holder.fields().stream())
+            .anyMatch(held -> Stream.of(held.type().split("\\W+", -1)).anyMatch(names::contains));
+  }
+
+  /** Whether anything reads it, other than a scheduled job that flushes it. */
+  boolean isRead() {
+    return owner.has(Set.of("Data", "Getter", "Value"))
+        || Stream.of(owner, method.type())
+            .flatMap(one -> one.methods().stream())
+            .anyMatch(this::reads);
+  }
+
+  private boolean reads(Method other) {
+    List<AstNode> uses = other.body().all(code -> code.name().equals(field.name()));
+    boolean drains =
+        ScheduledTasks.schedule(other).isPresent() && !calls(other, "taking").isEmpty();
+    return uses.size() > calls(other, "putting").size() && !drains && !other.name().equals("new");
+  }
+
+  /**
+   * Whether a later request depends on it: it holds an identity or something sent to a user,
+   * accumulates amounts, waits for a due time, or is consumed by another method.
+   */
+  boolean isAwaited() {
+    Stream<CallSite> elsewhere =
+        TracedMethod.in(method.repository(), owner)
+            .filter(other -> !other.method().equals(method.method()))
+            .flatMap(other -> other.callSites().stream())
+            .filter(act -> act.call().calls("remove") && !act.statement().equals(act.call()));
+    return isGiven()
+        || NAMES.matches("tokens", field.name())
+        || isSum()
+        || isDue()
+        || elsewhere.anyMatch(act -> act.call().receiver().name().equals(field.name()));
+  }
+
+  /**
+   * Recognizes {@code stock.put(item, stock.get(item) + n)}. An increment by one only counts
+   * events.
+   */
+  private boolean isSum() {
+    List<AstNode> reads = calls(method.method(), "getting");
+    return method.dependsOnValue(
+        put.last(),
+        sum ->
+            sum.is(Kind.BINARY)
+                && ArithmeticExpressions.isArithmetic(sum)
+                && sum.parts().stream().noneMatch(part -> part.is(Kind.LITERAL, Kind.TEXT))
+                && method.dependsOnValue(sum, reads::contains));
+  }
+
+  /** Only this process knows of such a task, unless startup code restores it. */
+  private boolean isDue() {
+    return field.type().startsWith("DelayQueue")
+        && method.callers().stream()
+            .noneMatch(caller -> FrameworkAnnotations.isStartup(caller.type(), caller.method()));
+  }
+
+  private List<AstNode> calls(Method in, String meaning) {
+    return in.body()
+        .all(code -> code.calls(NAMES.all(meaning)) && code.receiver().text().equals(field.name()));
+  }
+}

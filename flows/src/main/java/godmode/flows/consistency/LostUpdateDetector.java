@@ -1,0 +1,97 @@
+package godmode.flows.consistency;
+
+import com.google.auto.service.AutoService;
+import godmode.code.program.JavaType;
+import godmode.code.syntax.AstNode;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.OptimisticLocking;
+import godmode.flows.ReadModifyWrite;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.Program;
+import godmode.flows.trace.SideEffect;
+import godmode.formats.ParsedRepository;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds read-modify-write sequences and compare-and-set updates. */
+@AutoService(Detector.class)
+public final class LostUpdateDetector extends JavaCodeDetector {
+  public LostUpdateDetector() {
+    super("java-updates");
+  }
+
+  @Override
+  public boolean isLong() {
+    return true;
+  }
+
+  /** A version that the framework compares. Without the annotation it may count runs. */
+  @Override
+  protected Stream<CodeFlowMatch> find(ParsedRepository units, JavaType type) {
+    return type.field("version").stream()
+        .filter(field -> field.has("Version") && type.has(Set.of("Entity", "Document")))
+        .map(
+            field ->
+                new CodeFlowMatch(type, type.name(), CodeFlowKind.VERSION_FIELD)
+                    .step("{} has a version", field.at())
+                    .fact(Attributes.VALUE, "version")
+                    .fact(Attributes.CONFLICT_CHECK, "the framework"));
+  }
+
+  @Override
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    if (!method.has(SideEffect.Kind.DATABASE)) {
+      return Stream.concat(
+          KeyValueReadModifyWrite.in(method).stream(), ConditionalWrite.in(method).stream());
+    }
+    List<ReadModifyWrite> numbers = ReadModifyWrite.in(method);
+    Optional<CodeFlowMatch> rewritten =
+        computed(method, numbers)
+            .or(() -> new CheckThenWrite(method).first())
+            .or(() -> KeyValueReadModifyWrite.in(method));
+    return Stream.concat(
+        numbers.stream().filter(number -> isInert(method, number)).map(one -> inert(method, one)),
+        Stream.concat(rewritten.stream(), ConditionalWrite.in(method).stream()));
+  }
+
+  /** The first unprotected number, or else the first protected one. */
+  private static Optional<CodeFlowMatch> computed(
+      TracedMethod method, List<ReadModifyWrite> numbers) {
+    return numbers.stream()
+        .filter(number -> !number.isVersion())
+        .map(number -> ReadModifyWriteSite.of(method, number))
+        .min(Comparator.comparing(rewrite -> rewrite.noticedBy().isPresent()))
+        .map(rewrite -> rewrite.flow("computes", "writes it back"));
+  }
+
+  /**
+   * Whether a version is incremented and written by a library method, which compares only annotated
+   * fields. A custom statement may compare it.
+   */
+  private static boolean isInert(TracedMethod method, ReadModifyWrite number) {
+    Program program = method.program();
+    AstNode write = number.written();
+    Optional<JavaType> entity = program.resolve(number.entity());
+    Optional<JavaType> store = method.callSite(write).flatMap(method::receiver);
+    return number.isVersion()
+        && entity.filter(own -> !OptimisticLocking.isVersioned(program, own)).isPresent()
+        && store
+            .filter(own -> !program.declares(own, write.text(), write.arguments().size()))
+            .isPresent();
+  }
+
+  private static CodeFlowMatch inert(TracedMethod method, ReadModifyWrite version) {
+    return new CodeFlowMatch(method.type(), version.entity().simple(), CodeFlowKind.VERSION_FIELD)
+        .step(method.name() + " increments the version", version.computed())
+        .fact(Attributes.VALUE, "version")
+        .step(method.name() + " writes it", version.written())
+        .fact(Attributes.CONFLICT_CHECK, "nothing");
+  }
+}

@@ -1,0 +1,118 @@
+package godmode.flows.consistency;
+
+import com.google.auto.service.AutoService;
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.AnnotationUse;
+import godmode.code.program.HttpMappings;
+import godmode.code.program.JavaType;
+import godmode.code.program.JavaType.Variable;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.AstNodeContext;
+import godmode.flows.trace.CallSite;
+import godmode.flows.trace.SideEffect;
+import godmode.formats.ParsedRepository;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds user-modified state that lives in a single process. */
+@AutoService(Detector.class)
+public final class ProcessLocalStateDetector extends JavaCodeDetector {
+  private static final Set<String> KEEPERS = LibraryNames.of("stores.yaml").all("in-memory");
+  private static final LibraryNames NAMES = InMemoryUserState.NAMES;
+
+  /**
+   * The store that loses a Kafka connector's offsets, so that the next start resends everything.
+   */
+  private static final String OFFSETS = "MemoryOffsetBackingStore";
+
+  private static final int CALLS_MAX = 3;
+
+  public ProcessLocalStateDetector() {
+    super("java-state");
+  }
+
+  /** Finds in-memory stores of libraries, unless a condition can substitute another store. */
+  @Override
+  protected Stream<CodeFlowMatch> find(ParsedRepository units, JavaType type) {
+    return AstNodeContext.in(type, code -> !keeper(code).isEmpty()).stream()
+        .filter(
+            site ->
+                site.method().body().ancestors(site.code()).stream()
+                    .noneMatch(outer -> outer.is(Kind.IF, Kind.CONDITIONAL)))
+        .map(
+            site ->
+                CodeFlowMatch.at(site, CodeFlowKind.PROCESS_STATE, "{} keeps them in memory")
+                    .fact(Attributes.LOCAL_STATE_HOLDER, keeper(site.code())));
+  }
+
+  private static String keeper(AstNode code) {
+    if (code.is(Kind.TEXT, Kind.CLASS)) {
+      return code.text().endsWith(OFFSETS) || code.type().endsWith(OFFSETS) ? OFFSETS : "";
+    }
+    return code.is(Kind.NEW) && KEEPERS.contains(code.type()) ? code.type() : "";
+  }
+
+  @Override
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    List<AnnotationUse> uses = method.method().annotations();
+    // A request that only reads, or that also writes to a store, may just fill a cache.
+    boolean onlyHere =
+        uses.stream().anyMatch(HttpMappings::changes)
+            && !method.has(SideEffect.Kind.DATABASE)
+            && !method.has(SideEffect.Kind.REMOTE_CALL);
+    Stream<CodeFlowMatch> kept =
+        uses.stream().anyMatch(HttpMappings::isMapping)
+            ? follow(method, List.of(), onlyHere).stream()
+            : Stream.empty();
+    return Stream.concat(kept, InMemoryDeduplication.in(method).stream());
+  }
+
+  /** From a request to the first collection in which it leaves state. */
+  private static Optional<CodeFlowMatch> follow(
+      TracedMethod method, List<CodeFlowStep> steps, boolean onlyHere) {
+    if (steps.size() > CALLS_MAX || NAMES.matches("reloading", method.method().name())) {
+      return Optional.empty();
+    }
+    for (CallSite act : method.callSites()) {
+      AstNode call = act.call();
+      Optional<Variable> field =
+          InMemoryUserState.changedBy(method, call)
+              .filter(state -> onlyHere ? state.isRead() : state.isAwaited())
+              .map(InMemoryUserState::field);
+      if (field.isPresent()) {
+        String owner = method.type().name();
+        return Optional.of(
+            new CodeFlowMatch(
+                    method.type(), owner + "." + field.get().name(), CodeFlowKind.PROCESS_STATE)
+                .steps(steps)
+                .step(method.name() + " changes " + field.get().name(), call)
+                .step(owner + " keeps it in memory", field.get().at())
+                .fact(Attributes.LOCAL_STATE_HOLDER, field.get().type()));
+      }
+      // An object that the request creates dies with it, or is stored somewhere that is traced.
+      if (!act.targets().isEmpty()
+          && call.is(Kind.CALL)
+          && !method.values().resolved(call.receiver()).is(Kind.NEW)) {
+        List<CodeFlowStep> way = new ArrayList<>(steps);
+        way.add(new CodeFlowStep(method.name() + " calls " + call.text(), call.at()));
+        Optional<CodeFlowMatch> found =
+            method.targets(act).flatMap(next -> follow(next, way, onlyHere).stream()).findFirst();
+        if (found.isPresent()) {
+          return found;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,131 @@
+package godmode.flows.consistency;
+
+import godmode.code.program.JavaType;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
+import godmode.core.fact.Attributes;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.EntryPointFinder;
+import godmode.flows.MutualExclusion;
+import godmode.flows.OptimisticLocking;
+import godmode.flows.ReadModifyWrite;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.Program;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
+import godmode.flows.trace.TypeReference;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A value that a method reads and writes back, with any protection against concurrent writes.
+ *
+ * @param entity the owner of the value; empty for a value under a key
+ * @param value its name in reports
+ */
+record ReadModifyWriteSite(
+    TracedMethod method,
+    Optional<TypeReference> entity,
+    String value,
+    AstNode read,
+    AstNode written) {
+
+  static ReadModifyWriteSite of(TracedMethod method, ReadModifyWrite number) {
+    return of(method, number.entity(), number.property(), number.computed(), number.written());
+  }
+
+  static ReadModifyWriteSite of(
+      TracedMethod method, TypeReference entity, String property, AstNode read, AstNode written) {
+    return new ReadModifyWriteSite(
+        method, Optional.of(entity), entity.simple() + "." + property, read, written);
+  }
+
+  /** The flow, with the verbs of its two steps. */
+  CodeFlowMatch flow(String reads, String writes) {
+    return method
+        .flow(CodeFlowKind.READ_MODIFY_WRITE, "{} " + reads + " " + value, read)
+        .fact(Attributes.VALUE, value)
+        .step("{} " + writes, written)
+        .fact(Attributes.CONFLICT_CHECK, noticedBy().orElse("nothing"))
+        .steps(way());
+  }
+
+  /**
+   * The steps from the call that writes to the table of the entity, if other methods lead there.
+   */
+  private List<CodeFlowStep> way() {
+    return writes()
+        .filter(event -> entity.isPresent())
+        .filter(event -> event.effect().target().startsWith(entity.orElseThrow().simple()))
+        .map(event -> event.steps().subList(1, event.steps().size()))
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private Stream<TracedSideEffect> writes() {
+    return method.tracedEffects(
+        event -> event.effect().changesDatabase() && event.first().call().equals(written));
+  }
+
+  /** The mechanism that detects or prevents a concurrent write. */
+  Optional<String> noticedBy() {
+    Program program = method.program();
+    Optional<JavaType> own = entity.flatMap(program::resolve);
+    if (own.filter(row -> OptimisticLocking.isVersioned(program, row)).isPresent()) {
+      return Optional.of("a version");
+    }
+    if (writes().anyMatch(write -> OptimisticLocking.isVersioned(program, write.callSite()))) {
+      return Optional.of("the version of its parent");
+    }
+    if (program.annotation(method.type(), method.method(), "Transactional").stream()
+        .flatMap(use -> use.first("isolation").stream())
+        .anyMatch(level -> level.text().endsWith("SERIALIZABLE"))) {
+      return Optional.of("serializable isolation");
+    }
+    if (own.filter(row -> row.imports("org.springframework.data.mongodb.")).isPresent()
+        && method.inTransaction()) {
+      return Optional.of("a MongoDB transaction, which aborts on a write conflict");
+    }
+    Optional<AstNode> monitor = method.first(code -> code.is(Kind.SYNCHRONIZED));
+    return lock(method)
+        .or(this::lockOfCallers)
+        .or(this::statement)
+        .or(() -> monitor.map(unused -> "a lock within this process"))
+        .or(() -> Optional.of("a job that cannot overlap").filter(unused -> isOnlyWriter()));
+  }
+
+  /** A lost update needs a second writer: another run of this method, or another method. */
+  private boolean isOnlyWriter() {
+    String property = value.substring(value.lastIndexOf('.') + 1);
+    return EntryPointFinder.isExclusive(method)
+        && TracedMethod.all(method.repository())
+            .filter(
+                other -> !other.type().equals(method.type()) && other.has(SideEffect.Kind.DATABASE))
+            .flatMap(other -> other.propertyWrites().stream())
+            .noneMatch(set -> set.property().equals(property));
+  }
+
+  private static Optional<String> lock(TracedMethod method) {
+    return MutualExclusion.of(method).map(MutualExclusion.Guard::what);
+  }
+
+  private Optional<String> lockOfCallers() {
+    List<Optional<String>> locks =
+        method.callers().stream().map(ReadModifyWriteSite::lock).toList();
+    return locks.isEmpty() || locks.contains(Optional.empty()) ? Optional.empty() : locks.get(0);
+  }
+
+  private Optional<String> statement() {
+    if (method.tracedEffects().stream()
+        .flatMap(event -> method.statement(event.callSite()).stream())
+        .anyMatch(MutualExclusion::locksRows)) {
+      return Optional.of("a lock on the row");
+    }
+    return writes().anyMatch(write -> ConditionalWrite.isOne(method, write.callSite()))
+        ? Optional.of("a condition of the statement")
+        : Optional.empty();
+  }
+}

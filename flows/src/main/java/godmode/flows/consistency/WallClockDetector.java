@@ -1,0 +1,133 @@
+package godmode.flows.consistency;
+
+import com.google.auto.service.AutoService;
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.JavaType.Variable;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.PropertyAccess;
+import godmode.flows.SqlUpdate;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.CallSite;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TypeReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds wall-clock readings that order writes or serve as identifiers. */
+@AutoService(Detector.class)
+public final class WallClockDetector extends JavaCodeDetector {
+  static final LibraryNames NAMES = LibraryNames.of("clocks.yaml");
+  private static final String CLOCK = "the wall clock";
+  private static final String NEWER = "which of two writes is newer";
+  private static final String EXPIRED = "whether the lock of another process has expired";
+
+  public WallClockDetector() {
+    super("java-clocks");
+  }
+
+  /** Whether a node reads the wall clock. */
+  static boolean isClock(AstNode code) {
+    return code.calls("currentTimeMillis")
+        || code.calls("now", 0)
+        || (code.is(Kind.NEW) && code.type().equals("Date") && code.parts().isEmpty());
+  }
+
+  /** Whether a node compares two numbers or times. */
+  private static boolean compares(AstNode code) {
+    return code.is(Kind.BINARY, Kind.CALL)
+        && code.parts().size() == 2
+        && Set.of("<", "<=", ">", ">=", "isAfter", "isBefore", "after", "before")
+            .contains(code.text());
+  }
+
+  @Override
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    List<CodeFlowMatch> found = new ArrayList<>();
+    race(method).ifPresent(at -> found.add(flow(method, at, "the writer's wall clock", NEWER)));
+    // Code that is run manually does not race with other processes.
+    if (!method.any(WallClockDetector::isClock) || method.method().name().equals("main")) {
+      return found.stream();
+    }
+    for (AstNode local : method.body().all(Kind.LOCAL)) {
+      if (NAMES.matches("ids", local.assigned()) && TimestampId.is(local.last())) {
+        found.add(flow(method, local, CLOCK, "which " + local.text() + " it gets"));
+      }
+    }
+    for (PropertyAccess set : method.propertyWrites()) {
+      boolean named =
+          set.at().is(Kind.CALL)
+              && (NAMES.matches("ids", set.property()) || NAMES.has("orders", set.property()));
+      if (named
+          && TimestampId.is(set.value())
+          && !NAMES.matches(
+              "answers", method.typeOf(set.object()).map(TypeReference::text).orElse(""))) {
+        found.add(flow(method, set.at(), CLOCK, "which " + set.property() + " it gets"));
+      }
+    }
+    TimestampId.in(method)
+        .ifPresent(at -> found.add(flow(method, at, CLOCK, "which ID an item gets")));
+    method
+        .callSites(act -> endsLease(method, act))
+        .limit(1)
+        .forEach(act -> found.add(flow(method, act.call(), CLOCK, EXPIRED)));
+    return found.stream();
+  }
+
+  /**
+   * Whether a statement compares a lock's expiry with this process's time. {@code now()} is the
+   * database's time.
+   */
+  private static boolean endsLease(TracedMethod method, CallSite act) {
+    String statement = act.has(SideEffect::changesDatabase) ? method.statement(act).orElse("") : "";
+    return SqlUpdate.of(statement)
+            .filter(update -> NAMES.matches("ended", update.where()))
+            .isPresent()
+        && NAMES.matches("locks", statement + method.name())
+        && method.dependsOnValue(act.call(), WallClockDetector::isClock);
+  }
+
+  /** Finds a comparison of a writer's timestamp with a stored one that may reject the write. */
+  private static Optional<AstNode> race(TracedMethod method) {
+    List<String> sent =
+        method.method().parameters().stream()
+            .map(Variable::name)
+            .filter(name -> NAMES.matches("stamps", name))
+            .toList();
+    if (sent.isEmpty() || NAMES.matches("logical", method.type().name())) {
+      return Optional.empty();
+    }
+    List<AstNode> exits = method.all(code -> code.is(Kind.RETURN, Kind.THROW));
+    return method.first(
+        code ->
+            compares(code)
+                && code.parts().stream().anyMatch(side -> sent.contains(side.name()))
+                && code.parts().stream().anyMatch(WallClockDetector::isStored)
+                && exits.stream().anyMatch(exit -> method.isDecidedBy(exit, code::equals)));
+  }
+
+  /**
+   * Whether it is a timestamp in another object. {@code file.lastModified()} is local to this
+   * machine.
+   */
+  private static boolean isStored(AstNode side) {
+    return side.is(Kind.CALL, Kind.FIELD)
+        && NAMES.matches("stamps", side.text())
+        && !side.calls("lastModified");
+  }
+
+  private static CodeFlowMatch flow(TracedMethod method, AstNode at, String clock, String decides) {
+    return method
+        .flow(CodeFlowKind.CLOCK_READING, "{} reads a clock to decide " + decides, at)
+        .fact(Attributes.CLOCK, clock)
+        .fact(Attributes.DECIDES, decides);
+  }
+}

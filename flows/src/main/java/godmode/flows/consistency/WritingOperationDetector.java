@@ -1,0 +1,92 @@
+package godmode.flows.consistency;
+
+import com.google.auto.service.AutoService;
+import godmode.code.program.AnnotationUse;
+import godmode.code.program.HttpMappings;
+import godmode.code.program.JavaType.Method;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.evidence.CodeFlowStep;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.MessageListeners;
+import godmode.flows.ScheduledTasks;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.Program;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TracedSideEffect;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the external writes of requests, messages and scheduled jobs. */
+@AutoService(Detector.class)
+public final class WritingOperationDetector extends JavaCodeDetector {
+  private static final int EFFECTS_SHOWN = 2;
+
+  public WritingOperationDetector() {
+    super("java-operations");
+  }
+
+  @Override
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    for (Program.Declared<Method> declared :
+        method.program().declarations(method.type(), method.method())) {
+      for (AnnotationUse use : declared.member().annotations()) {
+        if (MessageListeners.isListener(use)) {
+          return operation(
+              method, MessageListeners.message(method, use), MessageListeners.arrival(method, use));
+        }
+        Optional<String> trigger =
+            ScheduledTasks.schedule(declared.member()).filter(use::equals).isPresent()
+                ? Optional.of("a clock")
+                : request(declared, use);
+        if (trigger.isPresent()) {
+          CodeFlowStep start =
+              new CodeFlowStep(trigger.get() + " starts " + method.name(), use.at());
+          return operation(method, trigger.get(), List.of(start));
+        }
+      }
+    }
+    return Stream.empty();
+  }
+
+  private static Stream<CodeFlowMatch> operation(
+      TracedMethod method, String trigger, List<CodeFlowStep> start) {
+    List<TracedSideEffect> changes =
+        method.normalEffects(
+            effect ->
+                effect.changesDatabase()
+                    || effect.changesRemote()
+                    || effect.is(SideEffect.Kind.PUBLISH));
+    List<String> words =
+        changes.stream()
+            .map(event -> event.effect().description())
+            .distinct()
+            .limit(EFFECTS_SHOWN)
+            .toList();
+    CodeFlowMatch flow = method.flow(CodeFlowKind.OPERATION).steps(start);
+    flow.fact(Attributes.TRIGGER, trigger, start.get(0).at());
+    return changes.stream()
+        .limit(1)
+        .map(
+            first ->
+                flow.steps(first.steps()).fact(Attributes.EFFECT, String.join(" and ", words)));
+  }
+
+  /** {@code POST /orders/{id}}, for a request that may change something. */
+  private static Optional<String> request(Program.Declared<Method> declared, AnnotationUse use) {
+    String mapped =
+        HttpMappings.path(declared.type(), declared.member(), use)
+            .replaceAll("^\\{}(?=/)|(?<=/)\\{}$", "");
+    String path =
+        mapped.equals("/")
+            ? ""
+            : (" /" + mapped).replaceAll("/{2,}", "/").replaceAll("(?<=[^ ])/$", "");
+    return HttpMappings.methods(use).stream()
+        .filter(HttpMappings::isUnsafeMethod)
+        .findFirst()
+        .map(verb -> verb + path);
+  }
+}

@@ -1,0 +1,60 @@
+package godmode.flows.coordination;
+
+import com.google.auto.service.AutoService;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.CallSite;
+import godmode.flows.trace.TracedSideEffect;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds locks that are acquired and released inside a transaction or around one. */
+@AutoService(Detector.class)
+public final class LockAndTransactionOrderDetector extends JavaCodeDetector {
+
+  public LockAndTransactionOrderDetector() {
+    super("java-lock-scopes");
+  }
+
+  @Override
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    Stream<DistributedLock> locks =
+        method.tracedEffects().isEmpty() ? Stream.empty() : DistributedLock.in(method);
+    return locks
+        .filter(lock -> !lock.name().equals(DistributedLock.KEY))
+        .flatMap(this::scope)
+        .limit(1);
+  }
+
+  /** The first write under a lock, if a transaction is involved. */
+  private Stream<CodeFlowMatch> scope(DistributedLock lock) {
+    TracedMethod method = lock.in();
+    Optional<CallSite> released = lock.released();
+    Optional<TracedSideEffect> write =
+        method
+            .tracedEffects(event -> event.effect().changesDatabase() && event.isInline())
+            .filter(event -> method.isBefore(lock.taken(), event.first()))
+            .findFirst();
+    if (released.isEmpty() || write.isEmpty()) {
+      return Stream.empty();
+    }
+    CodeFlowMatch flow = method.flow(CodeFlowKind.LOCK_IN_TRANSACTION);
+    boolean open = !method.method().isPrivate() && method.inTransaction();
+    if (open) {
+      flow.step("{} begins a transaction", method.method().at());
+    } else if (!write.get().first().is(CallSite.Context.TEMPLATE)
+        && method.path(write.get()).stream().skip(1).noneMatch(TracedMethod::inTransaction)) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        flow.step("{} acquires the lock", lock.taken().call())
+            .fact(Attributes.LOCK, lock.name())
+            .steps(write.get().steps())
+            .step("{} releases the lock", released.get().call())
+            .fact(Attributes.LOCK_RELEASE, open ? "before commit" : "after commit"));
+  }
+}

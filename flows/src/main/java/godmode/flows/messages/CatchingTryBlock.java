@@ -1,0 +1,50 @@
+package godmode.flows.messages;
+
+import godmode.code.program.JavaType.Method;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.flows.CallBranches;
+import godmode.flows.SwallowedExceptions;
+import godmode.flows.trace.TracedSideEffect;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The nearest try block on the path to an effect that does not rethrow.
+ *
+ * @param depth the number of calls from the start of the path to the block
+ * @param quiet whether its method returns nothing that reveals the failure
+ */
+record CatchingTryBlock(TracedSideEffect effect, AstNode attempt, int depth, boolean quiet) {
+  static Optional<CatchingTryBlock> of(TracedSideEffect effect) {
+    for (int i = effect.path().size() - 1; i >= 0; i--) {
+      Method method = effect.path().get(i).member();
+      for (AstNode attempt : method.body().enclosingTryBlocks(effect.acts().get(i).call())) {
+        if (!attempt.parts(Kind.CATCH).stream()
+            .allMatch(handler -> CallBranches.fails(handler.last()))) {
+          return Optional.of(
+              new CatchingTryBlock(effect, attempt, i, method.result().equals("void")));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The catch-all handler that only logs. */
+  Optional<AstNode> onlyLogged() {
+    return quiet
+        ? SwallowedExceptions.lastHandler(attempt, code -> false)
+        : SwallowedExceptions.handler(attempt, code -> false);
+  }
+
+  /** The listener's own response to every failure of an effect, besides logging it. */
+  static Optional<AstNode> answer(TracedSideEffect effect, Predicate<AstNode> answer) {
+    Predicate<AstNode> allowed =
+        code ->
+            code.is(Kind.RETURN) ? code.parts().isEmpty() : !code.is(Kind.IF) && code.any(answer);
+    return of(effect)
+        .filter(kept -> kept.depth == 0)
+        .flatMap(kept -> SwallowedExceptions.handler(kept.attempt, allowed))
+        .flatMap(handler -> handler.first(answer));
+  }
+}

@@ -1,0 +1,80 @@
+package godmode.flows.messages;
+
+import com.google.auto.service.AutoService;
+import godmode.code.program.AnnotationUse;
+import godmode.code.program.HttpMappings;
+import godmode.code.program.JavaType;
+import godmode.code.program.JavaType.Variable;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.FrameworkAnnotations;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.MessageListeners;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.Program;
+import godmode.formats.ParsedRepository;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds pools and queues of a bean that requests or messages fill. */
+@AutoService(Detector.class)
+public final class InMemoryQueueDetector extends JavaCodeDetector {
+  /** Where the constructors of {@code ThreadPoolExecutor} take the queue. */
+  private static final int QUEUE_POSITION = 4;
+
+  public InMemoryQueueDetector() {
+    super("java-queues");
+  }
+
+  @Override
+  protected Stream<CodeFlowMatch> find(ParsedRepository units, JavaType type) {
+    return type.fields().stream()
+        .filter(
+            field ->
+                bound(field.value()).isPresent()
+                    && FrameworkAnnotations.isBean(Program.of(units), type))
+        .flatMap(field -> TracedMethod.in(units, type).flatMap(on -> filled(on, field)).limit(1));
+  }
+
+  /** The capacity of the queue created there; empty if it is not a queue or is unknown. */
+  private static Optional<String> bound(AstNode value) {
+    String name = value.is(Kind.NEW) ? value.type().replaceAll("<.*", "") : value.text();
+    if (name.equals("ThreadPoolExecutor")) {
+      return value.argument(QUEUE_POSITION).flatMap(InMemoryQueueDetector::bound);
+    }
+    Optional<String> usual =
+        Optional.ofNullable(MessagingAnalysisHelpers.NAMES.table("queues").get(name));
+    return value.is(Kind.NEW) && !value.parts().isEmpty()
+        ? usual.map(unused -> value.part(0).text()).filter(capacity -> capacity.matches("\\d+"))
+        : usual;
+  }
+
+  private static Stream<CodeFlowMatch> filled(TracedMethod method, Variable field) {
+    List<AnnotationUse> uses = method.method().annotations();
+    String by = uses.stream().anyMatch(HttpMappings::isAwaited) ? "requests" : "messages";
+    Optional<AstNode> fill =
+        method.first(
+            code -> code.calls(MessagingAnalysisHelpers.NAMES.all("filling")) && isOn(code, field));
+    if (fill.isEmpty()
+        || (!by.equals("requests") && uses.stream().noneMatch(MessageListeners::isListener))) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        new CodeFlowMatch(
+                method.type(), method.type().name() + "." + field.name(), CodeFlowKind.WORK_QUEUE)
+            .step("{} is created", field.at())
+            .fact(Attributes.QUEUE_CAPACITY, bound(field.value()).orElseThrow())
+            .step(by + " start " + method.name(), method.method().at())
+            .step(method.name() + " fills it", fill.get())
+            .fact(Attributes.QUEUE_PRODUCER, by));
+  }
+
+  private static boolean isOn(AstNode call, Variable field) {
+    return call.parts().stream().anyMatch(part -> part.name().equals(field.name()));
+  }
+}

@@ -1,0 +1,148 @@
+package godmode.flows.messages;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.JavaType;
+import godmode.code.program.JavaType.Variable;
+import godmode.code.program.StringValue;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.flows.EntityTracker;
+import godmode.flows.FrameworkAnnotations;
+import godmode.flows.OptimisticLocking;
+import godmode.flows.PropertyAccess;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.Program;
+import godmode.flows.trace.TracedSideEffect;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes writes that insert a new row each time, because nothing identifies a duplicate. */
+final class NonIdempotentInserts {
+  private static final Set<String> IDS = LibraryNames.of("stores.yaml").all("ids");
+  private static final Pattern INSERTING = LibraryNames.of("updates.yaml").pattern("inserting");
+
+  private NonIdempotentInserts() {}
+
+  /** Whether a write inserts a row under a key that the message does not bring. */
+  static boolean areMadeBy(TracedMethod from, TracedSideEffect write) {
+    AstNode call = write.callSite().call();
+    if (!write.effect().changesDatabase()
+        || !call.calls(INSERTING)
+        || MessagingAnalysisHelpers.NAMES.matches("logs", write.effect().target())) {
+      return false;
+    }
+    TracedMethod last = from.other(write.last());
+    Program program = last.program();
+    // An active record has no arguments: it stores itself.
+    Optional<JavaType> entity =
+        call.arguments().isEmpty()
+            ? last.receiver(write.callSite())
+            : OptimisticLocking.entity(program, write.callSite());
+    if (entity.filter(own -> isUnique(program, own)).isPresent()) {
+      return false;
+    }
+    // An object that is stored as it is made, empty, has no key at all.
+    AstNode row = call.last();
+    boolean numbered =
+        (row.is(Kind.NEW) && row.parts().isEmpty())
+            || entity
+                .flatMap(own -> isNumbered(program, own))
+                .orElse(EntityTracker.isConstructed(row));
+    return haveFreshIds(from, write)
+        || (numbered
+            && !OptimisticLocking.isVersioned(program, write.callSite())
+            && isMadeWithoutId(last, row, 1));
+  }
+
+  /**
+   * Whether a call on the path to a write is given a random ID, or an object with one as its key.
+   */
+  static boolean haveFreshIds(TracedMethod from, TracedSideEffect write) {
+    Optional<JavaType> entity = OptimisticLocking.entity(from.program(), write.callSite());
+    String key = entity.flatMap(own -> key(from.program(), own)).map(Variable::name).orElse("id");
+    return from.callChain(write).stream()
+        .anyMatch(
+            call -> call.code().arguments().stream().anyMatch(one -> isFresh(call.in(), one, key)));
+  }
+
+  private static boolean isFresh(TracedMethod method, AstNode given, String key) {
+    AstNode value = EntityTracker.value(method, given);
+    Stream<AstNode> ids = Stream.of(given).filter(id -> id.name().matches("(?i).*id"));
+    Stream<AstNode> first = value.is(Kind.NEW) ? value.argument(0).stream() : Stream.empty();
+    return Stream.concat(Stream.concat(ids, first), keys(method, given, key))
+        .anyMatch(id -> EntityTracker.isFreshId(method.values().resolved(id)));
+  }
+
+  /** What setters and builders give an object as its key. */
+  private static Stream<AstNode> keys(TracedMethod method, AstNode object, String key) {
+    AstNode value = EntityTracker.value(method, object);
+    return method.propertyWrites().stream()
+        .filter(
+            set ->
+                set.property().equals(key)
+                    && (set.object().is(Kind.NAME, object.name()) || value.has(set.at())))
+        .map(PropertyAccess::value);
+  }
+
+  /** Whether an object is created without an ID, here or by a called method. */
+  private static boolean isMadeWithoutId(TracedMethod method, AstNode object, int calls) {
+    AstNode value = EntityTracker.value(method, object);
+    List<TracedMethod> makers =
+        method.callSite(value).stream()
+            .flatMap(method::targets)
+            .filter(unused -> calls > 0)
+            .toList();
+    boolean returned =
+        !makers.isEmpty()
+            && makers.stream()
+                .allMatch(
+                    on -> on.returned().allMatch(made -> isMadeWithoutId(on, made, calls - 1)));
+    return (EntityTracker.isConstructed(value) || returned)
+        && keys(method, object, "id").findAny().isEmpty();
+  }
+
+  /** Whether the database generates the ID of each row; empty if no key was found. */
+  private static Optional<Boolean> isNumbered(Program program, JavaType entity) {
+    boolean inherited =
+        program.supertypeRefs(entity).stream()
+            .anyMatch(above -> above.simple().matches("(Reactive)?Panache(Mongo)?Entity"));
+    // MyBatis-Plus takes the field "id" for the key, and numbers the rows itself.
+    boolean implied = entity.has("TableName") && program.field(entity, "id").isPresent();
+    return key(program, entity)
+        .map(id -> isGenerated(id) || entity.has("Document"))
+        .or(() -> inherited || implied ? Optional.of(true) : Optional.empty());
+  }
+
+  private static boolean isGenerated(Variable id) {
+    Predicate<StringValue> given = type -> type.text().endsWith("INPUT");
+    return id.has("GeneratedValue")
+        || id.annotation("TableId").filter(use -> use.all().stream().noneMatch(given)).isPresent();
+  }
+
+  private static Optional<Variable> key(Program program, JavaType entity) {
+    return fields(program, entity).filter(field -> field.has(IDS)).findFirst();
+  }
+
+  /**
+   * Whether there is a unique constraint besides the key. A UUID differs each time and does not
+   * count.
+   */
+  private static boolean isUnique(Program program, JavaType entity) {
+    return entity.annotation("Table").flatMap(use -> use.text("uniqueConstraints")).isPresent()
+        || fields(program, entity)
+            .filter(field -> !field.name().matches("(?i).*uuid"))
+            .flatMap(field -> field.annotations().stream())
+            .anyMatch(
+                use ->
+                    use.name().equals("NaturalId")
+                        || FrameworkAnnotations.hasValue(use, "unique", "true"));
+  }
+
+  private static Stream<Variable> fields(Program program, JavaType entity) {
+    return program.withSupertypes(entity).stream().flatMap(type -> type.fields().stream());
+  }
+}

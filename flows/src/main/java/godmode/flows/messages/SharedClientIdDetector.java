@@ -1,0 +1,39 @@
+package godmode.flows.messages;
+
+import com.google.auto.service.AutoService;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.TracedMethod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds identities of clients that every instance of a service shares. */
+@AutoService(Detector.class)
+public final class SharedClientIdDetector extends JavaCodeDetector {
+  private static final Set<String> KEYS = Set.of("TRANSACTIONAL_ID_CONFIG", "transactional.id");
+
+  public SharedClientIdDetector() {
+    super("java-identities");
+  }
+
+  @Override
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    List<CodeFlowMatch> found = new ArrayList<>();
+    for (AstNode put : method.all(code -> code.calls("put", 2) || code.calls("setProperty", 2))) {
+      if (KEYS.contains(put.part(1).text())) {
+        boolean fixed = put.last().is(Kind.TEXT) && put.last().parts().isEmpty();
+        CodeFlowMatch flow =
+            method.flow(CodeFlowKind.CLIENT_IDENTITY, "{} sets the transactional id", put);
+        found.add(flow.fact(Attributes.IDENTITY, fixed ? put.last().text() : "one of its own"));
+      }
+    }
+    return found.stream();
+  }
+}

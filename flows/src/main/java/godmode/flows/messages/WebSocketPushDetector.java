@@ -1,0 +1,164 @@
+package godmode.flows.messages;
+
+import com.google.auto.service.AutoService;
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.HttpMappings;
+import godmode.code.program.JavaType;
+import godmode.code.program.JavaType.Method;
+import godmode.code.program.JavaType.Variable;
+import godmode.code.syntax.AstNode;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.flows.CodeFlowMatch;
+import godmode.flows.JavaCodeDetector;
+import godmode.flows.MessageListeners;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.AstNodeContext;
+import godmode.flows.trace.CallSite;
+import godmode.flows.trace.Program;
+import godmode.flows.trace.SideEffect;
+import godmode.flows.trace.TypeReference;
+import godmode.formats.ParsedRepository;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds requests that push to other users' connections, which only one process holds. */
+@AutoService(Detector.class)
+public final class WebSocketPushDetector extends JavaCodeDetector {
+  private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
+  private static final Set<String> SUBSCRIBERS =
+      LibraryNames.of("listeners.yaml").all("subscribers");
+  private static final Pattern COLLECTION =
+      Pattern.compile("\\w*(Map|List|Set|Queue|Collection)<.*");
+  private static final int CALLERS_MAX = 4;
+
+  public WebSocketPushDetector() {
+    super("java-pushes");
+  }
+
+  /** An object that holds the connections of one process only. */
+  private record Holder(String name, String says, SourceLocation at) {}
+
+  /** The first method for each collection of connections, and for Spring's simple broker. */
+  @Override
+  protected Stream<CodeFlowMatch> find(ParsedRepository units, JavaType type) {
+    Program program = Program.of(units);
+    List<CodeFlowMatch> found = new ArrayList<>();
+    for (Variable field :
+        type.fields().stream().filter(one -> holdsConnections(program, type, one)).toList()) {
+      Holder holder =
+          new Holder(
+              field.type(), type.name() + " holds the connections of its process", field.at());
+      Predicate<CallSite> sends = act -> act.call().text().matches("(?i)(send|broadcast|push).*");
+      Stream<TracedMethod> users =
+          TracedMethod.in(units, type).filter(on -> on.body().mentions(field.name()));
+      users.flatMap(method -> push(method, holder, sends)).limit(1).forEach(found::add);
+    }
+    for (AstNodeContext broker :
+        AstNodeContext.in(type, code -> code.calls("enableSimpleBroker"))) {
+      Holder holder =
+          new Holder(
+              "Spring's simple broker",
+              "a broker inside the process forwards it",
+              broker.code().at());
+      program.inModule(type.folder()).stream()
+          .flatMap(other -> TracedMethod.in(units, other))
+          .flatMap(method -> push(method, holder, act -> NAMES.has("stomp", act.on())))
+          .limit(type.any(code -> code.calls("enableStompBrokerRelay")) ? 0 : 1)
+          .forEach(found::add);
+    }
+    return found.stream();
+  }
+
+  /** A configured Socket.IO store notifies other processes. */
+  @Override
+  protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    Holder holder =
+        new Holder(
+            "the framework",
+            "the framework only knows the connections of its process",
+            method.type().at());
+    return push(method, holder, WebSocketPushDetector::broadcasts)
+        .filter(unused -> !method.anyInModule(code -> code.calls("setStoreFactory")));
+  }
+
+  private static boolean broadcasts(CallSite act) {
+    return NAMES.has("broadcasting", act.call().text())
+        && !act.call().any(code -> code.calls("getClient"))
+        && act.receiver().stream()
+            .flatMap(on -> on.fullNames().stream())
+            .anyMatch(NAMES.all("broadcasters")::contains);
+  }
+
+  private static boolean holdsConnections(Program program, JavaType type, Variable field) {
+    return COLLECTION.matcher(field.type()).matches()
+        && Stream.of(field.type().split("\\W+", -1))
+            .anyMatch(held -> isConnection(program, type, held));
+  }
+
+  /**
+   * Whether a type is a user connection. There is one {@code @ServerEndpoint} per connection; a
+   * Hibernate session is not one.
+   */
+  private static boolean isConnection(Program program, JavaType in, String name) {
+    boolean session =
+        name.equals("Session")
+            && in.imports().getOrDefault(name, "websocket").contains("websocket");
+    return program
+        .resolve(new TypeReference(name, in))
+        .map(own -> own.has("ServerEndpoint"))
+        .orElse(session || NAMES.matches("connections", name));
+  }
+
+  /** Finds a send whose trigger reaches only one process. */
+  private static Stream<CodeFlowMatch> push(
+      TracedMethod method, Holder holder, Predicate<CallSite> sends) {
+    Optional<CallSite> send = method.callSites(sends).findFirst();
+    if (send.isEmpty()
+        || method.withCallers(CALLERS_MAX).stream().anyMatch(WebSocketPushDetector::isShared)) {
+      return Stream.empty();
+    }
+    Optional<CodeFlowMatch> asked =
+        asked(method, CALLERS_MAX, new HashSet<>(), method.flow(CodeFlowKind.PUSH));
+    return asked.stream()
+        .map(flow -> flow.step("{} writes to open connections", send.get().call()))
+        .map(
+            flow ->
+                flow.step(holder.says(), holder.at())
+                    .fact(Attributes.LOCAL_STATE_HOLDER, holder.name()));
+  }
+
+  /** Whether a broker may notify every process. */
+  private static boolean isShared(TracedMethod method) {
+    return MessageListeners.of(method.type(), method.method()).isPresent()
+        || method.program().isA(method.type(), SUBSCRIBERS)
+        || method.has(SideEffect.Kind.PUBLISH);
+  }
+
+  /** The path to a method from a request or from another user's message. */
+  private static Optional<CodeFlowMatch> asked(
+      TracedMethod method, int calls, Set<Method> seen, CodeFlowMatch flow) {
+    Method own = method.method();
+    if (own.has(NAMES.all("spoken"))
+        || own.name().matches("handle(Text|Binary)?Message")
+        || own.annotations().stream().anyMatch(HttpMappings::isAwaited)) {
+      return Optional.of(flow.step(method.name() + " is queried", own.at()));
+    }
+    for (TracedMethod caller :
+        calls == 0 || !seen.add(own) ? List.<TracedMethod>of() : method.callers()) {
+      if (asked(caller, calls - 1, seen, flow).isPresent()) {
+        AstNode call = caller.callsOf(method).get(0).call();
+        return Optional.of(flow.step(caller.name() + " calls " + call.text(), call));
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,104 @@
+package godmode.flows.trace;
+
+import static godmode.flows.trace.LibrarySideEffects.WORDS;
+
+import godmode.code.program.JavaType;
+import godmode.code.syntax.AstNode;
+import godmode.code.syntax.AstNode.Kind;
+import godmode.flows.trace.Program.Declared;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides in which thread a lambda or a method reference runs that is passed to a call. */
+record LambdaThreadResolver(ExpressionTypes scope, AstNode body) {
+  /** How many methods may pass a function on before one runs it. */
+  private static final int FORWARDS_MAX = 3;
+
+  /** Where a function runs. Of several uses, the one that comes first here counts. */
+  enum ExecutionMode {
+    IN_CALLER,
+    IN_OTHER_THREAD,
+    UNKNOWN
+  }
+
+  /** Whether a call submits a task to a library's thread pool. */
+  boolean isPool(Optional<TypeReference> receiver, AstNode call) {
+    return call.calls(WORDS.all("submitting"))
+        && WORDS.matches("pools", receiver.map(TypeReference::simple).orElse(""))
+        && receiver
+            .flatMap(scope.program()::resolve)
+            .filter(own -> scope.program().declares(own, call.text(), call.arguments().size()))
+            .isEmpty();
+  }
+
+  /** Where the function runs that is the argument at an index. */
+  ExecutionMode of(AstNode call, int index) {
+    return of(call, index, FORWARDS_MAX);
+  }
+
+  private ExecutionMode of(AstNode call, int index, int forwards) {
+    if (call.is(Kind.NEW)) {
+      return call.type().equals("Thread") ? ExecutionMode.IN_OTHER_THREAD : ExecutionMode.UNKNOWN;
+    }
+    Optional<TypeReference> receiver = scope.receiver(call);
+    if (isPool(receiver, call)) {
+      return ExecutionMode.IN_OTHER_THREAD;
+    }
+    List<Declared<JavaType.Method>> targets =
+        receiver.map(type -> new CallTargets(scope, body).of(call, type)).orElse(List.of());
+    if (targets.isEmpty()) {
+      boolean inline =
+          WORDS.matches("inline", call.text()) && !WORDS.matches("deferred", call.text());
+      return inline ? ExecutionMode.IN_CALLER : ExecutionMode.UNKNOWN;
+    }
+    return forwards == 0
+        ? ExecutionMode.UNKNOWN
+        : first(targets.stream().map(target -> inCallee(target, index, forwards - 1)));
+  }
+
+  private ExecutionMode inCallee(Declared<JavaType.Method> callee, int index, int forwards) {
+    JavaType.Method method = callee.member();
+    if (scope.program().disabledCode().runsAsync(callee.type(), method)) {
+      return ExecutionMode.IN_OTHER_THREAD;
+    }
+    if (method.parameters().isEmpty()) {
+      return ExecutionMode.UNKNOWN;
+    }
+    String name = method.parameters().get(Math.min(index, method.parameters().size() - 1)).name();
+    LambdaThreadResolver inner =
+        new LambdaThreadResolver(
+            new ExpressionTypes(scope.program(), callee.type(), method), method.body());
+    return first(
+        method.body().all(node -> node.is(Kind.NAME, name)).stream()
+            .map(use -> inner.ofUse(use, forwards)));
+  }
+
+  /** A use calls the function or passes it on, perhaps inside another function. */
+  private ExecutionMode ofUse(AstNode use, int forwards) {
+    ExecutionMode runs = ExecutionMode.UNKNOWN;
+    AstNode function = use;
+    for (AstNode outer : body.ancestors(use)) {
+      boolean pending = function.equals(use) || isFunction(function);
+      if (pending && outer.is(Kind.CALL, Kind.NEW) && outer.arguments().contains(function)) {
+        runs = of(outer, outer.arguments().indexOf(function), forwards);
+        if (runs != ExecutionMode.IN_CALLER) {
+          return runs;
+        }
+      } else if (function.equals(use) && outer.is(Kind.CALL)) {
+        runs = ExecutionMode.IN_CALLER;
+      }
+      function = outer;
+    }
+    return runs;
+  }
+
+  static boolean isFunction(AstNode node) {
+    return node.is(Kind.LAMBDA, Kind.REFERENCE) || (node.is(Kind.NEW) && node.has(Kind.METHOD));
+  }
+
+  private static ExecutionMode first(Stream<ExecutionMode> uses) {
+    return uses.min(Comparator.naturalOrder()).orElse(ExecutionMode.UNKNOWN);
+  }
+}

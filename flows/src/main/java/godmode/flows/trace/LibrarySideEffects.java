@@ -1,0 +1,103 @@
+package godmode.flows.trace;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.HttpMappings;
+import godmode.code.syntax.AstNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What is known of the methods of libraries: {@code effects.yaml} and {@code results.yaml}. */
+final class LibrarySideEffects {
+  static final LibraryNames WORDS = LibraryNames.of("tracing.yaml");
+
+  private static final Map<String, List<Client>> CLIENTS = new HashMap<>();
+  private static final Map<String, Map<String, String>> RESULTS = new HashMap<>();
+
+  /** The types that results have. They are not imported where they are used. */
+  private static final Set<String> RETURNED = new HashSet<>();
+
+  /** A type by its full name, and what its methods do where {@code entry} lists them. */
+  private record Client(String type, SideEffect.Kind kind, String technology, LibraryNames entry) {
+    boolean lists(String key, String value) {
+      return entry.any(key).contains(value);
+    }
+  }
+
+  static {
+    LibraryNames.of("effects.yaml").groups().forEach(LibrarySideEffects::add);
+    LibraryNames written = LibraryNames.of("results.yaml");
+    for (String type : written.tables()) {
+      RESULTS.put(simple(type), written.table(type));
+      written.table(type).values().forEach(result -> RETURNED.add(result.replaceAll("\\..*", "")));
+    }
+  }
+
+  private LibrarySideEffects() {}
+
+  private static void add(String group, List<LibraryNames> entries) {
+    String[] words = group.split(" ", -1);
+    SideEffect.Kind kind =
+        SideEffect.Kind.valueOf(words[0].replace('-', '_').toUpperCase(Locale.ROOT));
+    for (LibraryNames entry : entries) {
+      for (String type : entry.all("types")) {
+        CLIENTS
+            .computeIfAbsent(simple(type), unused -> new ArrayList<>())
+            .add(new Client(type, kind, words[1], entry));
+      }
+    }
+  }
+
+  private static String simple(String fullName) {
+    return fullName.substring(fullName.lastIndexOf('.') + 1);
+  }
+
+  /**
+   * The effect of a call on a library type.
+   *
+   * @param statement the enclosing statement
+   * @param used whether its result is used
+   */
+  static Optional<SideEffect> effect(
+      TypeReference on, AstNode call, AstNode statement, boolean used) {
+    for (Client entry : CLIENTS.getOrDefault(on.outer(), List.of())) {
+      boolean meant =
+          on.fullNames().contains(entry.type())
+              || (RETURNED.contains(on.outer()) && !on.isImported());
+      boolean either = entry.lists("either", call.text());
+      boolean writes =
+          entry.lists("writes", call.text())
+              || (either
+                  && call.arguments().stream()
+                      .anyMatch(given -> given.any(LibrarySideEffects::isChanging)));
+      if (meant
+          && (writes || either || entry.lists("reads", call.text()))
+          && (!entry.lists("if-blocking", "true") || statement.any(LibrarySideEffects::waits))
+          && !(entry.lists("if-unheard", "true") && used)) {
+        return Optional.of(new SideEffect(entry.kind(), entry.technology(), writes, on.outer()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean waits(AstNode code) {
+    return code.calls(WORDS.all("waiting"));
+  }
+
+  /** {@code HttpMethod.POST}. */
+  static boolean isChanging(AstNode code) {
+    return code.is(AstNode.Kind.FIELD, AstNode.Kind.NAME)
+        && HttpMappings.isUnsafeMethod(code.text());
+  }
+
+  /** The return type of a library method. Most return their receiver. */
+  static TypeReference result(TypeReference on, String method) {
+    String other = RESULTS.getOrDefault(on.simple(), Map.of()).get(method);
+    return other == null ? on : new TypeReference(other, on.scope());
+  }
+}

@@ -1,0 +1,106 @@
+package godmode.flows.trace;
+
+import godmode.core.evidence.SourceFile;
+import godmode.detectors.app.modules.Module;
+import godmode.detectors.app.modules.Modules;
+import godmode.formats.ParsedRepository;
+import godmode.formats.RepositoryPath;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the files that can refer to a type or method of a module, and whether external code can
+ * too.
+ */
+final class ReferringFileFinder {
+  private static final Pattern NAMING =
+      Pattern.compile(
+          ".*(\\.(java|kts?|groovy|gradle|scala|xml|x?html|jspx?|ftlh?|sql|ya?ml|properties"
+              + "|factories|imports|sh|json)|/META-INF/services/[^/]+|Dockerfile)");
+
+  private static final List<String> BUILDS = List.of("pom.xml", "build.gradle", "build.gradle.kts");
+
+  private final ParsedRepository units;
+  private final Map<String, Boolean> published = new ConcurrentHashMap<>();
+  private final Modules modules;
+  private final Map<String, List<SourceFile>> around = new ConcurrentHashMap<>();
+  private final Map<String, List<SourceFile>> below = new ConcurrentHashMap<>();
+
+  private ReferringFileFinder(ParsedRepository units) {
+    this.units = units;
+    this.modules = Modules.of(units);
+  }
+
+  static ReferringFileFinder of(ParsedRepository units) {
+    return units.shared(ReferringFileFinder.class, ReferringFileFinder::new);
+  }
+
+  static String text(SourceFile file) {
+    return file.text().orElse("");
+  }
+
+  static boolean isTest(SourceFile file) {
+    return file.path().contains("src/test/") || file.path().contains("src/it/");
+  }
+
+  /** The files of a module and its dependents; all files if no build defines these. */
+  List<SourceFile> around(String folder) {
+    return around.computeIfAbsent(
+        folder,
+        unused ->
+            modules.in(folder).isEmpty()
+                ? below("")
+                : Stream.concat(Stream.of(folder), folders(modules.usersOf(folder)))
+                    .flatMap(one -> below(one).stream())
+                    .distinct()
+                    .toList());
+  }
+
+  /**
+   * The same, plus the modules that reach it through a shared dependency, such as an interface
+   * module.
+   */
+  List<SourceFile> acquainted(String folder) {
+    return Stream.concat(Stream.of(folder), ModuleTypes.of(units).libraries(folder))
+        .flatMap(part -> around(part).stream())
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<String> folders(List<Module> modules) {
+    return modules.stream().map(Module::folder);
+  }
+
+  private List<SourceFile> below(String folder) {
+    return below.computeIfAbsent(
+        folder,
+        unused ->
+            units.files().below(folder).stream()
+                .filter(file -> NAMING.matcher(file.path()).matches())
+                .toList());
+  }
+
+  /** Whether a module starts, or is a part of one that does and of nothing else. */
+  boolean isApplication(String folder) {
+    return modules.isStartable(folder)
+        || (folders(modules.usersOf(folder)).anyMatch(modules::isStartable)
+            && !isPublished(folder));
+  }
+
+  /** Whether the build of a module or of a parent publishes it. */
+  boolean isPublished(String folder) {
+    return published.computeIfAbsent(folder, this::publishes)
+        || (!folder.isEmpty() && isPublished(RepositoryPath.folder(folder)));
+  }
+
+  private boolean publishes(String folder) {
+    return BUILDS.stream()
+        .flatMap(build -> units.snapshot().file(RepositoryPath.join(folder, build)).stream())
+        .anyMatch(
+            build ->
+                UnusedClasses.WORDS.all("publishing").stream().anyMatch(text(build)::contains));
+  }
+}

@@ -1,0 +1,57 @@
+package godmode.flows.trace;
+
+import godmode.code.program.JavaType;
+import godmode.code.syntax.AstNode;
+import java.util.Optional;
+import java.util.Set;
+
+/** Recognizes gRPC and Dubbo calls, which look like local calls. */
+public final class RpcCallRecognizer {
+  private static final Set<String> REFERENCES = Set.of("DubboReference", "Reference");
+
+  private RpcCallRecognizer() {}
+
+  /** The effect of a call if it is a remote procedure call. */
+  static Optional<SideEffect> effect(
+      Program program, JavaType caller, AstNode call, Optional<TypeReference> receiver) {
+    String on = receiver.map(TypeReference::simple).orElse("");
+    if (receiver.filter(ref -> isStub(ref, call)).isPresent()) {
+      return of("grpc", call, on.replaceFirst("(Blocking(V2)?|Future)Stub$", ""));
+    }
+    boolean injected =
+        call.receiver().is(AstNode.Kind.NAME, AstNode.Kind.FIELD)
+            && program
+                .field(caller, call.receiver().text())
+                .filter(found -> isReference(found.type(), found.member()))
+                .isPresent();
+    return injected ? of("dubbo", call, on) : Optional.empty();
+  }
+
+  /** Whether a call on a stub is a procedure, as opposed to a configuration method. */
+  static boolean isStub(TypeReference on, AstNode call) {
+    return LibrarySideEffects.WORDS.matches("stubs", on.simple())
+        && !LibrarySideEffects.WORDS.matches("stub-settings", call.text());
+  }
+
+  private static Optional<SideEffect> of(String technology, AstNode call, String target) {
+    return Optional.of(
+        new SideEffect(SideEffect.Kind.REMOTE_CALL, technology, !isReadOnly(call.text()), target));
+  }
+
+  /** Whether the name of a procedure marks it as read-only. */
+  public static boolean isReadOnly(String name) {
+    return LibrarySideEffects.WORDS.matches("asking", name);
+  }
+
+  /** Whether a field is filled by Dubbo with a proxy of a service elsewhere. */
+  public static boolean isReference(JavaType type, JavaType.Variable field) {
+    return field.annotation(REFERENCES).filter(use -> isDubbo(type, use.name())).isPresent();
+  }
+
+  /** OSGi has an annotation of the same name. */
+  public static boolean isDubbo(JavaType type, String annotation) {
+    return Optional.ofNullable(type.imports().get(annotation))
+        .map(name -> name.contains(".dubbo."))
+        .orElse(type.wildcards().stream().anyMatch(name -> name.contains(".dubbo.")));
+  }
+}

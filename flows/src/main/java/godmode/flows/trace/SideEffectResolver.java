@@ -1,0 +1,153 @@
+package godmode.flows.trace;
+
+import static godmode.flows.trace.LibrarySideEffects.WORDS;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.AnnotationUse;
+import godmode.code.program.HttpMappings;
+import godmode.code.program.JavaType;
+import godmode.code.syntax.AstNode;
+import godmode.code.values.VariableDefinitions;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Determines the direct external effects of the calls in a method body. */
+record SideEffectResolver(ExpressionTypes scope, AstNode body) {
+  private static final LibraryNames CLIENTS = LibraryNames.of("clients.yaml");
+  private static final Set<String> CONTROLLERS = Set.of("RestController", "Controller");
+  private static final Set<String> EMITTING = Set.of("tryEmitNext", "emitNext");
+
+  /** Elasticsearch and OpenSearch paths that take a query by POST. */
+  private static final Pattern SEARCH = Pattern.compile("/_(m?search|count|mget)\\b");
+
+  /**
+   * The effect of a call on a type.
+   *
+   * @param used whether its result is used
+   */
+  Optional<SideEffect> of(
+      AstNode call, Optional<TypeReference> receiver, AstNode statement, boolean used) {
+    Program program = scope.program();
+    Optional<SideEffect> remote = RpcCallRecognizer.effect(program, scope.type(), call, receiver);
+    if (remote.isPresent() || receiver.isEmpty()) {
+      return remote;
+    }
+    TypeReference on = receiver.get();
+    if (call.calls(EMITTING) && on.outer().equals("Sinks") && isSupplied()) {
+      return Optional.of(new SideEffect(SideEffect.Kind.PUBLISH, "messaging", true, "a supplier"));
+    }
+    Optional<JavaType> own = program.resolve(on);
+    return own.isPresent()
+        ? declared(own.get(), call)
+        : LibrarySideEffects.effect(on, call, statement, used)
+            .map(
+                found ->
+                    found.is(SideEffect.Kind.REMOTE_CALL)
+                        ? found.writing(changes(call, found))
+                        : found)
+            .or(() -> RepositoryInterfaces.effect(program, on, call.text()));
+  }
+
+  /** Spring Cloud Stream sends to a broker what a supplier reads from a sink of Reactor. */
+  private boolean isSupplied() {
+    return scope.program().inModule(scope.type().folder()).stream()
+        .flatMap(type -> type.methods().stream())
+        .anyMatch(
+            method -> method.has("Bean") && method.result().matches("Supplier<(Flux|Mono)<.*"));
+  }
+
+  /** What a method does that a framework implements for a type of the repository. */
+  private Optional<SideEffect> declared(JavaType own, AstNode call) {
+    if (!own.isInterface()) {
+      return Optional.empty();
+    }
+    int count = call.arguments().size();
+    boolean written =
+        own.methods(call.text(), count).stream().anyMatch(JavaType.Method::hasBody)
+            && !RepositoryInterfaces.isWrittenOut(own);
+    if (!written && CallSiteCollector.isClient(own) && !isServedHere(own)) {
+      return Optional.of(
+          new SideEffect(SideEffect.Kind.REMOTE_CALL, "http", changes(own, call), own.name()));
+    } else if (own.has(CLIENTS.all("sending"))) {
+      return Optional.of(new SideEffect(SideEffect.Kind.PUBLISH, "messaging", true, own.name()));
+    }
+    return !written && RepositoryInterfaces.isStore(scope.program(), own)
+        ? Optional.of(RepositoryInterfaces.effect(scope.program(), own, call.text(), count))
+        : Optional.empty();
+  }
+
+  /** Whether the caller's own module handles a client's requests, in which case nothing is sent. */
+  private boolean isServedHere(JavaType client) {
+    return scope.program().subtypes(client).stream()
+        .anyMatch(type -> type.folder().equals(scope.type().folder()) && type.has(CONTROLLERS));
+  }
+
+  private boolean changes(JavaType client, AstNode call) {
+    return scope.program().withSupertypes(client).stream()
+        .flatMap(type -> type.methods(call.text(), call.arguments().size()).stream())
+        .anyMatch(
+            method ->
+                method.annotations().stream()
+                    .anyMatch(use -> HttpMappings.changes(use) || sendsBody(use, method)));
+  }
+
+  /** The JDK makes a POST of a request with a body whose mapping names no method. */
+  private static boolean sendsBody(AnnotationUse mapping, JavaType.Method method) {
+    return mapping.name().equals("RequestMapping")
+        && mapping.first("method").isEmpty()
+        && method.parameters().stream().anyMatch(parameter -> parameter.has("RequestBody"))
+        && !RpcCallRecognizer.isReadOnly(method.name());
+  }
+
+  /** Whether a request changes something, also one that was made before it is sent. */
+  private boolean changes(AstNode call, SideEffect effect) {
+    boolean changes =
+        effect.writes()
+            || (WORDS.matches("sending", call.text())
+                && call.arguments().stream().anyMatch(this::isChange));
+    return changes
+        && call.arguments().stream()
+            .flatMap(given -> given.all(AstNode.Kind.TEXT).stream())
+            .noneMatch(text -> SEARCH.matcher(text.text()).find());
+  }
+
+  private boolean isChange(AstNode given) {
+    return new VariableDefinitions(body)
+            .values(given).stream().anyMatch(value -> value.any(SideEffectResolver::isPosted))
+        || scope.typeOf(given).filter(type -> WORDS.matches("changing", type.simple())).isPresent();
+  }
+
+  /** {@code RequestEntity.post(uri)}, {@code HttpRequest.newBuilder(uri).POST(…)}. */
+  private static boolean isPosted(AstNode code) {
+    if (code.is(AstNode.Kind.CALL)) {
+      boolean small = code.receiver().text().equals("RequestEntity");
+      return HttpMappings.isUnsafeMethod(
+          small ? code.text().toUpperCase(Locale.ROOT) : code.text());
+    }
+    return code.is(AstNode.Kind.NEW)
+        ? WORDS.matches("changing", code.type())
+        : LibrarySideEffects.isChanging(code);
+  }
+
+  /** What a type of the repository inherits from a library's. */
+  Optional<SideEffect> inherited(JavaType own, AstNode call, AstNode statement) {
+    Program program = scope.program();
+    for (TypeReference above : program.supertypeRefs(own)) {
+      Optional<SideEffect> found =
+          program.resolve(above).isPresent()
+              ? Optional.empty()
+              : LibrarySideEffects.effect(above, call, statement, true)
+                  .or(() -> RepositoryInterfaces.effect(program, above, call.text()));
+      if (found.isPresent()) {
+        // An active record inherits its persistence methods, but not its entity type.
+        SideEffect how = found.get();
+        return above.simple().matches("Panache\\w*Entity(Base)?|Model")
+            ? Optional.of(new SideEffect(how.kind(), how.technology(), how.writes(), own.name()))
+            : found;
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,123 @@
+package godmode.flows.trace;
+
+import godmode.code.program.JavaType;
+import godmode.formats.FileIndex;
+import godmode.formats.RepositoryPath;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Resolves the type names in source files to the types of the repository. */
+final class TypeNameResolver {
+  private static final int SUPERTYPES_MAX = 20;
+
+  private final Map<String, List<JavaType>> bySimpleName;
+  private final Map<JavaType, Map<String, Optional<JavaType>>> resolved = new ConcurrentHashMap<>();
+  private final FileIndex files;
+
+  TypeNameResolver(FileIndex files, List<JavaType> types) {
+    this.files = files;
+    this.bySimpleName = types.stream().collect(Collectors.groupingBy(JavaType::name));
+  }
+
+  /** Resolves a type reference to a type of the repository. */
+  Optional<JavaType> resolve(TypeReference ref) {
+    Map<String, Optional<JavaType>> known =
+        resolved.computeIfAbsent(ref.scope(), unused -> new ConcurrentHashMap<>());
+    Optional<JavaType> found = known.get(ref.raw());
+    if (found == null) {
+      found = nearest(candidates(ref), ref.scope());
+      known.put(ref.raw(), found);
+    }
+    return found;
+  }
+
+  private List<JavaType> candidates(TypeReference ref) {
+    JavaType scope = ref.scope();
+    String holder = ref.holder();
+    List<JavaType> all = bySimpleName.getOrDefault(ref.simple(), List.of());
+    if (all.isEmpty() || !ref.packageName().isEmpty()) {
+      return named(all, ref.raw());
+    } else if (ref.simple().equals(scope.name()) && holder.isEmpty()) {
+      return List.of(scope);
+    } else if (ref.isImported()) {
+      return named(
+          all, scope.imports().get(ref.outer()) + (holder.isEmpty() ? "" : "." + ref.simple()));
+    }
+    List<JavaType> seen =
+        all.stream().filter(type -> isInPackage(type, scope) || isAtHand(type, scope)).toList();
+    if (!holder.isEmpty()) {
+      Set<String> holders = new HashSet<>(Set.of(holder));
+      resolve(new TypeReference(holder, scope))
+          .ifPresent(found -> supertypeRefs(found).forEach(above -> holders.add(above.simple())));
+      return seen.stream().filter(type -> holders.contains(type.outer())).toList();
+    }
+    List<JavaType> near =
+        seen.stream().filter(type -> type.outer().isEmpty() || isAtHand(type, scope)).toList();
+    return near.isEmpty() ? seen : near;
+  }
+
+  private static boolean isInPackage(JavaType type, JavaType scope) {
+    return type.packageName().equals(scope.packageName())
+        || scope.wildcards().contains(type.packageName());
+  }
+
+  /** Whether a type is in the same file, or nested in a type that is imported with a wildcard. */
+  private static boolean isAtHand(JavaType type, JavaType scope) {
+    return type.at().file().equals(scope.at().file())
+        || scope.wildcards().contains(type.packageName() + "." + type.outer());
+  }
+
+  /** Those of a full name; inner types are imported with the name of the type around them. */
+  private static List<JavaType> named(List<JavaType> all, String full) {
+    return all.stream()
+        .filter(
+            type ->
+                full.equals(type.fullName())
+                    || full.equals(type.packageName() + "." + type.outer() + "." + type.name()))
+        .toList();
+  }
+
+  /** Several modules may have a type of one name: the one whose folder is nearest is meant. */
+  private Optional<JavaType> nearest(List<JavaType> found, JavaType scope) {
+    return found.stream()
+        .max(
+            Comparator.comparing((JavaType type) -> type.folder().equals(scope.folder()))
+                .thenComparing(type -> common(type.at().file(), scope.at().file())))
+        .filter(type -> !isHidden(type, scope));
+  }
+
+  /** Whether the module of a file has a type of that name itself, which is not read. */
+  private boolean isHidden(JavaType type, JavaType scope) {
+    String path = "src/main/java/" + type.fullName().replace('.', '/') + ".java";
+    return !type.folder().equals(scope.folder())
+        && type.outer().isEmpty()
+        && files.has(RepositoryPath.join(scope.folder(), path));
+  }
+
+  /** The length of the common prefix of two paths. */
+  static int common(String one, String other) {
+    int differing = Arrays.mismatch(one.toCharArray(), other.toCharArray());
+    return differing < 0 ? one.length() : differing;
+  }
+
+  /** The supertypes as they are written, of the type and of all above it in the repository. */
+  List<TypeReference> supertypeRefs(JavaType type) {
+    List<TypeReference> found = new ArrayList<>();
+    List<JavaType> open = new ArrayList<>(List.of(type));
+    for (int i = 0; i < open.size() && i < SUPERTYPES_MAX; i++) {
+      for (TypeReference above : TypeReference.above(open.get(i)).toList()) {
+        found.add(above);
+        resolve(above).filter(one -> !open.contains(one)).ifPresent(open::add);
+      }
+    }
+    return List.copyOf(found);
+  }
+}

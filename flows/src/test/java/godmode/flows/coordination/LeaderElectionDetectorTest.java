@@ -1,0 +1,125 @@
+package godmode.flows.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.flows.Traced;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LeaderElectionDetectorTest {
+  private static List<String> of(String code) {
+    return new Traced()
+        .withOrders()
+        .with("Leader", "import org.apache.curator.framework.recipes.leader.*;\n" + code)
+        .by(new LeaderElectionDetector());
+  }
+
+  @Test
+  void follows_a_question_for_leadership_to_what_is_done_then() {
+    assertThat(
+            of(
+                """
+                @Component class Leader {
+                  LeaderLatch latch; Orders orders;
+                  void run(Order order) {
+                    if (latch.hasLeadership()) {
+                      orders.save(order);
+                    }
+                  }
+                }
+                """))
+        .containsExactly("Leader.run: effect=writes Order, token=none | Leader:6, Leader:7");
+  }
+
+  @Test
+  void sees_whether_a_listener_gives_up_when_its_connection_is_lost() {
+    assertThat(
+            of(
+                """
+                class Leader implements LeaderSelectorListener {
+                  public void takeLeadership(Object client) {}
+                  public void stateChanged(Object client, Object state) { log(state); }
+                }
+                """))
+        .containsExactly("Leader: on-loss=nothing | Leader:5");
+    assertThat(
+            of(
+                """
+                class Leader implements LeaderSelectorListener {
+                  public void stateChanged(Object client, Object state) {
+                    throw new CancelLeadershipException();
+                  }
+                }
+                """))
+        .containsExactly("Leader: on-loss=it releases leadership | Leader:4");
+  }
+
+  @Test
+  void names_the_lock_of_an_election_and_leaves_questions_without_effects() {
+    assertThat(
+            of(
+                """
+                class Leader {
+                  LeaderLatch latch;
+                  Object lock() { return new EndpointsLock("a", "b", "c"); }
+                  boolean mine() { return latch.hasLeadership(); }
+                }
+                """))
+        .containsExactly("Leader.lock: lock=EndpointsLock | Leader:5");
+  }
+
+  @Test
+  void follows_leadership_that_is_waited_for_to_work_that_is_given() {
+    assertThat(
+            of(
+                """
+                class Leader {
+                  void lead(Object client, Runnable work) throws Exception {
+                    LeaderLatch latch = new LeaderLatch(client, "/leader");
+                    latch.await();
+                    work.run();
+                  }
+                }
+                """))
+        .containsExactly(
+            "Leader.lead: effect=runs the given task, token=none | Leader:6, Leader:7");
+  }
+
+  @Test
+  void finds_work_that_goes_on_when_the_wait_of_a_leader_is_interrupted() {
+    String leader =
+        """
+        class Leader extends LeaderSelectorListenerAdapter {
+          public void takeLeadership(Object client) throws Exception {
+            jobs.start();
+            %s
+          }
+        }
+        """;
+    assertThat(of(leader.formatted("gate.await(); jobs.stop();")))
+        .containsExactly("Leader: on-loss=its work continues | Leader:5, Leader:6");
+    assertThat(of(leader.formatted("try { gate.await(); } finally { jobs.stop(); }"))).isEmpty();
+    assertThat(of(leader.formatted(""))).isEmpty();
+  }
+
+  @Test
+  void finds_work_that_the_callback_for_the_loss_only_tells_of() {
+    String leader =
+        """
+        class Leader {
+          void lead(LeaderElector elector, LeaderLatch latch) {
+            elector.run(() -> jobs.start(), () -> %s);
+            latch.addListener(new LeaderLatchListener() {
+              public void isLeader() { jobs.start(); }
+              public void notLeader() { %s }
+            });
+          }
+        }
+        """;
+    assertThat(of(leader.formatted("log.info(\"lost\")", "")))
+        .containsExactly(
+            "Leader.lead: on-loss=its work continues | Leader:5, Leader:5",
+            "Leader.lead: on-loss=its work continues | Leader:7, Leader:8");
+    assertThat(of(leader.formatted("System.exit(1)", "jobs.stop();"))).isEmpty();
+  }
+}

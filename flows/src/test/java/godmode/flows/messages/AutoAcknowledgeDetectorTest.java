@@ -1,0 +1,100 @@
+package godmode.flows.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.flows.Traced;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AutoAcknowledgeDetectorTest {
+  private static List<String> of(String body) {
+    return new Traced()
+        .with(
+            "Reader",
+            """
+            import com.rabbitmq.client.*;
+            import org.apache.kafka.clients.consumer.KafkaConsumer;
+            class Reader {
+            """
+                + body
+                + "}\n")
+        .by(new AutoAcknowledgeDetector());
+  }
+
+  private static String polling(String automatic, String open, String close) {
+    return """
+    void run() {
+      Properties settings = new Properties();
+      settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, %s);
+      %s
+        while (true) {
+          for (var one : consumer.poll(Duration.ofMillis(100))) { handle(one); }
+        }
+      %s
+    }
+    """
+        .formatted(automatic, open, close);
+  }
+
+  @Test
+  void sees_queues_whose_messages_count_as_handled_when_they_are_sent() {
+    assertThat(of("void run(Channel c) { c.basicConsume(\"orders\", true, work, tag -> {}); }\n"))
+        .containsExactly("Reader.run: acknowledged=before | Reader:5");
+    assertThat(
+            of(
+                """
+                void run(Channel c) {
+                  boolean automatic = true;
+                  c.basicConsume("orders", automatic, work, tag -> {});
+                }
+                """))
+        .containsExactly("Reader.run: acknowledged=before | Reader:7");
+    assertThat(
+            of("void run(Channel c) { c.basicConsume(\"temperature\", true, work, t -> {}); }\n"))
+        .containsExactly("Reader.run: acknowledged=before | Reader:5");
+  }
+
+  @Test
+  void sees_listeners_that_rabbitmq_does_not_wait_for() {
+    String listener =
+        """
+        interface Orders extends JpaRepository<Order, Long> {}
+        Orders orders;
+        @RabbitListener(queues = "a"%s) void on(Order order) { orders.save(order); }
+        """;
+
+    assertThat(of(listener.formatted(", ackMode = \"NONE\"")))
+        .containsExactly("Reader.on: acknowledged=before | Reader:7, Reader:7");
+    assertThat(of(listener.formatted(""))).isEmpty();
+  }
+
+  @Test
+  void leaves_queues_that_end_with_the_connection_and_those_that_wait_for_an_acknowledgement() {
+    assertThat(
+            of(
+                """
+                void logs(Channel c) {
+                  String queue = c.queueDeclare().getQueue();
+                  c.basicConsume(queue, true, work, tag -> {});
+                }
+                void run(Channel c) { c.basicConsume("orders", false, work, tag -> {}); }
+                """))
+        .isEmpty();
+  }
+
+  @Test
+  void sees_consumers_of_kafka_that_the_failure_of_a_record_closes() {
+    assertThat(of(polling("\"true\"", "try (var consumer = new KafkaConsumer<>(settings)) {", "}")))
+        .containsExactly("Reader.run: acknowledged=at a failure | Reader:7, Reader:9");
+    assertThat(of(polling("true", "try {", "} finally { consumer.close(); }")))
+        .containsExactly("Reader.run: acknowledged=at a failure | Reader:7, Reader:9");
+  }
+
+  @Test
+  void leaves_poll_loops_that_nothing_closes_and_commits_that_are_not_automatic() {
+    assertThat(of(polling("true", "{", "}"))).isEmpty();
+    assertThat(
+            of(polling("\"false\"", "try (var consumer = new KafkaConsumer<>(settings)) {", "}")))
+        .isEmpty();
+  }
+}

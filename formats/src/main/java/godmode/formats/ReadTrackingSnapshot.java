@@ -1,0 +1,105 @@
+package godmode.formats;
+
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SkippedFile;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A snapshot whose files record whether they were read, and what was wrong with them. */
+public final class ReadTrackingSnapshot implements RepositorySnapshot {
+  private final RepositorySnapshot snapshot;
+  private final List<SourceFile> files;
+  private final Set<String> read = ConcurrentHashMap.newKeySet();
+  private final Set<ReadProblem> problems = ConcurrentHashMap.newKeySet();
+
+  ReadTrackingSnapshot(RepositorySnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.files = snapshot.files().stream().map(this::tracked).toList();
+  }
+
+  private SourceFile tracked(SourceFile file) {
+    return new TrackedFile(file, this);
+  }
+
+  @Override
+  public List<SourceFile> files() {
+    return files;
+  }
+
+  @Override
+  public Optional<SourceFile> file(String path) {
+    return snapshot.file(path).map(this::tracked);
+  }
+
+  @Override
+  public List<String> valuesFiles() {
+    return snapshot.valuesFiles();
+  }
+
+  @Override
+  public List<SkippedFile> skipped() {
+    return snapshot.skipped();
+  }
+
+  /** Whether a reader called {@link SourceFile#markRead} on the file or on a link to it. */
+  public boolean isRead(String path) {
+    return read.contains(path);
+  }
+
+  /** What readers passed to {@link SourceFile#reportProblem}, in no particular order. */
+  public Set<ReadProblem> problems() {
+    return Set.copyOf(problems);
+  }
+
+  private record TrackedFile(SourceFile file, ReadTrackingSnapshot ledger) implements SourceFile {
+    @Override
+    public String path() {
+      return file.path();
+    }
+
+    @Override
+    public String realPath() {
+      return file.realPath();
+    }
+
+    @Override
+    public long size() {
+      return file.size();
+    }
+
+    @Override
+    public Optional<String> text() {
+      return file.text();
+    }
+
+    @Override
+    public Optional<byte[]> bytes() {
+      return file.bytes();
+    }
+
+    @Override
+    public boolean isExplicit() {
+      return file.isExplicit();
+    }
+
+    @Override
+    public void markRead() {
+      ledger.read.add(path());
+      ledger.read.add(realPath());
+    }
+
+    @Override
+    public void reportProblem(SourceLocation at, String why) {
+      ledger.problems.add(new ReadProblem(at, why));
+    }
+
+    @Override
+    public String toString() {
+      return path();
+    }
+  }
+}

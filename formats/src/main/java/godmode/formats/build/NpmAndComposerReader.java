@@ -1,0 +1,89 @@
+package godmode.formats.build;
+
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.ProblemSink;
+import godmode.formats.yaml.ConfigNode;
+import godmode.formats.yaml.YamlFile;
+import godmode.formats.yaml.YamlReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads {@code package.json} of npm and {@code composer.json}. */
+final class NpmAndComposerReader {
+  private NpmAndComposerReader() {}
+
+  static Optional<BuildModule> npm(SourceFile file, ProblemSink problems) {
+    return root(file, problems)
+        .map(
+            root -> {
+              List<Dependency> found = new ArrayList<>();
+              add(found, root, "dependencies", Dependency.Scope.RUNTIME);
+              add(found, root, "optionalDependencies", Dependency.Scope.RUNTIME);
+              add(found, root, "devDependencies", Dependency.Scope.TEST);
+              return module(
+                  BuildTool.NPM,
+                  file,
+                  root,
+                  root.at("private").isPresent() && hasWorkspaces(root) ? "workspaces" : "package",
+                  found,
+                  root.at("scripts").flatMap(scripts -> scripts.entry("start")));
+            });
+  }
+
+  static Optional<BuildModule> composer(SourceFile file, ProblemSink problems) {
+    return root(file, problems)
+        .map(
+            root -> {
+              List<Dependency> found = new ArrayList<>();
+              add(found, root, "require", Dependency.Scope.RUNTIME);
+              add(found, root, "require-dev", Dependency.Scope.TEST);
+              return module(
+                  BuildTool.COMPOSER,
+                  file,
+                  root,
+                  root.text("type").orElse("package"),
+                  found,
+                  Optional.empty());
+            });
+  }
+
+  private static boolean hasWorkspaces(ConfigNode root) {
+    return root.at("workspaces").isPresent();
+  }
+
+  private static BuildModule module(
+      BuildTool tool,
+      SourceFile file,
+      ConfigNode root,
+      String packaging,
+      List<Dependency> dependencies,
+      Optional<ConfigNode.Entry> start) {
+    return new BuildModule(
+        tool,
+        file.folder(),
+        root.text("name").orElse(BuildPaths.last(file.folder())),
+        root.at("name").map(ConfigNode::place).orElse(SourceLocation.startOf(file.path())),
+        packaging,
+        List.of(),
+        dependencies,
+        List.of(),
+        start.map(ConfigNode.Entry::keyPlace));
+  }
+
+  private static void add(
+      List<Dependency> found, ConfigNode root, String section, Dependency.Scope scope) {
+    root.at(section).map(ConfigNode::entries).orElse(List.of()).stream()
+        .map(
+            entry ->
+                new Dependency(entry.key(), entry.value().text(), scope, false, entry.keyPlace()))
+        .forEach(found::add);
+  }
+
+  private static Optional<ConfigNode> root(SourceFile file, ProblemSink problems) {
+    YamlFile json = YamlReader.read(file);
+    problems.acceptAll(json.problems());
+    return json.roots().stream().findFirst().filter(ConfigNode::isMapping);
+  }
+}

@@ -1,0 +1,92 @@
+package godmode.formats.compose;
+
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SourceFile;
+import godmode.formats.FileTypes;
+import godmode.formats.RepositoryPath;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the files that scripts and instructions combine: {@code docker compose -f a -f b}. */
+final class ComposeInvocationFinder {
+  private static final Set<String> EXTENSIONS =
+      Set.of(
+          "sh",
+          "bash",
+          "ps1",
+          "cmd",
+          "bat",
+          "mk",
+          "makefile",
+          "justfile",
+          "md",
+          "yml",
+          "yaml",
+          "service");
+  private static final Pattern FILE_OPTION =
+      Pattern.compile("(?<!\\S)(?:-f|-c|--file|--compose-file)[= ]++[\"']?([\\w./-]++)");
+
+  private final RepositorySnapshot snapshot;
+  private @Nullable Map<String, List<String>> combinations;
+
+  ComposeInvocationFinder(RepositorySnapshot snapshot) {
+    this.snapshot = snapshot;
+  }
+
+  /** The files that the first command with this file gives before it; empty if there is none. */
+  List<String> filesBefore(String path) {
+    if (combinations == null) {
+      combinations = scan();
+    }
+    return combinations.getOrDefault(path, List.of());
+  }
+
+  private Map<String, List<String>> scan() {
+    Map<String, List<String>> found = new HashMap<>();
+    for (SourceFile script : snapshot.files()) {
+      if (EXTENSIONS.contains(FileTypes.extension(script.path())) && script.size() < 200_000) {
+        String text = script.text().orElse("").replaceAll("\\\\\\r?\\n", " ");
+        for (String command : text.split("[\\n;&|]", -1)) {
+          List<String> files = files(command, script.folder());
+          for (int i = 1; i < files.size(); i++) {
+            found.putIfAbsent(files.get(i), files.subList(0, i));
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  /**
+   * The YAML files of a command, relative to its script or to the root; empty if one is missing.
+   */
+  private List<String> files(String command, String folder) {
+    if (!command.toLowerCase(Locale.ROOT).contains("compose") && !command.contains("stack")) {
+      return List.of();
+    }
+    List<String> written =
+        FILE_OPTION
+            .matcher(command)
+            .results()
+            .map(option -> option.group(1))
+            .filter(FileTypes::isYaml)
+            .distinct()
+            .toList();
+    for (String from : List.of(folder, "")) {
+      List<String> paths =
+          written.stream()
+              .flatMap(path -> RepositoryPath.resolve(from, path).stream())
+              .filter(path -> snapshot.file(path).isPresent())
+              .toList();
+      if (paths.size() == written.size()) {
+        return paths;
+      }
+    }
+    return List.of();
+  }
+}

@@ -1,0 +1,80 @@
+package godmode.formats.compose;
+
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SourceFile;
+import godmode.formats.FileTypes;
+import godmode.formats.ProblemSink;
+import godmode.formats.RepositoryPath;
+import godmode.formats.yaml.YamlReader;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Finds the Compose projects of a repository. */
+public final class ComposeProjectFinder {
+  /** Cheaper than reading every YAML file of a repository. */
+  private static final Pattern SERVICES = Pattern.compile("(?m)^services:[ \\t]*(?:#.*)?\\r?$");
+
+  private ComposeProjectFinder() {}
+
+  /**
+   * All projects, sorted by folder, with each folder's default project first.
+   *
+   * <p>Files that another folder's project includes, and variants that another file extends, belong
+   * to that project. Alternatives in one folder are separate projects and must never be summed.
+   *
+   * @param problems receives files that are skipped entirely; problems within a project are
+   *     reported by the project
+   */
+  public static List<ComposeProject> of(RepositorySnapshot snapshot, ProblemSink problems) {
+    Map<String, List<String>> namesByFolder = new TreeMap<>();
+    for (SourceFile file : snapshot.files()) {
+      if (ComposeFileNames.environment(file.name()).isPresent() || isComposeByContent(file)) {
+        namesByFolder.computeIfAbsent(file.folder(), f -> new ArrayList<>()).add(file.name());
+      }
+    }
+    List<ComposeProject> found = new ArrayList<>();
+    ComposeInvocationFinder commands = new ComposeInvocationFinder(snapshot);
+    namesByFolder.forEach(
+        (folder, names) ->
+            found.addAll(new ComposeFolder(snapshot, commands, folder, names).projects(problems)));
+    Set<String> included = new HashSet<>();
+    Set<String> used = new HashSet<>();
+    for (ComposeProject project : found) {
+      included.addAll(project.included());
+      used.addAll(project.files().subList(1, project.files().size()));
+    }
+    // A link and its target are one project. It runs in the folder that comes first.
+    Set<String> seen = new HashSet<>();
+    found.removeIf(project -> !seen.add(project.environment() + realPaths(project, snapshot)));
+    return found.stream()
+        .filter(project -> !included.contains(project.files().get(0)))
+        .filter(project -> isMain(project) || !used.contains(project.files().get(0)))
+        .toList();
+  }
+
+  private static List<String> realPaths(ComposeProject project, RepositorySnapshot snapshot) {
+    return project.files().stream()
+        .map(path -> snapshot.file(path).map(SourceFile::realPath).orElse(path))
+        .toList();
+  }
+
+  /** Compose files also have names such as {@code kafka_cluster.yml}. */
+  private static boolean isComposeByContent(SourceFile file) {
+    return FileTypes.mayBeYaml(file)
+        && (file.isExplicit() || !ComposeFileNames.isHidden(file.folder()))
+        && file.text().filter(text -> SERVICES.matcher(text).find()).isPresent()
+        && YamlReader.probe(file).roots().stream()
+            .anyMatch(
+                root ->
+                    ComposeNormalizer.isPlainlyCompose(root) || ComposeNormalizer.isOverlay(root));
+  }
+
+  private static boolean isMain(ComposeProject project) {
+    return ComposeFileNames.MAIN.contains(RepositoryPath.name(project.files().get(0)));
+  }
+}

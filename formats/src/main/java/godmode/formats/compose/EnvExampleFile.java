@@ -1,0 +1,49 @@
+package godmode.formats.compose;
+
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SourceFile;
+import godmode.formats.RepositoryPath;
+import godmode.formats.variables.EnvFile;
+import godmode.formats.variables.Variables;
+import godmode.formats.yaml.ConfigNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the committed example of an uncommitted variables file, such as {@code .env.example} for
+ * {@code .env}. Values that the example leaves empty are unknown.
+ */
+final class EnvExampleFile {
+  private static final List<String> ENDINGS =
+      List.of("example", "sample", "dist", "template", "default", "defaults");
+
+  private EnvExampleFile() {}
+
+  /** The example of a file that is not there. */
+  static Optional<SourceFile> of(RepositorySnapshot snapshot, String path) {
+    String folder = RepositoryPath.folder(path);
+    String name = RepositoryPath.name(path);
+    return snapshot.file(path).isPresent()
+        ? Optional.empty()
+        : ENDINGS.stream()
+            .flatMap(
+                end -> Stream.of(name + "." + end, name + "-" + end, end + name, end + "." + name))
+            .flatMap(other -> snapshot.file(RepositoryPath.join(folder, other)).stream())
+            .findFirst();
+  }
+
+  /** The variables of a file, else those of its example; none if neither exists. */
+  static Map<String, ConfigNode> read(RepositorySnapshot snapshot, String path, Variables outer) {
+    Optional<SourceFile> own = snapshot.file(path);
+    if (own.isPresent()) {
+      return EnvFile.read(own.get(), outer);
+    }
+    Map<String, ConfigNode> values = new LinkedHashMap<>();
+    of(snapshot, path).ifPresent(example -> values.putAll(EnvFile.read(example, outer)));
+    values.values().removeIf(value -> value.written().isEmpty());
+    return values;
+  }
+}

@@ -1,0 +1,51 @@
+package godmode.formats.compose;
+
+import godmode.formats.RepositoryPath;
+import godmode.formats.yaml.ConfigNode;
+import godmode.formats.yaml.ConfigTreeCopier;
+
+/** Makes the paths in a service relative to the reviewed directory instead of to their file. */
+final class ServicePathResolver {
+  private final String folder;
+
+  ServicePathResolver(String folder) {
+    this.folder = folder;
+  }
+
+  ConfigNode service(ConfigNode service) {
+    ConfigNode built =
+        ConfigTreeCopier.change(
+            service, "build", build -> ConfigTreeCopier.change(build, "context", this::context));
+    return ConfigTreeCopier.change(
+        built,
+        "env_file",
+        files ->
+            ConfigTreeCopier.map(
+                files,
+                file ->
+                    file.isMapping()
+                        ? ConfigTreeCopier.change(file, "path", this::path)
+                        : path(file)));
+  }
+
+  private ConfigNode context(ConfigNode context) {
+    boolean remote =
+        context.written().contains("://") || context.written().matches("[\\w.-]+@[\\w.-]+:.*");
+    return remote ? context : path(context);
+  }
+
+  /** Quoted, because the reviewed directory itself is the empty path and not a null. */
+  private ConfigNode path(ConfigNode path) {
+    if (path.text().isEmpty()) {
+      return path;
+    }
+    return RepositoryPath.resolve(folder, path.written())
+        .map(resolved -> ConfigNode.scalar(path.place(), resolved, true).withTag(path.tag()))
+        .orElseGet(
+            () ->
+                ConfigNode.unresolved(
+                    path.place(),
+                    path.written(),
+                    "'" + path.written() + "' is outside the reviewed directory"));
+  }
+}

@@ -1,0 +1,193 @@
+package godmode.formats.helm;
+
+import godmode.formats.variables.GoNumbers;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Operations on template values: strings, {@code Long}, {@code Double}, {@code Boolean}, lists,
+ * maps with string keys, {@link #NOTHING} and {@link Unknown}.
+ */
+final class TemplateValueOperations {
+  /** Go's nil: an unset value. */
+  static final Object NOTHING = Absent.NOTHING;
+
+  private enum Absent {
+    NOTHING;
+
+    @Override
+    public String toString() {
+      return "nothing";
+    }
+  }
+
+  /**
+   * A value that cannot be computed from the repository.
+   *
+   * @param reason one clause
+   */
+  record Unknown(String reason) {}
+
+  private TemplateValueOperations() {}
+
+  static boolean isNothing(Object value) {
+    return value == NOTHING;
+  }
+
+  /** Whether a value lets {@code if} take its body: everything but what is empty or zero. */
+  static boolean isTrue(Object value) {
+    if (value instanceof Boolean flag) {
+      return flag;
+    }
+    if (value instanceof Number number) {
+      return number.doubleValue() != 0;
+    }
+    if (value instanceof String text) {
+      return !text.isEmpty();
+    }
+    if (value instanceof List<?> list) {
+      return !list.isEmpty();
+    }
+    if (value instanceof Map<?, ?> map) {
+      return !map.isEmpty();
+    }
+    return !isNothing(value);
+  }
+
+  static Object number(String text) {
+    try {
+      if (text.startsWith("0x") || text.startsWith("0X")) {
+        return Long.valueOf(text.substring(2), 16);
+      }
+      return text.matches("[-+]?\\d{1,18}") ? (Object) Long.valueOf(text) : Double.valueOf(text);
+    } catch (NumberFormatException e) {
+      return 0L;
+    }
+  }
+
+  /** As Go prints it: {@code 1e+06} for a million of a values file, {@code map[a:1]}. */
+  static String text(Object value) {
+    if (isNothing(value)) {
+      return "";
+    }
+    if (value instanceof Double number) {
+      return GoNumbers.printed(number);
+    }
+    if (!(value instanceof Map<?, ?> || value instanceof List<?>)) {
+      return value.toString();
+    }
+    StringBuilder out = new StringBuilder();
+    print(value, 0, out);
+    return out.toString();
+  }
+
+  private static void print(Object value, int depth, StringBuilder out) {
+    RenderBudget.checkDepth(depth);
+    RenderBudget.checkSize(out.length());
+    String separator = "";
+    if (value instanceof Map<?, ?>) {
+      out.append("map[");
+      for (Map.Entry<String, Object> entry : asMap(value).entrySet()) {
+        print(
+            entry.getValue(), depth + 1, out.append(separator).append(entry.getKey()).append(':'));
+        separator = " ";
+      }
+      out.append(']');
+    } else if (value instanceof List<?> list) {
+      out.append('[');
+      for (Object item : list) {
+        print(item, depth + 1, out.append(separator));
+        separator = " ";
+      }
+      out.append(']');
+    } else if (value instanceof Unknown unknown) {
+      out.append(UnknownValueMarkers.of(unknown));
+    } else {
+      out.append(isNothing(value) ? "<nil>" : text(value));
+    }
+  }
+
+  /** The text of each value, within the size limit for all of them together. */
+  static List<String> texts(List<?> values) {
+    List<String> texts = new ArrayList<>();
+    long size = 0;
+    for (Object value : values) {
+      String text = text(value);
+      size += text.length();
+      RenderBudget.checkSize(size);
+      texts.add(text);
+    }
+    return texts;
+  }
+
+  static String join(String separator, List<?> values) {
+    RenderBudget.checkSize((long) separator.length() * values.size());
+    return String.join(separator, texts(values));
+  }
+
+  /** Converts a YAML value to a template value. */
+  static Object of(ConfigNode value) {
+    if (value.isMapping()) {
+      return map(value);
+    }
+    if (value.isSequence()) {
+      List<Object> items = new ArrayList<>();
+      value.items().forEach(item -> items.add(of(item)));
+      return items;
+    }
+    if (value.isUnresolved()) {
+      return new Unknown(value.reason());
+    }
+    if (value.isNull()) {
+      return NOTHING;
+    }
+    if (value.quoted()) {
+      return value.written();
+    }
+    // Helm reads YAML through JSON, which has one number type.
+    Optional<Object> flag = value.flag().map(known -> (Object) known);
+    return flag.or(() -> GoNumbers.read(value.written()).map(known -> (Object) known))
+        .orElse(value.written());
+  }
+
+  /** A mapping's entries by key; of anything else, none. */
+  static Map<String, Object> map(ConfigNode mapping) {
+    Map<String, Object> map = new TreeMap<>();
+    mapping.entries().forEach(entry -> map.put(entry.key(), of(entry.value())));
+    return map;
+  }
+
+  /** A value as a map with texts as keys; empty for what is no map. */
+  static Map<String, Object> asMap(Object value) {
+    Map<String, Object> map = new TreeMap<>();
+    if (value instanceof Map<?, ?> other) {
+      other.forEach((key, item) -> map.put(String.valueOf(key), item));
+    }
+    return map;
+  }
+
+  static List<Object> asList(Object value) {
+    return value instanceof List<?> list ? new ArrayList<>(list) : new ArrayList<>();
+  }
+
+  /** Values over others, as Helm merges them: maps by key, null removes, all else replaces. */
+  static Map<String, Object> over(Map<String, Object> over, Map<String, Object> below) {
+    Map<String, Object> merged = new TreeMap<>(below);
+    over.forEach(
+        (key, value) -> {
+          Object old = merged.getOrDefault(key, NOTHING);
+          if (isNothing(value)) {
+            merged.remove(key);
+          } else if (value instanceof Map<?, ?> && old instanceof Map<?, ?>) {
+            merged.put(key, over(asMap(value), asMap(old)));
+          } else {
+            merged.put(key, value);
+          }
+        });
+    return merged;
+  }
+}

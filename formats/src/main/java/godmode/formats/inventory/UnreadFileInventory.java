@@ -1,0 +1,143 @@
+package godmode.formats.inventory;
+
+import godmode.core.evidence.SkippedFile;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.DeployablePathFilter;
+import godmode.formats.FileTypes;
+import godmode.formats.ParsedRepository;
+import godmode.formats.ReadProblem;
+import godmode.formats.ReadTrackingSnapshot;
+import godmode.formats.RepositoryPath;
+import godmode.formats.yaml.YamlReader;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Lists what may describe the system and was not read, so that it cannot pass as sound. */
+public final class UnreadFileInventory {
+  private static final Pattern MANIFEST_OR_COMPOSE =
+      Pattern.compile(DeploymentFormat.Signatures.MANIFEST_OR_COMPOSE);
+
+  /** Extensions that no deployment format has. Skipping them early saves time. */
+  private static final Set<String> OTHER_CONTENT =
+      Set.of(
+          "java",
+          "kt",
+          "go",
+          "py",
+          "tsx",
+          "jsx",
+          "cs",
+          "rs",
+          "c",
+          "h",
+          "md",
+          "html",
+          "css",
+          "png",
+          "svg",
+          "jpg",
+          "xml",
+          "sql",
+          "bak",
+          "orig",
+          "old",
+          "disabled",
+          "rej",
+          "patch",
+          "diff",
+          "snap",
+          "golden");
+
+  private static final Pattern LOCK_FILE = Pattern.compile(".*[-.]lock(\\.(json|ya?ml))?");
+
+  private final ReadTrackingSnapshot ledger;
+  private final Set<ReadProblem> problems =
+      new TreeSet<>(Comparator.comparing(ReadProblem::at).thenComparing(ReadProblem::what));
+
+  private UnreadFileInventory(ReadTrackingSnapshot ledger) {
+    this.ledger = ledger;
+  }
+
+  /**
+   * The problems of all readers, and one for each file that they passed over; sorted by place.
+   *
+   * @param cited the files that evidence points at
+   */
+  public static List<ReadProblem> unread(ParsedRepository repository, Set<String> cited) {
+    UnreadFileInventory unread = new UnreadFileInventory(repository.snapshot());
+    unread.problems.addAll(repository.problems());
+    repository.snapshot().problems().stream()
+        .filter(problem -> unread.matters(problem.at().file()))
+        .forEach(unread.problems::add);
+    unread.addPassedOver(cited);
+    for (SkippedFile skipped : repository.snapshot().skipped()) {
+      if (unread.matters(skipped.path()) || isHiddenConfiguration(skipped.path())) {
+        unread.problems.add(new ReadProblem(SourceLocation.startOf(skipped.path()), skipped.why()));
+      }
+    }
+    return List.copyOf(unread.problems);
+  }
+
+  /** Whether a path is an {@code .env} file, or a folder such as {@code .k8s} or the root. */
+  private static boolean isHiddenConfiguration(String path) {
+    String name = RepositoryPath.name(path);
+    String folder = name.startsWith(".env") ? RepositoryPath.folder(path) : path;
+    return name.startsWith(".") && DeployablePathFilter.isDeployed(folder + "/");
+  }
+
+  private boolean matters(String path) {
+    return (DeployablePathFilter.isDeployed(path) && !LOCK_FILE.matcher(path).matches())
+        || ledger.file(path).filter(SourceFile::isExplicit).isPresent();
+  }
+
+  private void addPassedOver(Set<String> cited) {
+    Set<String> listed = new HashSet<>();
+    problems.forEach(problem -> listed.add(problem.at().file()));
+    for (SourceFile file : ledger.files()) {
+      String path = file.path();
+      if (!ledger.isRead(file.realPath())
+          && !listed.contains(path)
+          && !OTHER_CONTENT.contains(FileTypes.extension(path))) {
+        problem(file, cited.contains(path)).ifPresent(problems::add);
+      }
+    }
+  }
+
+  private Optional<ReadProblem> problem(SourceFile file, boolean cited) {
+    if (!DeployablePathFilter.isDeployed(file)) {
+      return Optional.empty();
+    }
+    Optional<ReadProblem> syntax = syntaxError(file, cited);
+    if (syntax.isPresent()) {
+      return syntax;
+    }
+    return DeploymentFormat.of(file)
+        .filter(format -> format != DeploymentFormat.TEMPLATE || !isExample(file))
+        .map(format -> new ReadProblem(SourceLocation.startOf(file.path()), format.advice()));
+  }
+
+  /** Readers that recognize their files by content cannot recognize a broken one. */
+  private static Optional<ReadProblem> syntaxError(SourceFile file, boolean cited) {
+    if (!FileTypes.mayBeYaml(file)) {
+      return Optional.empty();
+    }
+    String text = file.text().orElse("");
+    boolean named = file.isExplicit() && FileTypes.isYaml(file.path());
+    boolean used = cited && !text.contains("{{") && !text.contains("{%");
+    return named || used || MANIFEST_OR_COMPOSE.matcher(text).find()
+        ? YamlReader.probe(file).problems().stream().findFirst()
+        : Optional.empty();
+  }
+
+  /** Whether a file such as {@code compose.yaml.example} has the real one next to it. */
+  private boolean isExample(SourceFile template) {
+    String path = template.path();
+    return ledger.file(path.substring(0, path.lastIndexOf('.'))).isPresent();
+  }
+}

@@ -1,0 +1,66 @@
+package godmode.formats.kubernetes;
+
+import godmode.core.evidence.Environment;
+import godmode.formats.DeployablePathFilter;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Finds sibling folders that modify or extend a main folder, such as {@code manifests-jaeger} next
+ * to {@code manifests}. Each variant gets its own environment.
+ *
+ * <p>{@code order} and {@code order-db} look similar but are two parts of one system. So the
+ * shorter name must be a generic word for manifests, or both folders must define a common object.
+ */
+final class AlternativeManifestFolders {
+
+  private final Map<String, Set<String>> workloadsByFolder = new TreeMap<>();
+
+  /** Adds what one file defines, to its folder and all folders above. */
+  void add(String path, Set<String> workloads) {
+    for (String folder = EnvironmentFromPath.folder(path);
+        !folder.equals(".");
+        folder = EnvironmentFromPath.folder(folder)) {
+      workloadsByFolder.computeIfAbsent(folder, unused -> new TreeSet<>()).addAll(workloads);
+    }
+  }
+
+  /**
+   * The environment of the innermost variant folder that contains a file; the default if there is
+   * none.
+   */
+  Environment environment(String path) {
+    for (String folder = EnvironmentFromPath.folder(path);
+        !folder.equals(".");
+        folder = EnvironmentFromPath.folder(folder)) {
+      Optional<String> suffix = suffix(folder);
+      if (suffix.isPresent()) {
+        return Environment.named(suffix.get());
+      }
+    }
+    return Environment.DEFAULT;
+  }
+
+  private Optional<String> suffix(String folder) {
+    int start = folder.lastIndexOf('/') + 1;
+    for (int i = folder.length() - 2; i > start; i--) {
+      if ("-_.".indexOf(folder.charAt(i)) >= 0) {
+        String plain = folder.substring(0, i);
+        Set<String> there = workloadsByFolder.get(plain);
+        if (there != null
+            && (DeployablePathFilter.isManifestFolder(plain.substring(start))
+                || shares(folder, there))) {
+          return Optional.of(folder.substring(i + 1));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean shares(String folder, Set<String> there) {
+    return workloadsByFolder.getOrDefault(folder, Set.of()).stream().anyMatch(there::contains);
+  }
+}

@@ -1,0 +1,344 @@
+package godmode.formats.settings;
+
+import godmode.core.fact.SourceLocation;
+import godmode.core.secret.Secrets;
+import godmode.formats.xml.XmlElement;
+import godmode.formats.xml.XmlReader;
+import godmode.formats.yaml.ConfigNode;
+import godmode.formats.yaml.YamlFile;
+import godmode.formats.yaml.YamlReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Takes settings out of command lines and configuration files. */
+public final class RawSettingParser {
+  /** What a script writes into the configuration of a Sentinel. */
+  private static final Pattern MONITOR =
+      Pattern.compile("sentinel\\s+(monitor\\s+\\S+\\s+\\S+\\s+\\d+\\s+\\d+)");
+
+  private static final Pattern OWN_DEFAULTS =
+      Pattern.compile(
+          "(.*/)?((bitnami[a-z]*|wurstmeister|spotify|landoop|lensesio|obsidiandynamics"
+              + "|apachepulsar|streamnative)/|spilo).*");
+
+  /** {@code {key, value}} and {@code {key, {[items], ...}}}; other values are left empty. */
+  private static final Pattern TERM =
+      Pattern.compile("\\{\\s*(\\w+)\\s*,\\s*(?:\\{\\s*\\[([^\\[\\]]*)]|\"?([\\w.]*))");
+
+  /** An image without a tag, or with one that names no version. */
+  private static final Pattern FLOATING =
+      Pattern.compile("(?:docker\\.io/)?(?:library/)?([\\w/-]+)(?::(?:latest|alpine))?");
+
+  private static final Pattern PROPERTY = Pattern.compile("(?:^|\\s)-D([\\w.-]+)=(\\S+)");
+
+  /** After an option, only such a word may be a subcommand instead of the value of the option. */
+  private static final Pattern COMMAND_WORD = Pattern.compile("[a-z][a-z-]*");
+
+  /** Beyond that a document is data, and no configuration. */
+  private static final int ITEMS_MAX = 2000;
+
+  private RawSettingParser() {}
+
+  /**
+   * The options of a command line: {@code --key=value}, {@code --key value}, {@code -Dkey=value}
+   * and {@code --override key=value}; a long option that nothing follows is {@code true}. A text
+   * with blanks is taken for a shell's and split at them.
+   *
+   * @param arguments the parts of a command, in order
+   */
+  public static List<RawSetting> ofArguments(List<ConfigNode> arguments) {
+    List<RawSetting> words = new ArrayList<>();
+    for (ConfigNode argument : arguments) {
+      // A variable without a value must not hide the other options of its command line.
+      boolean hasVariable =
+          argument.isUnresolved()
+              && argument.written().matches("(?s).*\\s-.*")
+              && !argument.written().contains("{{");
+      (hasVariable ? Optional.of(argument.written()) : argument.text())
+          .ifPresent(text -> split(text, argument.textPlace(), words));
+    }
+    List<RawSetting> found = new ArrayList<>();
+    for (int i = 0; i < words.size(); i++) {
+      RawSetting word = words.get(i);
+      String text = word.value();
+      int equals = text.indexOf('=');
+      boolean option = text.startsWith("-") && text.length() > 1;
+      if (!option && equals <= 0) {
+        continue;
+      }
+      String bare =
+          text.startsWith("-D") || text.matches("-E[a-z].*=.*")
+              ? text.substring(2)
+              : text.replaceFirst("^-+", "");
+      if (bare.indexOf('=') > 0) {
+        int at = bare.indexOf('=');
+        found.add(
+            new RawSetting(bare.substring(0, at), unquoted(bare.substring(at + 1)), word.at()));
+      } else if (i + 1 < words.size() && !words.get(i + 1).value().startsWith("-")) {
+        RawSetting next = words.get(i + 1);
+        found.add(new RawSetting(bare, unquoted(next.value()), next.at()));
+      } else if (option && bare.length() > 2) {
+        found.add(new RawSetting(bare, "true", word.at()));
+      }
+    }
+    for (ConfigNode argument : arguments) {
+      argument.text().ifPresent(text -> found.addAll(ofScript(text, argument.textPlace())));
+    }
+    return found;
+  }
+
+  /**
+   * Marks an image that generates its own configuration, so that omitted settings do not have the
+   * product's default. With {@code FLOATING_IMAGE}, marks that its version may change on any pull.
+   */
+  public static List<RawSetting> ofImage(String image, SourceLocation at) {
+    if (OWN_DEFAULTS.matcher(image).matches()) {
+      return List.of(RawSetting.unseen("image " + image + " sets defaults of its own", at));
+    }
+    Matcher floating = FLOATING.matcher(image);
+    return floating.matches()
+        ? List.of(new RawSetting("FLOATING_IMAGE", floating.group(1), at))
+        : List.of();
+  }
+
+  /**
+   * The words of a command line that are neither options nor their values, under the key {@code
+   * command}: they choose what a program does, such as {@code start-dev}.
+   */
+  public static List<RawSetting> ofCommand(List<ConfigNode> arguments) {
+    List<RawSetting> words = new ArrayList<>();
+    for (ConfigNode argument : arguments) {
+      argument.text().ifPresent(text -> split(text, argument.textPlace(), words));
+    }
+    for (int i = words.size() - 1; i > 0; i--) {
+      String before = words.get(i - 1).value();
+      if (before.startsWith("-")
+          && !before.contains("=")
+          && (Secrets.isSecretName(before)
+              || !COMMAND_WORD.matcher(words.get(i).value()).matches())) {
+        words.remove(i);
+      }
+    }
+    words.removeIf(word -> word.value().startsWith("-") || word.value().contains("="));
+    return words.isEmpty()
+        ? List.of()
+        : List.of(
+            new RawSetting(
+                "command",
+                words.stream().map(RawSetting::value).collect(Collectors.joining(" ")),
+                words.get(0).at()));
+  }
+
+  /**
+   * A property of the container under a synthetic key such as {@code PROBE} or {@code
+   * CONTAINER_MEMORY}. Hazards query it like any other setting.
+   */
+  public static List<RawSetting> ofContainer(String name, Optional<ConfigNode> value) {
+    return value.stream()
+        .map(
+            one ->
+                one.isScalar()
+                    ? one.written()
+                    : one.items().stream()
+                        .map(ConfigNode::written)
+                        .collect(Collectors.joining(" ")))
+        .map(text -> new RawSetting(name, text, value.get().place()))
+        .toList();
+  }
+
+  /**
+   * Adds the settings that are embedded in the value of another, such as {@code
+   * wsrep_provider_options} or {@code JAVA_OPTS}.
+   */
+  public static List<RawSetting> withEmbedded(List<RawSetting> written) {
+    List<RawSetting> all = new ArrayList<>(written);
+    for (RawSetting setting : written) {
+      if (setting.key().toLowerCase(Locale.ROOT).endsWith("_options")) {
+        for (String option : setting.value().split(";", -1)) {
+          String[] sides = option.split("=", 2);
+          if (sides.length == 2) {
+            all.add(new RawSetting(sides[0].strip(), sides[1].strip(), setting.at()));
+          }
+        }
+      }
+      Matcher property = PROPERTY.matcher(setting.value());
+      while (property.find()) {
+        all.add(new RawSetting(property.group(1), property.group(2), setting.at()));
+      }
+    }
+    return all;
+  }
+
+  /** The settings that a script visibly writes into a configuration file. */
+  private static List<RawSetting> ofScript(String text, SourceLocation start) {
+    return MONITOR
+        .matcher(text)
+        .results()
+        .map(it -> new RawSetting("sentinel", it.group(1), below(start, text, it.start())))
+        .toList();
+  }
+
+  private static void split(String text, SourceLocation at, List<RawSetting> into) {
+    if (!text.contains(" ") && !text.contains("\n")) {
+      into.add(new RawSetting("", text, at));
+      return;
+    }
+    int line = 0;
+    for (String row : text.split("\n", -1)) {
+      for (String word : row.replace("\\", " ").trim().split("\\s+", -1)) {
+        if (!word.isEmpty()) {
+          into.add(
+              new RawSetting(
+                  "", word, new SourceLocation(at.file(), at.line() + line, at.column())));
+        }
+      }
+      line++;
+    }
+  }
+
+  static String unquoted(String value) {
+    boolean quoted =
+        value.length() > 1
+            && (value.startsWith("\"") || value.startsWith("'"))
+            && value.charAt(0) == value.charAt(value.length() - 1);
+    return quoted ? value.substring(1, value.length() - 1) : value;
+  }
+
+  /**
+   * The settings of a file: YAML, JSON and the XML of data grids as keys with dots, all else line
+   * by line as {@code key=value}, {@code key: value} or {@code key value}.
+   *
+   * @param fileName its extension selects the format
+   * @param start the location of the text's first character
+   */
+  public static List<RawSetting> ofFile(String fileName, String text, SourceLocation start) {
+    String name = fileName.toLowerCase(Locale.ROOT);
+    List<RawSetting> found = new ArrayList<>();
+    if (name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".json")) {
+      YamlFile yaml = YamlReader.read(start, text);
+      yaml.roots().forEach(root -> flatten("", root, found));
+      if (!yaml.problems().isEmpty()) {
+        found.add(
+            RawSetting.unseen(fileName + " could not be parsed", yaml.problems().get(0).at()));
+      }
+      return found;
+    }
+    if (name.endsWith(".xml")) {
+      found.addAll(ofXml(text, start));
+      if (!found.isEmpty()) {
+        return found;
+      }
+    }
+    if (name.endsWith(".hcl") || (name.endsWith(".conf") && BlockSettings.isIn(text))) {
+      return BlockSettings.read(text, start);
+    }
+    if (name.endsWith(".config") && TERM.matcher(text).find()) {
+      return ofTerms(text, start);
+    }
+    if (name.equals("mongod.conf")) {
+      return ofFile("mongod.yaml", text, start);
+    }
+    if (name.endsWith(".sh")) {
+      return ofScript(text, start);
+    }
+    if (name.endsWith(".js")) {
+      return List.of(new RawSetting(name, text, start)); // a script of mongosh
+    }
+    int line = 0;
+    for (String row : text.split("\n", -1)) {
+      SourceLocation at = new SourceLocation(start.file(), start.line() + line, start.column());
+      ofLine(row.strip(), at).ifPresent(found::add);
+      line++;
+    }
+    return found;
+  }
+
+  /** Pairs in Erlang's notation. What a template adds to the name of a node is left out. */
+  private static List<RawSetting> ofTerms(String text, SourceLocation start) {
+    String bare = text.replaceAll("(?m)^[ \t]*%.*$|(?<=\\w)\\{\\{[^{}\\n]*}}", "");
+    return TERM.matcher(bare)
+        .results()
+        .map(
+            term ->
+                new RawSetting(
+                    term.group(1),
+                    term.group(term.group(2) == null ? 3 : 2),
+                    below(start, bare, term.start())))
+        .toList();
+  }
+
+  /** The location of a character in a text. */
+  private static SourceLocation below(SourceLocation start, String text, int offset) {
+    int lines = (int) text.chars().limit(offset).filter(c -> c == '\n').count();
+    return new SourceLocation(start.file(), start.line() + lines, start.column());
+  }
+
+  /** The settings of a part of a document that was read already. */
+  public static List<RawSetting> ofTree(ConfigNode root) {
+    List<RawSetting> found = new ArrayList<>();
+    flatten("", root, found);
+    return found;
+  }
+
+  private static Optional<RawSetting> ofLine(String row, SourceLocation at) {
+    if (row.isEmpty() || "#;!/[".indexOf(row.charAt(0)) >= 0) {
+      return Optional.empty();
+    }
+    int end = 0;
+    while (end < row.length() && "=: \t".indexOf(row.charAt(end)) < 0) {
+      end++;
+    }
+    String value = row.substring(end).strip();
+    if (value.startsWith("=") || value.startsWith(":")) {
+      value = value.substring(1).strip();
+    }
+    return end == 0
+        ? Optional.empty()
+        : Optional.of(new RawSetting(row.substring(0, end), unquoted(value), at));
+  }
+
+  /** The settings of a data grid, as keys with dots; none where the XML is anything else. */
+  public static List<RawSetting> ofXml(String text, SourceLocation start) {
+    List<RawSetting> found = new ArrayList<>();
+    XmlReader.read(start, text)
+        .filter(root -> ofGrid(root.name()))
+        .ifPresent(root -> flatten(root.name(), root, found));
+    return found;
+  }
+
+  private static boolean ofGrid(String root) {
+    return root.equals("hazelcast") || root.equals("infinispan");
+  }
+
+  /** Attributes become keys as elements do. */
+  private static void flatten(String path, XmlElement element, List<RawSetting> into) {
+    if (element.children().isEmpty()) {
+      into.add(new RawSetting(path, element.text(), element.place()));
+    }
+    element
+        .attributes()
+        .forEach(
+            (key, value) -> into.add(new RawSetting(path + "." + key, value, element.place())));
+    element.children().forEach(child -> flatten(path + "." + child.name(), child, into));
+  }
+
+  private static void flatten(String path, ConfigNode value, List<RawSetting> into) {
+    value.text().ifPresent(text -> into.add(new RawSetting(path, text, value.place())));
+    for (ConfigNode.Entry entry : value.entries()) {
+      flatten(path.isEmpty() ? entry.key() : path + "." + entry.key(), entry.value(), into);
+    }
+    if (!value.items().isEmpty() && value.items().stream().allMatch(ConfigNode::isScalar)) {
+      List<String> items = value.items().stream().map(ConfigNode::written).toList();
+      into.add(new RawSetting(path, String.join(",", items), value.place()));
+    } else if (into.size() < ITEMS_MAX) {
+      value.items().stream()
+          .filter(ConfigNode::isMapping)
+          .forEach(item -> flatten(path, item, into)); // each list item is a separate setting
+    }
+  }
+}

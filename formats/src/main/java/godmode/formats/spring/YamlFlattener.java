@@ -1,0 +1,36 @@
+package godmode.formats.spring;
+
+import godmode.core.fact.SourceLocation;
+import godmode.formats.properties.Property;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Flattens a YAML document to dotted keys; nested and dotted keys may be mixed. */
+final class YamlFlattener {
+  private YamlFlattener() {}
+
+  static List<Property> of(ConfigNode root) {
+    List<Property> found = new ArrayList<>();
+    flatten("", root.place(), root, found);
+    return found;
+  }
+
+  private static void flatten(
+      String key, SourceLocation keyPlace, ConfigNode value, List<Property> found) {
+    if (value.isMapping()) {
+      for (ConfigNode.Entry entry : value.entries()) {
+        String name = entry.key();
+        String path = key.isEmpty() ? name : name.startsWith("[") ? key + name : key + "." + name;
+        flatten(path, entry.keyPlace(), entry.value(), found);
+      }
+    } else if (value.isSequence()) {
+      List<ConfigNode> items = value.items();
+      for (int i = 0; i < items.size(); i++) {
+        flatten(key + "[" + i + "]", items.get(i).place(), items.get(i), found);
+      }
+    } else if (!key.isEmpty() && !value.isNull()) {
+      found.add(new Property(key, keyPlace, value));
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package godmode.formats.terraform;
+
+import godmode.formats.hcl.Body;
+import godmode.formats.hcl.Evaluator;
+import godmode.formats.hcl.Evaluator.Element;
+import godmode.formats.hcl.Span;
+import godmode.formats.hcl.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The instances that {@code count} or {@code for_each} make of a block.
+ *
+ * @param reason why the instances are unknown; otherwise empty
+ */
+record CountAndForEach(Shape shape, List<Instance> instances, Span at, String reason) {
+  /** What a reference to the block gives. */
+  enum Shape {
+    SINGLE,
+    LIST,
+    MAP,
+    /** One instance stands for an unknown number. */
+    UNKNOWN
+  }
+
+  /** {@code suffix} ends the address: {@code [0]}, {@code ["eu"]} or nothing. */
+  record Instance(String key, String suffix, Evaluator evaluator) {}
+
+  static CountAndForEach of(Body.Block block, Evaluator evaluator) {
+    Span at = Span.at(block.at());
+    Optional<Value> count = block.body().attribute("count").map(evaluator::evaluate);
+    if (count.isPresent()) {
+      return counted(count.get(), evaluator, at);
+    }
+    return block
+        .body()
+        .attribute("for_each")
+        .map(each -> keyed(evaluator.evaluate(each), evaluator, at))
+        .orElseGet(
+            () ->
+                new CountAndForEach(
+                    Shape.SINGLE, List.of(new Instance("", "", evaluator)), at, ""));
+  }
+
+  private static CountAndForEach counted(Value count, Evaluator evaluator, Span at) {
+    // Terraform 0.11 counted true as 1.
+    double number = count.number().or(() -> count.flag().map(on -> on ? 1.0 : 0.0)).orElse(-1.0);
+    if (number < 0 || number > Stack.INSTANCES_MAX) {
+      return unknown("count", count, evaluator, at);
+    }
+    List<Instance> instances = new ArrayList<>();
+    for (int i = 0; i < number; i++) {
+      Value index = Value.map(at, Map.of("index", Value.of(count.span(), i)));
+      instances.add(new Instance(String.valueOf(i), "[" + i + "]", evaluator.with("count", index)));
+    }
+    return new CountAndForEach(Shape.LIST, instances, at, "");
+  }
+
+  private static CountAndForEach keyed(Value collection, Evaluator evaluator, Span at) {
+    if ((!collection.isMap() && !collection.isList())
+        || collection.items().size() + collection.entries().size() > Stack.INSTANCES_MAX
+        || collection.items().stream().anyMatch(item -> item.text().isEmpty())) {
+      return unknown("each", collection, evaluator, at);
+    }
+    Map<String, Instance> instances = new LinkedHashMap<>();
+    for (Element element : Evaluator.elements(collection)) {
+      Value key = collection.isList() ? element.value() : element.key();
+      Evaluator inner =
+          evaluator.with("each", BlockEvaluator.each(new Element(key, element.value()), at));
+      String name = key.partialText();
+      instances.put(name, new Instance(name, "[\"" + name + "\"]", inner));
+    }
+    return new CountAndForEach(Shape.MAP, List.copyOf(instances.values()), at, "");
+  }
+
+  private static CountAndForEach unknown(String name, Value written, Evaluator evaluator, Span at) {
+    String reason = written.isKnown() ? "the number of instances is unknown" : written.reason();
+    Value unknown = Value.unknown(written.span(), reason).derivedFrom(List.of(written));
+    Instance any = new Instance("", "", evaluator.with(name, unknown));
+    return new CountAndForEach(Shape.UNKNOWN, List.of(any), at, reason);
+  }
+
+  boolean isCertain() {
+    return shape != Shape.UNKNOWN;
+  }
+
+  /** The value of a reference to the block, from one value per instance. */
+  Value collect(List<Value> values) {
+    return switch (shape) {
+      case SINGLE -> values.get(0);
+      case LIST -> Value.list(at, values);
+      case UNKNOWN -> Value.unknown(at, reason).derivedFrom(values);
+      case MAP -> {
+        Map<String, Value> byKey = new LinkedHashMap<>();
+        for (int i = 0; i < values.size(); i++) {
+          byKey.put(instances.get(i).key(), values.get(i));
+        }
+        yield Value.map(at, byKey);
+      }
+    };
+  }
+}

@@ -1,0 +1,37 @@
+package godmode.formats.terraform;
+
+import godmode.core.fact.SourceLocation;
+import godmode.formats.ProblemSink;
+import godmode.formats.ReadProblem;
+import godmode.formats.hcl.EvaluationBudget;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Gives each stack of a repository its share of the evaluation steps. */
+public final class StackEvaluationBudgets {
+  private final ProblemSink problems;
+  private long left = Stack.TOTAL_STEPS_MAX;
+
+  public StackEvaluationBudgets(ProblemSink problems) {
+    this.problems = problems;
+  }
+
+  /** Evaluates a stack; if it exceeds a limit, reports that at its place instead. */
+  public Optional<Stack> evaluate(SourceLocation at, Function<EvaluationBudget, Stack> evaluation) {
+    boolean isLast = left < Stack.STEPS_MAX;
+    EvaluationBudget budget = new EvaluationBudget(Math.min(left, Stack.STEPS_MAX));
+    try {
+      return Optional.of(evaluation.apply(budget));
+    } catch (EvaluationBudget.Exceeded e) {
+      String what =
+          isLast
+              ? "all stacks together need more than " + Stack.TOTAL_STEPS_MAX
+              : "this stack needs more than " + Stack.STEPS_MAX;
+      problems.accept(
+          new ReadProblem(at, what + " evaluation steps, so its resources are unknown"));
+      return Optional.empty();
+    } finally {
+      left -= Math.min(budget.spent(), Stack.STEPS_MAX);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package godmode.interview;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What happens today, and the ways to answer a question as a whole.
+ *
+ * @param today one sentence each, the worst first
+ * @param options each sets several fields of the question at once; none if they are asked singly
+ * @param proposed the index of the option that Enter takes
+ */
+public record AnswerConsequences(List<String> today, List<Option> options, int proposed) {
+  public static final AnswerConsequences NONE = new AnswerConsequences(List.of(), List.of(), 0);
+
+  public AnswerConsequences {
+    today = List.copyOf(today);
+    options = List.copyOf(options);
+  }
+
+  /**
+   * One answer to a whole question.
+   *
+   * @param name one word that can be typed
+   * @param label what it means and what it costs
+   * @param terms every value that it records, in the terms of the trade
+   * @param values by their path in the design record
+   */
+  public record Option(String name, String label, String terms, Map<String, String> values) {
+    public Option {
+      values = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    }
+  }
+}

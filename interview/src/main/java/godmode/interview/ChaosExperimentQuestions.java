@@ -1,0 +1,82 @@
+package godmode.interview;
+
+import godmode.core.design.DeclaredValues;
+import godmode.core.fact.Attributes;
+import godmode.interview.Question.Proposal;
+import godmode.interview.advice.ChaosPlan;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Which chaos experiments test the partition plan. */
+final class ChaosExperimentQuestions {
+  private ChaosExperimentQuestions() {}
+
+  private static List<ChaosPlan.Experiment> drafts(QuestionContext context) {
+    return new ChaosPlan(context.context(), context.review().topology()).experiments();
+  }
+
+  static List<Question> experiments(QuestionContext context) {
+    if (!context.isWanted("experiments")) {
+      return List.of();
+    }
+    List<ChaosPlan.Experiment> drafts = drafts(context);
+    String names =
+        drafts.stream().map(ChaosPlan.Experiment::name).collect(Collectors.joining(", "));
+    String sentence = "Which experiments will test the partition plan before production?";
+    QuestionField field =
+        context
+            .field("experiments", "experiments", sentence)
+            .like(AllowedAnswers.example(Attributes.EXPERIMENTS))
+            .propose(
+                Optional.of(names)
+                    .filter(it -> !it.isEmpty())
+                    .map(it -> new Proposal(it, "drafted for these stores")))
+            .safe(names)
+            .make();
+    List<String> warnings = drafts.stream().flatMap(it -> it.warning().stream()).toList();
+    return List.of(
+        context
+            .question(
+                "experiments",
+                QuestionTopic.EXPERIMENTS,
+                sentence,
+                List.of(),
+                List.of(),
+                List.of(field))
+            .with(new AnswerConsequences(warnings, List.of(), 0)));
+  }
+
+  /**
+   * The fields that the record lacks for drafted experiments that were just accepted.
+   *
+   * @param now which paths were just answered
+   */
+  static Map<String, String> details(QuestionContext context, Predicate<String> now) {
+    DeclaredValues declared = context.review().declared();
+    Map<String, String> details = new LinkedHashMap<>();
+    for (String key : declared.keys("experiments")) {
+      String path = "experiments." + key + ".";
+      if (now.test(path + "name")) {
+        drafts(context).stream()
+            .filter(it -> declared.text(path + "name").equals(Optional.of(it.name())))
+            .findFirst()
+            .ifPresent(
+                it -> {
+                  details.put(path + "target", it.target());
+                  details.put(path + "command", it.command());
+                  details.put(path + "duration", it.duration());
+                  details.put(path + "observe", it.observe());
+                  details.put(
+                      path + "must-hold",
+                      it.warning().map(w -> w + " Otherwise: ").orElse("") + it.mustHold());
+                });
+      }
+    }
+    details.keySet().removeIf(path -> declared.text(path).isPresent());
+    return details;
+  }
+}

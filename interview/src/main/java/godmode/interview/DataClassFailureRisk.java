@@ -1,0 +1,172 @@
+package godmode.interview;
+
+import godmode.core.evidence.ComponentType;
+import godmode.core.failure.Cause;
+import godmode.core.failure.FailureOutcome;
+import godmode.core.failure.Fault;
+import godmode.core.failure.Loss;
+import godmode.core.failure.Writes;
+import godmode.core.requirement.FaultDescription;
+import godmode.core.requirement.ReviewedStore;
+import godmode.core.requirement.SharedPhrases;
+import godmode.core.vocabulary.ReplicationFamily;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What failures do today to the stores of one class of data. */
+final class DataClassFailureRisk {
+  /** More sentences than this do not fit on a screen beside the options. */
+  private static final int SENTENCES_MAX = 3;
+
+  private final List<ReviewedStore> stores;
+  private final List<FaultDescription> scenarios;
+
+  /** Stores that only tests use, and caches beside other stores, do not decide about the class. */
+  DataClassFailureRisk(List<ReviewedStore> holders) {
+    this.stores =
+        preferring(preferring(holders, ReviewedStore::isInScope), it -> !it.isDetectedCache());
+    this.scenarios = stores.stream().flatMap(store -> asked(store).stream()).toList();
+  }
+
+  private static List<ReviewedStore> preferring(
+      List<ReviewedStore> all, Predicate<ReviewedStore> wanted) {
+    return all.stream().anyMatch(wanted) ? all.stream().filter(wanted).toList() : all;
+  }
+
+  /** Nodes and zones have a question of their own. */
+  private static List<FaultDescription> asked(ReviewedStore store) {
+    return Stream.of(Fault.MEMBER, Fault.RESTART, Fault.PARTITION, Fault.MAINTENANCE)
+        .flatMap(fault -> FaultDescription.of(store.analysis(), fault).stream())
+        .toList();
+  }
+
+  List<ReviewedStore> stores() {
+    return stores;
+  }
+
+  boolean isInScope() {
+    return stores.stream().anyMatch(ReviewedStore::isInScope);
+  }
+
+  boolean isCache() {
+    return stores.stream().allMatch(it -> it.analysis().isCache());
+  }
+
+  private boolean any(Predicate<FailureOutcome> condition) {
+    return scenarios.stream().map(FaultDescription::outcome).anyMatch(condition);
+  }
+
+  /** Whether the files leave open if writes continue or data is lost. */
+  boolean isUnknown() {
+    return scenarios.isEmpty()
+        || any(it -> it.fault() == Fault.MEMBER && it.writes() == Writes.UNKNOWN)
+        || loss() == Loss.UNKNOWN;
+  }
+
+  private Loss loss() {
+    return scenarios.stream()
+        .map(it -> it.outcome().loss())
+        .max(Comparator.naturalOrder())
+        .orElse(Loss.UNKNOWN);
+  }
+
+  private boolean survives() {
+    return !scenarios.isEmpty() && !any(it -> it.fault() == Fault.MEMBER && !it.survives());
+  }
+
+  boolean isAsynchronous() {
+    return stores.stream().anyMatch(it -> it.analysis().replication().synchronous().is(false));
+  }
+
+  boolean isLeaderless() {
+    return stores.stream()
+        .allMatch(it -> it.analysis().replication().family().is(ReplicationFamily.LEADERLESS));
+  }
+
+  /** Whether every store has several members, which are there to survive the loss of one. */
+  boolean hasSeveralMembers() {
+    return stores.stream().allMatch(it -> it.analysis().members().matches(n -> n > 1));
+  }
+
+  /** The weakest level among the stores. */
+  ServiceLevel provided() {
+    boolean serves = any(it -> it.writes() == Writes.SPLIT);
+    return new ServiceLevel(
+        survives() ? 1 : 0,
+        isCache() ? Loss.ALL : loss() == Loss.NONE && delaysFlush() ? Loss.RECENT : loss(),
+        serves,
+        serves || isCache() || isSearch() || stores.stream().anyMatch(ReviewedStore::canReadStale),
+        // Snapshots can be an hour apart.
+        any(it -> it.causes().contains(Cause.UNFLUSHED)) ? "1h" : "1m");
+  }
+
+  /** Whether the only copy can acknowledge a write before it is on disk. */
+  private boolean delaysFlush() {
+    return stores.stream()
+        .map(ReviewedStore::analysis)
+        .anyMatch(it -> it.members().is(1) && it.flushesEachWrite().is(false));
+  }
+
+  boolean isSearch() {
+    return stores.stream().allMatch(it -> it.cluster().type() == ComponentType.SEARCH);
+  }
+
+  /** Lower is costlier: lost data before conflicting writes, and those before an outage. */
+  int rank() {
+    List<Boolean> risks =
+        List.of(
+            loss() == Loss.ALL,
+            any(it -> it.writes() == Writes.SPLIT),
+            loss() == Loss.RECENT,
+            hasSeveralMembers()
+                && any(it -> it.fault() == Fault.MEMBER && it.writes() == Writes.STOP),
+            any(it -> it.writes() == Writes.STOP),
+            true);
+    return isCache() ? risks.size() : risks.indexOf(true);
+  }
+
+  /** How many components a failure reaches. */
+  long reach() {
+    return scenarios.stream().flatMap(it -> it.outcome().affects().stream()).distinct().count();
+  }
+
+  /** What happens, the worst first. Equal sentences about several stores are one. */
+  List<String> sentences() {
+    Map<String, List<String>> names = new LinkedHashMap<>();
+    record Entry(String store, FaultDescription scenario) {}
+    stores.stream()
+        .flatMap(store -> asked(store).stream().map(it -> new Entry(store.id(), it)))
+        .filter(it -> isTelling(it.scenario()))
+        .sorted(
+            Comparator.comparing((Entry it) -> it.scenario().outcome().loss() != Loss.ALL)
+                .thenComparing(it -> !it.scenario().losesData())
+                .thenComparing(it -> !it.scenario().isBad()))
+        .forEach(
+            it ->
+                names
+                    .computeIfAbsent(it.scenario().sentence(), s -> new ArrayList<>())
+                    .add(it.store()));
+    return names.entrySet().stream()
+        .limit(SENTENCES_MAX)
+        .map(
+            it ->
+                (it.getValue().size() == stores.size()
+                        ? ""
+                        : SharedPhrases.some(it.getValue(), 2) + ": ")
+                    + it.getKey())
+        .toList();
+  }
+
+  /** An update tells nothing new unless it loses data that a restart keeps. */
+  private boolean isTelling(FaultDescription scenario) {
+    return scenario.outcome().fault() != Fault.MAINTENANCE
+        || (scenario.losesData()
+            && !any(
+                it -> it.fault() != Fault.MAINTENANCE && it.loss() == scenario.outcome().loss()));
+  }
+}

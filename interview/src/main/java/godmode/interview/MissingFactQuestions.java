@@ -1,0 +1,30 @@
+package godmode.interview;
+
+import godmode.core.design.Cluster;
+import godmode.core.review.OpenDecision;
+import java.util.List;
+
+/** What a rule waits for and no topic asks. */
+final class MissingFactQuestions {
+  private MissingFactQuestions() {}
+
+  static Question of(OpenDecision decision, QuestionContext sheet) {
+    List<Cluster> clusters =
+        sheet.context().clusters().stream()
+            .filter(cluster -> decision.subjects().contains(cluster.id()))
+            .toList();
+    QuestionField field =
+        sheet
+            .field(decision.path(), decision.about(), decision.question())
+            .of(AllowedAnswers.choices(decision.attribute()))
+            .like(AllowedAnswers.example(decision.attribute()))
+            .make();
+    return sheet.question(
+        decision.path(),
+        QuestionTopic.OTHER,
+        decision.question(),
+        List.of(),
+        sheet.brief(clusters),
+        List.of(field));
+  }
+}

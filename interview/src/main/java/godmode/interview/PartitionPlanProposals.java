@@ -1,0 +1,108 @@
+package godmode.interview;
+
+import godmode.core.catalog.Technology;
+import godmode.core.design.Cluster;
+import godmode.core.failure.Fault;
+import godmode.core.failure.Writes;
+import godmode.core.requirement.FaultDescription;
+import godmode.core.requirement.ReviewedStore;
+import godmode.core.requirement.SharedPhrases;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Proposals for the partition plan and the consensus protocol, read from the failure analysis. */
+final class PartitionPlanProposals {
+  private final List<ReviewedStore> stores;
+
+  PartitionPlanProposals(List<ReviewedStore> stores) {
+    this.stores = stores.stream().filter(ReviewedStore::isInScope).toList();
+  }
+
+  /** One clause for the stores that share it; the fallback if no store has one. */
+  private String clauses(Function<ReviewedStore, Optional<String>> clause, String fallback) {
+    Map<String, List<String>> names = new LinkedHashMap<>();
+    stores.forEach(
+        store ->
+            clause
+                .apply(store)
+                .ifPresent(
+                    it -> names.computeIfAbsent(it, k -> new ArrayList<>()).add(store.id())));
+    return names.isEmpty()
+        ? fallback
+        : names.entrySet().stream()
+            .map(it -> SharedPhrases.some(it.getValue(), 3) + ": " + it.getKey())
+            .collect(Collectors.joining("; "));
+  }
+
+  String detection() {
+    return clauses(
+        store ->
+            store
+                .analysis()
+                .outcome(Fault.MEMBER)
+                .filter(it -> it.pauseSeconds().isPresent())
+                .map(it -> "fails over after about " + it.pauseSeconds().getAsLong() + " s"),
+        "callers notice when their requests fail or time out");
+  }
+
+  String during() {
+    return clauses(
+        store ->
+            FaultDescription.of(store.analysis(), Fault.PARTITION)
+                .filter(it -> it.outcome().writes() != Writes.UNKNOWN)
+                .map(FaultDescription::effect),
+        "callers that cannot reach a store get errors");
+  }
+
+  String healing() {
+    return "callers should reconnect and retry with backoff";
+  }
+
+  /** Whether a partition can leave two different histories behind. */
+  String after(Predicate<Cluster> serves) {
+    return clauses(
+        store ->
+            Optional.of("the replicas should be compared, and their conflicts resolved")
+                .filter(unused -> serves.test(store.cluster())),
+        "no store is meant to accept writes on both sides");
+  }
+
+  /** The first store with several members whose product runs a protocol that the record names. */
+  Optional<Question.Proposal> protocol() {
+    return stores.stream()
+        .filter(store -> !store.analysis().members().is(1))
+        .flatMap(
+            store ->
+                store.cluster().technology().flatMap(Technology::consensus).stream()
+                    .map(it -> it.protocol().name().toLowerCase(Locale.ROOT))
+                    .filter(List.of("raft", "zab", "paxos")::contains)
+                    .map(
+                        word ->
+                            new Question.Proposal(
+                                word, "it comes with " + store.cluster().product())))
+        .findFirst();
+  }
+
+  /** The replication style of a store; empty if its family is unknown. */
+  Optional<String> style(String id) {
+    return stores.stream()
+        .filter(store -> store.id().equals(id))
+        .flatMap(store -> store.analysis().replication().family().value().stream())
+        .findFirst()
+        .flatMap(
+            family ->
+                switch (family) {
+                  case PRIMARY_REPLICA, IN_SYNC_REPLICAS -> Optional.of("single-leader");
+                  case CONSENSUS -> Optional.of("quorum");
+                  case LEADERLESS -> Optional.of("leaderless");
+                  case SINGLE_NODE, SHARDS, SERVERLESS -> Optional.empty();
+                });
+  }
+}

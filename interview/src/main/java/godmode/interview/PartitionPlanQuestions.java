@@ -1,0 +1,152 @@
+package godmode.interview;
+
+import godmode.core.design.Cluster;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.fact.Attributes;
+import godmode.interview.Question.Proposal;
+import godmode.interview.QuestionField.Role;
+import godmode.interview.advice.DecisionTable;
+import godmode.interview.advice.Recommendation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What is left to decide, drafted from the answers and the catalog, on one screen. */
+final class PartitionPlanQuestions {
+  private PartitionPlanQuestions() {}
+
+  /** Whether the plan says what is at this path. */
+  static boolean covers(String path) {
+    return path.startsWith("consensus.")
+        || path.startsWith("partition-plan.")
+        || path.equals(Attributes.SHARDING_STRATEGY.record())
+        || path.matches("stores\\..*\\.replication\\.style");
+  }
+
+  static List<Question> plan(QuestionContext sheet) {
+    PartitionPlanProposals draft = new PartitionPlanProposals(sheet.stores());
+    List<QuestionField> fields = new ArrayList<>();
+    consensus(sheet, draft, fields);
+    for (Cluster store : sheet.context().clusters()) {
+      String style = DesignRecordKey.of(Attributes.REPLICATION_STYLE.record(), store.id());
+      if (sheet.isWanted(style)) {
+        fields.add(
+            sheet
+                .field(style, store.id() + " replication", "How is " + store.id() + " replicated?")
+                .of(AnswerChoices.REPLICATION_STYLE)
+                .propose(
+                    draft
+                        .style(store.id())
+                        .map(
+                            it ->
+                                new Proposal(it, "that is how " + store.product() + " replicates")))
+                .safe(draft.style(store.id()).orElse("single-leader"))
+                .make());
+      }
+    }
+    sharding(sheet, fields);
+    text(
+        sheet,
+        fields,
+        Attributes.PLAN_DETECTION.record(),
+        "partition detection",
+        draft.detection());
+    text(sheet, fields, Attributes.PLAN_DURING.record(), "during a partition", draft.during());
+    text(sheet, fields, Attributes.PLAN_HEALING.record(), "healing", draft.healing());
+    text(
+        sheet,
+        fields,
+        Attributes.PLAN_AFTER.record(),
+        "after a partition",
+        draft.after(
+            store -> store.fact(Attributes.PARTITION).value().equals(Optional.of("serve"))));
+    if (fields.isEmpty()) {
+      return List.of();
+    }
+    List<Recommendation> advice =
+        DecisionTable.of(sheet.context()).stream()
+            .filter(known -> sheet.isMissing(DesignRecordKey.of("choices.*.chosen", known.name())))
+            .toList();
+    fields.addAll(advice.stream().map(known -> choice(sheet, known)).toList());
+    return List.of(
+        new Question(
+            "plan",
+            QuestionTopic.PLAN,
+            "Do you accept these proposals for the rest of the design?",
+            sheet.rules(fields),
+            List.of(),
+            List.of(),
+            fields,
+            advice));
+  }
+
+  private static QuestionField choice(QuestionContext sheet, Recommendation known) {
+    return sheet
+        .field(
+            DesignRecordKey.of("choices.*.chosen", known.name()),
+            known.topic() + " " + known.subject(),
+            "What will you do instead?")
+        .propose(new Proposal(known.choice(), known.because()))
+        .role(Role.CHOICE)
+        .make();
+  }
+
+  private static void consensus(
+      QuestionContext sheet, PartitionPlanProposals draft, List<QuestionField> fields) {
+    String protocol = Attributes.CONSENSUS_PROTOCOL.record();
+    if (sheet.isWanted(protocol)) {
+      fields.add(
+          sheet
+              .field(protocol, "consensus", "Which consensus protocol does the system rely on?")
+              .of(AnswerChoices.CONSENSUS_PROTOCOL)
+              .propose(draft.protocol())
+              .safe(draft.protocol().map(Proposal::value).orElse("none"))
+              .make());
+    }
+    text(
+        sheet,
+        fields,
+        Attributes.CONSENSUS_RATIONALE.record(),
+        "reason for the protocol",
+        draft.protocol().map(Proposal::because).orElse("no store runs a consensus protocol"));
+  }
+
+  private static void sharding(QuestionContext sheet, List<QuestionField> fields) {
+    String strategy = Attributes.SHARDING_STRATEGY.record();
+    if (sheet.isWanted(strategy)) {
+      fields.add(
+          sheet
+              .field(strategy, "sharding", "How is the data sharded?")
+              .of(AnswerChoices.SHARDING_STRATEGY)
+              .propose(new Proposal("none", "one server per store is enough"))
+              .safe("none")
+              .make());
+    }
+  }
+
+  private static String sentence(String label) {
+    return switch (label) {
+      case "partition detection" -> "How is a partition detected, and how fast?";
+      case "during a partition" -> "What does each side do during a partition?";
+      case "healing" -> "How do the sides reconnect?";
+      case "after a partition" -> "How are differences found and reconciled?";
+      default -> "Why this protocol?";
+    };
+  }
+
+  private static void text(
+      QuestionContext sheet,
+      List<QuestionField> fields,
+      String path,
+      String label,
+      String drafted) {
+    if (sheet.isWanted(path)) {
+      fields.add(
+          sheet
+              .field(path, label, sentence(label))
+              .propose(new Proposal(drafted, "drafted from the failure analysis"))
+              .safe(drafted)
+              .make());
+    }
+  }
+}

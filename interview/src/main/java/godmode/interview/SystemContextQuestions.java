@@ -1,0 +1,65 @@
+package godmode.interview;
+
+import godmode.interview.Question.Proposal;
+import godmode.interview.QuestionField.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the system is for, where it runs and how available it has to be. */
+final class SystemContextQuestions {
+  private static final String TOPOLOGY = "system.topology";
+  private static final String AVAILABILITY = "system.availability";
+  private static final String TOLERANCE = "system.partition-tolerance";
+
+  private SystemContextQuestions() {}
+
+  /** Asked once: the topology marks that it was. Only the topology has a proposal. */
+  static List<Question> context(QuestionContext sheet) {
+    if (!sheet.isMissing(TOPOLOGY)) {
+      return List.of();
+    }
+    String system = sheet.context().system();
+    List<QuestionField> fields =
+        Stream.of(
+                sheet
+                    .field(
+                        "system.purpose", "purpose", "What does " + system + " do, in a few words?")
+                    .like("takes orders and reserves stock"),
+                sheet
+                    .field(TOPOLOGY, "regions", "Where does " + system + " run?")
+                    .of(AnswerChoices.TOPOLOGY)
+                    .propose(topology(sheet)),
+                sheet
+                    .field(AVAILABILITY, "availability", "What is its availability target?")
+                    .like("99.9%"),
+                sheet
+                    .field(
+                        TOLERANCE, "partitions", "Must it keep working during a network partition?")
+                    .of(AnswerChoices.TOLERANCE))
+            .filter(draft -> sheet.isMissing(draft.path()))
+            .map(draft -> draft.role(Role.OPTIONAL).make())
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (sheet.isMissing("operations") && !sheet.isWanted("operations")) {
+      // The code shows none to choose from, but people may know some.
+      fields.add(OperationQuestions.freeText(sheet));
+    }
+    return List.of(
+        sheet.question(
+            "context",
+            QuestionTopic.CONTEXT,
+            "What is " + system + " for, and where does it run?",
+            List.of(),
+            List.of(),
+            fields));
+  }
+
+  private static Proposal topology(QuestionContext sheet) {
+    boolean several =
+        sheet.context().designs().get(0).classification().kind().equals("geo-distributed");
+    return several
+        ? new Proposal("multi-region", "the repository deploys to several regions")
+        : new Proposal("single-region", "the repository names no second region");
+  }
+}

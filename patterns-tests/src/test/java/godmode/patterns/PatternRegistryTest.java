@@ -1,0 +1,107 @@
+package godmode.patterns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.templates.code.Flavour;
+import godmode.templates.code.Library;
+import godmode.templates.code.Pattern;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What patterns say of themselves is so. */
+class PatternRegistryTest {
+  private static final List<Pattern> ALL = PatternRegistry.onClassPath();
+
+  @Test
+  void the_mechanisms_that_are_told_are_those_that_can_be_left_out() throws IOException {
+    assertThat(ALL).hasSizeGreaterThanOrEqualTo(18);
+    for (Pattern pattern : ALL) {
+      Set<String> kept = new HashSet<>();
+      for (Flavour flavour : pattern.flavours()) {
+        Set<String> here = Mechanisms.in(pattern, flavour);
+        assertThat(here).as(pattern.name() + " in " + flavour.word()).isNotEmpty();
+        kept.addAll(here);
+      }
+      assertThat(pattern.mechanisms())
+          .as(pattern.name())
+          .extracting(Pattern.Mechanism::name)
+          .containsExactlyInAnyOrderElementsOf(kept);
+    }
+  }
+
+  @Test
+  void what_a_template_includes_is_searched_wherever_it_stands() {
+    String template = "lock/postgres-lock/spring/lock.sql.ftl";
+
+    assertThat(Mechanisms.resolved(template, "../lock.sql.ftl"))
+        .isEqualTo("lock/postgres-lock/lock.sql.ftl");
+    assertThat(Mechanisms.resolved(template, "beside.ftl"))
+        .isEqualTo("lock/postgres-lock/spring/beside.ftl");
+    assertThat(Mechanisms.resolved(template, "/consensus/node.ftl"))
+        .isEqualTo("consensus/node.ftl");
+  }
+
+  @Test
+  void every_pattern_has_a_name_of_its_own_and_a_line_that_says_what_it_does() {
+    assertThat(ALL).extracting(Pattern::name).doesNotHaveDuplicates();
+    for (Pattern pattern : ALL) {
+      assertThat(pattern.name()).matches("[a-z0-9]+(-[a-z0-9]+)*");
+      assertThat(pattern.about()).hasSizeLessThanOrEqualTo(72).doesNotEndWith(".");
+    }
+  }
+
+  @Test
+  void code_comes_with_tests_and_what_is_deployed_with_none() {
+    for (Pattern pattern : ALL) {
+      pattern
+          .variants()
+          .forEach(
+              (flavour, variant) ->
+                  assertThat(variant.files().stream().anyMatch(flavour::isTest))
+                      .as(pattern.name() + " in " + flavour.word())
+                      .isEqualTo(flavour.isCode()));
+    }
+  }
+
+  /** So what people are told to add is what the generated tests were run with. */
+  @Test
+  void libraries_are_told_in_the_versions_that_our_tests_have() {
+    String classPath = System.getProperty("java.class.path");
+    Set<Library> told = new HashSet<>();
+    for (Flavour flavour : List.of(Flavour.JAVA, Flavour.SPRING)) {
+      told.addAll(BuildFiles.of(PatternRegistry.in(flavour), flavour).libraries());
+    }
+    for (Library library : told) {
+      String artifact = library.artifact().replace("spring-boot-starter-test", "spring-boot-test");
+      assertThat(classPath).contains("/" + artifact + "-" + library.version() + ".jar");
+    }
+    assertThat(told).hasSizeGreaterThan(12);
+  }
+
+  @Test
+  void a_build_lacks_what_it_does_not_name() {
+    BuildFiles needed =
+        BuildFiles.of(List.of(PatternRegistry.named("timeouts").orElseThrow()), Flavour.SPRING);
+
+    assertThat(
+            needed.missingFrom("spring-boot-starter-webflux spring-boot-starter-test").libraries())
+        .extracting(Library::name)
+        .containsExactly("org.springframework.boot:spring-boot-starter-web");
+    assertThat(needed.maven())
+        .startsWith("    <dependency>\n      <groupId>org.springframework.boot</groupId>\n")
+        .doesNotContain("<version>");
+  }
+
+  @Test
+  void a_recipe_is_in_the_package_of_its_theme() {
+    ServiceLoader.load(PatternRecipe.class)
+        .forEach(
+            recipe ->
+                assertThat(recipe.getClass().getPackageName())
+                    .isEqualTo("godmode.patterns." + recipe.pattern().theme().folder()));
+  }
+}

@@ -1,0 +1,86 @@
+package godmode.record;
+
+import static godmode.record.FileSchema.required;
+import static godmode.record.FileSchema.row;
+
+import godmode.core.design.DeclaredValues;
+import godmode.core.fact.SourceLocation;
+import godmode.core.review.Acceptance;
+import godmode.record.ValueSchema.Day;
+import godmode.record.ValueSchema.PathPattern;
+import godmode.record.ValueSchema.Text;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the accepted findings from {@code .godmode/accepted.yaml}. */
+public final class AcceptedFindingsFile {
+  private static final ValueSchema TEXT = new Text();
+
+  private static final FileSchema SHAPE =
+      new FileSchema(
+          List.of(
+              required("#.rule", TEXT, "name of the rule"),
+              row("#.component", TEXT, "id of the component"),
+              row("#.subject", TEXT, "the lock, topic or operation"),
+              row(
+                  "#.path",
+                  new PathPattern(),
+                  "a file that the finding points at, or a pattern: samples/**"),
+              required("#.because", TEXT, "why, in words"),
+              required("#.owner", TEXT, "who answers for it"),
+              row("#.until", new Day(), "the last day on which it counts")));
+
+  private AcceptedFindingsFile() {}
+
+  /**
+   * The result of parsing the file.
+   *
+   * @param acceptances in the order of the text; those without a problem
+   */
+  public record Reading(List<Acceptance> acceptances, List<ValidationError> problems) {
+    public Reading {
+      acceptances = List.copyOf(acceptances);
+      problems = List.copyOf(problems);
+    }
+  }
+
+  static FileSchema shape() {
+    return SHAPE;
+  }
+
+  /** Reads a text. */
+  public static Reading read(String file, String text) {
+    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, true);
+    DeclaredValues declared = read.declarations();
+    List<Acceptance> acceptances = new ArrayList<>();
+    for (String index : declared.keys("")) {
+      boolean usable =
+          read.problems().stream().noneMatch(problem -> problem.path().startsWith(index + "."));
+      if (usable) {
+        acceptances.add(acceptance(declared, index));
+      }
+    }
+    return new Reading(acceptances, read.problems());
+  }
+
+  private static Acceptance acceptance(DeclaredValues declared, String index) {
+    return new Acceptance(
+        text(declared, index + ".rule"),
+        declared.text(index + ".component"),
+        declared.text(index + ".subject"),
+        declared.text(index + ".path"),
+        text(declared, index + ".because"),
+        text(declared, index + ".owner"),
+        declared.text(index + ".until").map(LocalDate::parse),
+        place(declared, index + ".rule"));
+  }
+
+  private static String text(DeclaredValues declared, String path) {
+    return declared.text(path).orElseThrow();
+  }
+
+  private static SourceLocation place(DeclaredValues declared, String path) {
+    return declared.at(path).flatMap(said -> said.origin().place()).orElseThrow();
+  }
+}

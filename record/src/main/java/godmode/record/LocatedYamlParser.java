@@ -1,0 +1,149 @@
+package godmode.record;
+
+import godmode.core.fact.SourceLocation;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.AliasEvent;
+import org.yaml.snakeyaml.events.CollectionEndEvent;
+import org.yaml.snakeyaml.events.CollectionStartEvent;
+import org.yaml.snakeyaml.events.DocumentStartEvent;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.reader.ReaderException;
+
+/**
+ * Parses user-written YAML or JSON into a tree with locations. It accepts only plain trees: no
+ * anchors, no tags, one document, and limited size and depth.
+ */
+final class LocatedYamlParser {
+  /** Characters of one file. */
+  static final int CHARS_MAX = 5_000_000;
+
+  /** Mappings and lists within each other. */
+  static final int NESTING_MAX = 32;
+
+  /** Matches merge conflict markers. */
+  private static final Pattern CONFLICT = Pattern.compile("(?m)^<{7}(?= |$)");
+
+  private LocatedYamlParser() {}
+
+  /**
+   * A text as a tree.
+   *
+   * @param root empty if the text says nothing, or cannot be read
+   * @param problems why it cannot be read; at most one
+   */
+  record Tree(Optional<Node> root, List<ValidationError> problems) {}
+
+  static Tree read(String file, String text) {
+    if (text.length() > CHARS_MAX) {
+      return refused(
+          SourceLocation.startOf(file), "the file is larger than 5 MB; split it or shorten it");
+    }
+    Matcher conflict = CONFLICT.matcher(text);
+    if (conflict.find()) {
+      int line =
+          1 + (int) text.substring(0, conflict.start()).chars().filter(c -> c == '\n').count();
+      return refused(
+          new SourceLocation(file, line, 1),
+          "an unresolved merge conflict begins here; keep one side, or both, and remove the lines"
+              + " with <<<<<<<, ======= and >>>>>>>");
+    }
+    String yaml = file.endsWith(".json") ? asYaml(text) : text;
+    LoaderOptions options = new LoaderOptions();
+    options.setCodePointLimit(CHARS_MAX);
+    options.setNestingDepthLimit(NESTING_MAX + 1);
+    try {
+      Optional<Tree> refused = scan(file, yaml, options);
+      return refused.orElseGet(
+          () ->
+              new Tree(
+                  Optional.ofNullable(new Yaml(options).compose(new StringReader(yaml))),
+                  List.of()));
+    } catch (MarkedYAMLException malformed) {
+      Mark mark = malformed.getProblemMark();
+      SourceLocation at = mark == null ? SourceLocation.startOf(file) : place(file, mark);
+      return refused(
+          at,
+          "this is no valid YAML: "
+              + malformed.getProblem()
+              + "; check indentation, quotes and brackets here and in the line before");
+    } catch (ReaderException unprintable) {
+      int line =
+          1 + (int) yaml.chars().limit(unprintable.getPosition()).filter(c -> c == '\n').count();
+      return refused(
+          new SourceLocation(file, line, 1), "this line holds a control character; take it out");
+    } catch (YAMLException other) {
+      return refused(SourceLocation.startOf(file), "this is no valid YAML: " + other.getMessage());
+    }
+  }
+
+  /** JSON is YAML except for tabs between tokens and the escape {@code \/}. */
+  private static String asYaml(String json) {
+    StringBuilder yaml = new StringBuilder(json.length());
+    for (int i = 0; i < json.length(); i++) {
+      char c = json.charAt(i);
+      if (c == '\\' && i + 1 < json.length()) {
+        char escaped = json.charAt(++i);
+        yaml.append(escaped == '/' ? "/" : "\\" + escaped);
+      } else {
+        yaml.append(c == '\t' ? ' ' : c);
+      }
+    }
+    return yaml.toString();
+  }
+
+  static SourceLocation place(String file, Mark mark) {
+    return new SourceLocation(file, mark.getLine() + 1, mark.getColumn() + 1);
+  }
+
+  private static Tree refused(SourceLocation at, String message) {
+    return new Tree(Optional.empty(), List.of(new ValidationError(at, "", message)));
+  }
+
+  /** Scans for unsupported constructs before building a tree. */
+  private static Optional<Tree> scan(String file, String yaml, LoaderOptions options) {
+    int depth = 0;
+    int documents = 0;
+    for (Event event : new Yaml(options).parse(new StringReader(yaml))) {
+      Optional<String> refusal = refusal(event);
+      if (event instanceof CollectionStartEvent && ++depth > NESTING_MAX) {
+        refusal =
+            Optional.of("more than " + NESTING_MAX + " levels are nested here; nothing needs that");
+      } else if (event instanceof CollectionEndEvent) {
+        depth--;
+      } else if (event instanceof DocumentStartEvent && ++documents > 1) {
+        refusal = Optional.of("a second document begins here; keep one document in the file");
+      }
+      if (refusal.isPresent()) {
+        return Optional.of(refused(place(file, event.getStartMark()), refusal.get()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> refusal(Event event) {
+    boolean anchored =
+        event instanceof AliasEvent
+            || (event instanceof NodeEvent node && node.getAnchor() != null);
+    if (anchored) {
+      return Optional.of("anchors and aliases are not read here; write the value out");
+    }
+    boolean tagged =
+        (event instanceof ScalarEvent scalar && scalar.getTag() != null)
+            || (event instanceof CollectionStartEvent start && start.getTag() != null);
+    return tagged
+        ? Optional.of("tags are not read here; leave out what begins with '!'")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,35 @@
+package godmode.rules;
+
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ConsultedFacts;
+import java.time.Duration;
+import java.util.Optional;
+
+/** What the design record promises about the data of a store. No entry is no promise. */
+public final class DeclaredGuarantees {
+  private DeclaredGuarantees() {}
+
+  /** Whether no acknowledged write may be lost: {@code rpo: 0s}. */
+  public static boolean noLoss(RuleSubject store, ConsultedFacts given) {
+    return given.optional(store.fact(Attributes.RPO)).filter(Duration::isZero).isPresent();
+  }
+
+  /** Whether every read must return the latest write. */
+  public static boolean latestReads(RuleSubject store, ConsultedFacts given) {
+    return given.optional(store.fact(Attributes.READS)).filter("latest"::equals).isPresent();
+  }
+
+  /** How stale a read may be; empty unless the record allows stale reads. */
+  public static Optional<String> staleReads(RuleSubject store, ConsultedFacts given) {
+    return given.optional(store.fact(Attributes.READS)).filter(reads -> !reads.equals("latest"));
+  }
+
+  /** Whether the record accepts that the data has no replica. */
+  public static boolean singleCopy(RuleSubject store, ConsultedFacts given) {
+    return given
+        .optional(store.fact(Attributes.PARTITION))
+        .filter("single-copy"::equals)
+        .isPresent();
+  }
+}

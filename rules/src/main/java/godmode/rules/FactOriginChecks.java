@@ -1,0 +1,54 @@
+package godmode.rules;
+
+import godmode.core.fact.Fact;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where facts come from. Their values are read through {@link godmode.core.review.ConsultedFacts}.
+ */
+public final class FactOriginChecks {
+  private FactOriginChecks() {}
+
+  /** The first fact, or the second if no file mentions the first. */
+  public static <T> Fact<T> either(Fact<T> first, Fact<T> second) {
+    return first.isAbsent() ? second : first;
+  }
+
+  /**
+   * Whether a file or a person gives the value. A vendor's default alone does not count: images and
+   * shipped configuration files often override it where we cannot see it.
+   */
+  public static boolean isWritten(Fact<?> fact) {
+    return fact.value().isPresent()
+        && fact.origins().stream()
+            .anyMatch(origin -> !(origin instanceof FactOrigin.VendorDefault));
+  }
+
+  /** Whether a file states the value explicitly. */
+  public static boolean isStated(Fact<?> fact) {
+    return fact.origins().stream()
+        .anyMatch(
+            origin ->
+                origin instanceof FactOrigin.Detected seen
+                    && seen.directness() == InferenceLevel.STATED);
+  }
+
+  /** Whether a person gives the value, in the design record or as an answer. */
+  public static boolean isDeclared(Fact<?> fact) {
+    return fact.origins().stream()
+        .anyMatch(
+            origin ->
+                origin instanceof FactOrigin.Declared || origin instanceof FactOrigin.Answered);
+  }
+
+  /** The written fact whose value sorts first; of equal ones, the earlier. */
+  public static <T> Optional<Fact<T>> firstWritten(List<Fact<T>> facts, Comparator<T> order) {
+    return facts.stream()
+        .filter(FactOriginChecks::isWritten)
+        .min(Comparator.comparing(fact -> fact.value().orElseThrow(), order));
+  }
+}

@@ -1,0 +1,24 @@
+package godmode.rules;
+
+import godmode.core.catalog.Technology;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.failure.FailureModel;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleOutcome;
+
+/** A rule that reads the failure model of each store, whatever its product and spelling. */
+public interface FailureModelRule extends Rule.OfWorkload {
+  RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given);
+
+  @Override
+  default RuleOutcome judge(RuleSubject workload, Design design) {
+    boolean replicates = ProductLookup.of(workload).flatMap(Technology::replication).isPresent();
+    return workload instanceof Cluster || replicates
+        ? ConsultedFacts.judge(given -> judge(FailureModel.of(design, workload), design, given))
+        : RuleOutcome.notApplicable("%s is no store", workload.id());
+  }
+}

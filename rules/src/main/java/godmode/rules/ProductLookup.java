@@ -1,0 +1,30 @@
+package godmode.rules;
+
+import godmode.core.catalog.Technology;
+import godmode.core.design.Cluster;
+import godmode.core.design.RuleSubject;
+import godmode.core.design.Service;
+import java.util.Optional;
+
+/** The product that a store or service runs. */
+public final class ProductLookup {
+  private ProductLookup() {}
+
+  /** Its entry in the catalog. */
+  public static Optional<Technology> of(RuleSubject workload) {
+    if (workload instanceof Cluster cluster) {
+      return cluster.technology();
+    }
+    return workload instanceof Service service ? service.technology() : Optional.empty();
+  }
+
+  /** Whether it runs the product with that catalog id. */
+  public static boolean runs(RuleSubject workload, String id) {
+    return of(workload).filter(product -> product.id().equals(id)).isPresent();
+  }
+
+  /** Its name for a sentence. */
+  public static String name(RuleSubject workload) {
+    return of(workload).map(Technology::name).orElse("the product");
+  }
+}

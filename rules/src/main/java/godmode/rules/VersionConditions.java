@@ -1,0 +1,22 @@
+package godmode.rules;
+
+import godmode.core.catalog.VersionRange;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ConsultedFacts;
+
+/** Conditions on the version of a product. */
+public final class VersionConditions {
+  private VersionConditions() {}
+
+  /**
+   * Whether the version is in a range. An unknown version is assumed to be outside of it.
+   *
+   * @param otherwise that assumption, as a clause
+   */
+  public static boolean isIn(
+      VersionRange range, RuleSubject store, ConsultedFacts given, String otherwise) {
+    String version = given.assume(store.fact(Attributes.VERSION), "", otherwise);
+    return VersionRange.isVersion(version) && range.includes(version);
+  }
+}

@@ -1,0 +1,94 @@
+package godmode.rules.conflicts;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.fact.PlaceholderAnswers;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+
+/** Flags stores that accept writes on both sides of a partition without a conflict strategy. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "conflicting writes have no resolution strategy",
+    item = ChecklistItem.CONFLICT_RESOLUTION,
+    since = "0.1",
+    checked = "https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html",
+    sources = {
+      "DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007",
+      "Shapiro et al., Conflict-free Replicated Data Types, SSS 2011"
+    })
+public final class UnresolvedConflictsRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return ConsultedFacts.judge(given -> judge(store, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster store, Design design, ConsultedFacts given) {
+    if (!store.type().keepsState()) {
+      return notApplicable("%s is stateless", store.id());
+    }
+    if (!design.classification().isDistributed()) {
+      return notApplicable("%s is not distributed", design.id());
+    }
+    if (design.internalStoreReason(store).isPresent()
+        && store.fact(Attributes.PARTITION).isAbsent()) {
+      return notApplicable("%s", design.internalStoreReason(store).orElseThrow());
+    }
+    Fact<Integer> members = store.fact(Attributes.MEMBERS);
+    // The decision to serve both sides implies replicas, also where no file counts them.
+    if (FactOriginChecks.isWritten(members) && given.consult(members) == 1) {
+      return notApplicable("%s has 1 member, so it cannot be partitioned", store.id());
+    }
+    String partition = given.require(store.fact(Attributes.PARTITION));
+    return partition.equals("serve")
+        ? byStrategy(store, given.require(store.fact(Attributes.CONFLICTS)))
+        : notApplicable(
+            "%s does not accept writes on both sides of a partition: %s", store.id(), partition);
+  }
+
+  private static RuleOutcome byStrategy(Cluster store, String strategy) {
+    if (PlaceholderAnswers.isPlaceholder(strategy)) {
+      return unresolved(store, strategy);
+    }
+    if (strategy.equals("last-writer-wins")) {
+      return holds(
+          "the latest write to %s wins, and the design accepts that the other one is lost",
+          store.id());
+    }
+    return strategy.equals("cannot-happen")
+        ? holds("according to the design, no item of %s is written on two sides", store.id())
+        : holds("conflicts in %s are resolved by %s", store.id(), strategy);
+  }
+
+  private static RuleOutcome unresolved(Cluster store, String strategy) {
+    return violated(
+            Severity.ERROR,
+            "%s accepts writes on both sides of a partition, but its conflict strategy is '%s'",
+            store.id(),
+            strategy)
+        .because(
+            "Two users can change the same item on different sides. When the partition heals, the"
+                + " replicas stay different, or the store silently discards one change based on its"
+                + " own clock.")
+        .fix(
+            Fix.needsDecision(
+                    "Set 'data."
+                        + store.dataClass()
+                        + ".conflicts.strategy', for example to merge, or to last-writer-wins if"
+                        + " losing a change is harmless.")
+                .or("Or set 'partition: refuse', so that the minority side rejects writes."));
+  }
+}

@@ -1,0 +1,85 @@
+package godmode.rules.decisions;
+
+import static godmode.core.review.RuleOutcome.notApplicable;
+
+import godmode.core.catalog.ConsensusProfile;
+import godmode.core.catalog.ConsensusProtocol;
+import godmode.core.catalog.Technology;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.RuleOutcome;
+import java.util.Optional;
+import java.util.Set;
+
+/** To which designs and clusters the questions of distribution apply. */
+final class DistributionApplicability {
+  private DistributionApplicability() {}
+
+  /** Why a design needs no decision; empty if it does. */
+  static Optional<RuleOutcome> outside(Design design) {
+    return design.classification().isDistributed()
+        ? Optional.empty()
+        : Optional.of(
+            notApplicable(
+                "%s is not distributed: %s", design.id(), design.classification().because()));
+  }
+
+  /** Why a cluster needs no decision; empty if it does. */
+  static Optional<RuleOutcome> outside(Cluster cluster, Design design) {
+    return cluster.type().keepsState()
+        ? outside(design)
+            .or(() -> design.internalStoreReason(cluster).map(why -> notApplicable("%s", why)))
+        : Optional.of(notApplicable("%s is stateless", cluster.id()));
+  }
+
+  /** Whether a cluster may have two sides: it keeps state, and is not known to be one member. */
+  static boolean mayHaveTwoSides(Cluster cluster) {
+    return cluster.type().keepsState() && !isSingle(cluster);
+  }
+
+  /** One member has no decisions to make. Where the number is unknown, they are asked. */
+  static boolean isSingle(Cluster cluster) {
+    return cluster.fact(Attributes.MEMBERS).value().equals(Optional.of(1));
+  }
+
+  /** Whether the record chooses this behavior in a partition. */
+  static boolean chooses(Cluster cluster, String behavior, ConsultedFacts given) {
+    return given.optional(cluster.fact(Attributes.PARTITION)).filter(behavior::equals).isPresent();
+  }
+
+  /**
+   * The protocol by which all members agree on what they hold; empty where they do not. Brokers are
+   * left out: what Raft does in Kafka and RabbitMQ depends on version and queue type.
+   */
+  static Optional<String> consensus(Cluster cluster) {
+    return cluster
+        .technology()
+        .filter(known -> cluster.type() != ComponentType.BROKER)
+        .filter(known -> known.quorum("members").or(() -> known.quorum("copies")).isPresent())
+        .flatMap(Technology::consensus)
+        .filter(DistributionApplicability::agrees)
+        .map(known -> known.protocol().word());
+  }
+
+  /** Whether its product runs a protocol that the design record can name. */
+  static boolean hasProtocol(Cluster cluster) {
+    return cluster
+        .technology()
+        .flatMap(Technology::consensus)
+        .map(ConsensusProfile::protocol)
+        .filter(
+            Set.of(ConsensusProtocol.RAFT, ConsensusProtocol.ZAB, ConsensusProtocol.PAXOS)
+                ::contains)
+        .isPresent();
+  }
+
+  private static boolean agrees(ConsensusProfile consensus) {
+    return switch (consensus.protocol()) {
+      case RAFT, ZAB, PAXOS, VIRTUAL_SYNCHRONY, MAJORITY_VOTING -> true;
+      case PRIMARY_BACKUP, GOSSIP, DELEGATED, MANAGED, NONE -> false;
+    };
+  }
+}

@@ -1,0 +1,39 @@
+package godmode.rules.decisions;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.BusinessOperation;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.requirement.Requirement;
+import godmode.core.requirement.Requirements;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.RequirementRule;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+
+/** Reports operations of which the design record says that a duplicate causes damage. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "a retry of a critical operation causes damage",
+    item = ChecklistItem.OPERATION_CONSISTENCY,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Helland, Idempotence Is Not a Medical Condition, ACM Queue 10(4), 2012",
+      "Richardson, Microservices Patterns, chapter 3, 2018"
+    })
+public final class UnhandledDuplicatesRule implements Rule.OfOperation, RequirementRule {
+  @Override
+  public RuleOutcome judge(BusinessOperation operation, Design design) {
+    return Requirements.duplicates(design, operation)
+        .map(Requirement::outcome)
+        .orElseGet(
+            () ->
+                operation.fact(Attributes.DUPLICATES).isAbsent()
+                    ? RuleOutcome.notApplicable(
+                        "the design record does not say what a duplicate of %s does",
+                        operation.id())
+                    : RuleOutcome.holds("a duplicate of %s is harmless", operation.id()));
+  }
+}

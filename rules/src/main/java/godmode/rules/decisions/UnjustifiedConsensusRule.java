@@ -1,0 +1,106 @@
+package godmode.rules.decisions;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.fact.PlaceholderAnswers;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks which consensus protocol a design rests on, and why. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "consensus protocol or the reason for it is missing",
+    item = ChecklistItem.CONSENSUS_PROTOCOL,
+    since = "0.1",
+    sources = {
+      "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014",
+      "Fischer, Lynch and Paterson, Impossibility of Distributed Consensus with One Faulty Process,"
+          + " JACM 32(2), 1985"
+    })
+public final class UnjustifiedConsensusRule implements Rule.OfDesign {
+
+  @Override
+  public RuleOutcome judge(Design design) {
+    return DistributionApplicability.outside(design)
+        .orElseGet(() -> ConsultedFacts.judge(given -> judge(design, given)));
+  }
+
+  private static RuleOutcome judge(Design design, ConsultedFacts given) {
+    List<Cluster> stores =
+        design.clusters().stream().filter(DistributionApplicability::mayHaveTwoSides).toList();
+    Optional<Cluster> deciding = stores.stream().filter(it -> decides(it, given)).findFirst();
+    Fact<String> protocol = design.fact(Attributes.CONSENSUS_PROTOCOL);
+    Fact<String> reason = design.fact(Attributes.CONSENSUS_RATIONALE);
+    if (deciding.isEmpty()
+        || (protocol.isAbsent()
+            && stores.stream().noneMatch(DistributionApplicability::hasProtocol))) {
+      return notApplicable("no store of %s runs a consensus protocol", design.id());
+    }
+    given.requireAll(protocol, reason);
+    String name = given.require(protocol);
+    if (PlaceholderAnswers.isPlaceholder(name)) {
+      return none(deciding.get(), given);
+    }
+    return PlaceholderAnswers.isPlaceholder(given.require(reason))
+        ? unjustified(deciding.get(), name)
+        : holds("%s: %s", name, given.require(reason));
+  }
+
+  /** Whether a cluster runs consensus, has voters, or must stop on the minority side. */
+  private static boolean decides(Cluster cluster, ConsultedFacts given) {
+    Fact<Integer> voters = cluster.fact(Attributes.VOTERS);
+    return DistributionApplicability.consensus(cluster).isPresent()
+        || (FactOriginChecks.isWritten(voters) && given.consult(voters) > 1)
+        || DistributionApplicability.chooses(cluster, "refuse", given);
+  }
+
+  private static RuleOutcome none(Cluster cluster, ConsultedFacts given) {
+    String what =
+        DistributionApplicability.consensus(cluster)
+            .map(runs -> "runs " + runs)
+            .orElse(
+                DistributionApplicability.chooses(cluster, "refuse", given)
+                    ? "must stop on the minority side of a partition"
+                    : "has members that vote");
+    return violated(
+            Severity.WARNING,
+            "the design record names no consensus protocol, but %s %s",
+            cluster.id(),
+            what)
+        .because(
+            "In a partition, both sides must agree on which one continues, without contact to each"
+                + " other. A consensus protocol guarantees this; timeouts and scripts can decide"
+                + " differently on each side.")
+        .fix(
+            Fix.needsDecision(
+                "Set 'consensus.protocol' to the protocol that decides, and give the reason in"
+                    + " 'consensus.because'."));
+  }
+
+  private static RuleOutcome unjustified(Cluster cluster, String protocol) {
+    return violated(
+            Severity.INFO,
+            "the design record does not say why %2$s uses %1$s",
+            protocol,
+            cluster.id())
+        .because(
+            "Without the reason, a later replacement can drop a guarantee that the system depends"
+                + " on.")
+        .fix(Fix.needsDecision("Give the reason in 'consensus.because'."));
+  }
+}

@@ -1,0 +1,36 @@
+package godmode.rules.decisions;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.requirement.Requirement;
+import godmode.core.requirement.StoreRequirements;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.RequirementRule;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+
+/** Reports stores whose writes stop in a failure that the design record says they must survive. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "a store tolerates fewer failures than the design requires",
+    item = ChecklistItem.CAP_TRADE_OFF,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Kleppmann, Designing Data-Intensive Applications, chapter 5, 2017",
+      "https://etcd.io/docs/v3.6/faq/"
+    })
+public final class UnmetFaultToleranceRule implements Rule.OfCluster, RequirementRule {
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return new StoreRequirements(design, store)
+        .faultTolerance()
+        .map(Requirement::outcome)
+        .orElseGet(
+            () ->
+                RuleOutcome.notApplicable(
+                    "the design record requires no fault tolerance of %s", store.id()));
+  }
+}

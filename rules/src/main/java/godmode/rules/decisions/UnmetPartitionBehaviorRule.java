@@ -1,0 +1,36 @@
+package godmode.rules.decisions;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.requirement.Requirement;
+import godmode.core.requirement.StoreRequirements;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.RequirementRule;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+
+/** Reports stores whose behavior in a partition contradicts the CAP choice of the design record. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "a store behaves differently in a partition than the design requires",
+    item = ChecklistItem.CAP_TRADE_OFF,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Gilbert and Lynch, Perspectives on the CAP Theorem, IEEE Computer 45(2), 2012",
+      "Brewer, CAP Twelve Years Later: How the Rules Have Changed, IEEE Computer 45(2), 2012"
+    })
+public final class UnmetPartitionBehaviorRule implements Rule.OfCluster, RequirementRule {
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return new StoreRequirements(design, store)
+        .partition()
+        .map(Requirement::outcome)
+        .orElseGet(
+            () ->
+                RuleOutcome.notApplicable(
+                    "the design record requires nothing of %s in a partition", store.id()));
+  }
+}

@@ -1,0 +1,36 @@
+package godmode.rules.decisions;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.requirement.Requirement;
+import godmode.core.requirement.StoreRequirements;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.RequirementRule;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+
+/** Reports stores whose reads can miss an acknowledged write, against the design record. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "reads can miss writes although the design requires the latest",
+    item = ChecklistItem.OPERATION_CONSISTENCY,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "https://jepsen.io/consistency",
+      "Gilbert and Lynch, Perspectives on the CAP Theorem, IEEE Computer 45(2), 2012"
+    })
+public final class UnmetReadConsistencyRule implements Rule.OfCluster, RequirementRule {
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return new StoreRequirements(design, store)
+        .reads()
+        .map(Requirement::outcome)
+        .orElseGet(
+            () ->
+                RuleOutcome.notApplicable(
+                    "the design record does not require current reads from %s", store.id()));
+  }
+}

@@ -1,0 +1,34 @@
+package godmode.rules.decisions;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.requirement.Requirement;
+import godmode.core.requirement.StoreRequirements;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.RequirementRule;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+
+/** Reports stores that cannot accept writes again within the time that the design record allows. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "a store recovers more slowly than its RTO allows",
+    item = ChecklistItem.CAP_TRADE_OFF,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "NIST SP 800-34 Rev. 1, Contingency Planning Guide for Federal Information Systems, 2010",
+      "Kleppmann, Designing Data-Intensive Applications, chapter 5, 2017"
+    })
+public final class UnmetRtoRule implements Rule.OfCluster, RequirementRule {
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return new StoreRequirements(design, store)
+        .rto()
+        .map(Requirement::outcome)
+        .orElseGet(
+            () -> RuleOutcome.notApplicable("the design record sets no RTO for %s", store.id()));
+  }
+}

@@ -1,0 +1,73 @@
+package godmode.rules.decisions;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.PlaceholderAnswers;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.util.List;
+
+/** Asks how replicas that diverged in a partition are reconciled. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "diverged replicas are not reconciled",
+    item = ChecklistItem.POST_PARTITION_RECONCILIATION,
+    since = "0.1",
+    sources = {
+      "Terry et al., Managing Update Conflicts in Bayou, a Weakly Connected Replicated Storage"
+          + " System, SOSP 1995",
+      "Brewer, CAP Twelve Years Later: How the Rules Have Changed, IEEE Computer 45(2), 2012",
+      "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/repair.html"
+    })
+public final class UnreconciledDivergenceRule implements Rule.OfDesign {
+
+  @Override
+  public RuleOutcome judge(Design design) {
+    return DistributionApplicability.outside(design)
+        .orElseGet(() -> ConsultedFacts.judge(given -> judge(design, given)));
+  }
+
+  private static RuleOutcome judge(Design design, ConsultedFacts given) {
+    List<Cluster> stores =
+        design.clusters().stream().filter(DistributionApplicability::mayHaveTwoSides).toList();
+    for (Cluster store : stores) {
+      if (DistributionApplicability.chooses(store, "serve", given)) {
+        return byPlan(store, given.require(design.fact(Attributes.PLAN_AFTER)));
+      }
+    }
+    stores.stream()
+        .filter(store -> design.internalStoreReason(store).isEmpty())
+        .forEach(store -> given.require(store.fact(Attributes.PARTITION)));
+    return notApplicable("no store of %s accepts writes on both sides of a partition", design.id());
+  }
+
+  private static RuleOutcome byPlan(Cluster store, String after) {
+    if (!PlaceholderAnswers.isPlaceholder(after)) {
+      return holds("%s", after);
+    }
+    return violated(
+            Severity.WARNING,
+            "%s can stay inconsistent after a partition: no reconciliation planned (after = '%s')",
+            store.id(),
+            after)
+        .because(
+            "Replicas that accepted different writes stay different until they are compared. Items"
+                + " that are never read are never repaired, and deleted items can reappear.")
+        .fix(
+            Fix.needsDecision(
+                "Describe under 'partition-plan.after' how differences are found (repair, anti-entropy"
+                    + " or a comparison of totals), how soon, and who resolves those that cannot be"
+                    + " merged."));
+  }
+}

@@ -1,0 +1,103 @@
+package godmode.rules.decisions;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.BusinessOperation;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.DeclaredGuarantees;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks which consistency an operation needs, and flags more than its data can give. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "consistency of an operation is missing or not achievable",
+    item = ChecklistItem.OPERATION_CONSISTENCY,
+    since = "0.1",
+    sources = {
+      "Herlihy and Wing, Linearizability: A Correctness Condition for Concurrent Objects, ACM"
+          + " TOPLAS 12(3), 1990",
+      "https://jepsen.io/consistency",
+      "Gilbert and Lynch, Perspectives on the CAP Theorem, IEEE Computer 45(2), 2012"
+    })
+public final class UnstatedConsistencyRule implements Rule.OfOperation {
+
+  private static final List<String> NEEDS_THE_LATEST =
+      List.of("linearizable", "strict-serializable", "strong");
+
+  @Override
+  public RuleOutcome judge(BusinessOperation operation, Design design) {
+    return DistributionApplicability.outside(design)
+        .or(() -> withoutChoice(operation, design))
+        .orElseGet(() -> ConsultedFacts.judge(given -> judge(operation, design, given)));
+  }
+
+  private static RuleOutcome judge(
+      BusinessOperation operation, Design design, ConsultedFacts given) {
+    String level = given.require(operation.fact(Attributes.CONSISTENCY));
+    if (NEEDS_THE_LATEST.contains(level) && !operation.dataClass().isEmpty()) {
+      for (Cluster store : design.clusters()) {
+        if (store.dataClass().equals(operation.dataClass())) {
+          Fact<String> reads = store.fact(Attributes.READS);
+          Fact<String> partition = store.fact(Attributes.PARTITION);
+          if (DeclaredGuarantees.staleReads(store, given).isPresent()) {
+            return cannot(operation, level, "its reads may be stale", reads);
+          }
+          if (DistributionApplicability.chooses(store, "serve", given)
+              && DistributionApplicability.mayHaveTwoSides(store)) {
+            return cannot(operation, level, "both sides of a partition accept requests", partition);
+          }
+        }
+      }
+    }
+    return holds("%s is %s", operation.id(), level);
+  }
+
+  private static RuleOutcome cannot(
+      BusinessOperation operation, String level, String why, Fact<?> ground) {
+    return violated(
+            Severity.ERROR,
+            "%s cannot be %s on %s: %s",
+            operation.id(),
+            level,
+            operation.dataClass(),
+            why)
+        .because(
+            "An operation is only as consistent as the weakest store it uses. If it reads stale"
+                + " data, it can make a wrong decision, however carefully it writes.")
+        .fix(
+            Fix.needsDecision(
+                    "Give "
+                        + operation.id()
+                        + " its own data class with 'reads: latest' and 'partition: refuse'.")
+                .or("Or declare a consistency that " + operation.dataClass() + " can provide."),
+            ground);
+  }
+
+  /** Where no store of an operation has replicas, there is no level to choose. */
+  private static Optional<RuleOutcome> withoutChoice(BusinessOperation operation, Design design) {
+    List<Cluster> stores =
+        design.clusters().stream()
+            .filter(
+                it ->
+                    operation.dataClass().isEmpty() || it.dataClass().equals(operation.dataClass()))
+            .toList();
+    boolean single =
+        !stores.isEmpty() && stores.stream().noneMatch(DistributionApplicability::mayHaveTwoSides);
+    return single && operation.fact(Attributes.CONSISTENCY).isAbsent()
+        ? Optional.of(holds("the data of %s has no replicas that could disagree", operation.id()))
+        : Optional.empty();
+  }
+}

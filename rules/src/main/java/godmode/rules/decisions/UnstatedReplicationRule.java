@@ -1,0 +1,80 @@
+package godmode.rules.decisions;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.DerivedValue;
+import godmode.core.failure.FailureModel;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReplicationFamily;
+import java.util.Optional;
+
+/** Asks how a cluster with several members is replicated. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "replication is undefined or contradicts the members",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    sources = {
+      "Kleppmann, Designing Data-Intensive Applications, chapter 5, 2017",
+      "Gray et al., The Dangers of Replication and a Solution, SIGMOD 1996"
+    })
+public final class UnstatedReplicationRule implements Rule.OfCluster {
+
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return DistributionApplicability.outside(store, design)
+        .orElseGet(() -> ConsultedFacts.judge(given -> judge(store, design, given)));
+  }
+
+  private static RuleOutcome judge(Cluster store, Design design, ConsultedFacts given) {
+    if (DistributionApplicability.isSingle(store)) {
+      return holds("one member, nothing to replicate");
+    }
+    Fact<Integer> members = store.fact(Attributes.MEMBERS);
+    Fact<String> style = store.fact(Attributes.REPLICATION_STYLE);
+    if (style.isAbsent()) {
+      Optional<String> protocol = DistributionApplicability.consensus(store);
+      if (protocol.isPresent()) {
+        return holds("%s replicates with %s", store.product(), protocol.get());
+      }
+      DerivedValue<ReplicationFamily> family =
+          FailureModel.of(design, store).replication().family();
+      if (family.isKnown()) {
+        return holds("the replication of %s is %s", store.id(), given.require(family));
+      }
+      given.requireAll(members, style);
+    }
+    String declared = given.require(style);
+    return declared.equals("single-copy")
+        ? notSingle(store, given.require(members))
+        : holds("%s", declared);
+  }
+
+  private static RuleOutcome notSingle(Cluster store, int members) {
+    return violated(
+            Severity.WARNING,
+            "%s is declared as a single copy but has %d members",
+            store.id(),
+            members)
+        .because(
+            "If the other members hold replicas, the design does not say how they are replicated"
+                + " and what a failover loses. If they do not, losing one member still loses data.")
+        .fix(
+            Fix.needsDecision(
+                "Set 'stores."
+                    + store.id()
+                    + ".replication.style' to single-leader, multi-leader, leaderless or quorum."));
+  }
+}

@@ -1,0 +1,36 @@
+package godmode.rules.drift;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+
+/** Flags stores that keep another number of replicas than the design record says. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "replication factor differs from the design record",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Perry and Wolf, Foundations for the Study of Software Architecture, SIGSOFT SEN 17(4) 1992",
+      "Kleppmann, Designing Data-Intensive Applications, chapter 5, 2017"
+    })
+public final class DriftedCopiesRule implements Rule.OfCluster {
+
+  @Override
+  public RuleOutcome judge(Cluster cluster, Design design) {
+    return DriftComparison.ofNumbers(
+        cluster,
+        design,
+        Attributes.REPLICATION_FACTOR,
+        "replica",
+        "The replication factor determines how many lost disks the data survives and whether writes"
+            + " continue while a replica is down. The decisions in the design record assume another"
+            + " value.");
+  }
+}

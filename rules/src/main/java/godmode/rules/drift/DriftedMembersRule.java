@@ -1,0 +1,36 @@
+package godmode.rules.drift;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+
+/** Flags stores that have another number of members than the design record says. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "number of members differs from the design record",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Perry and Wolf, Foundations for the Study of Software Architecture, SIGSOFT SEN 17(4) 1992",
+      "Oppenheimer et al., Why Do Internet Services Fail, and What Can Be Done About It?, USITS"
+          + " 2003"
+    })
+public final class DriftedMembersRule implements Rule.OfCluster {
+
+  @Override
+  public RuleOutcome judge(Cluster cluster, Design design) {
+    return DriftComparison.ofNumbers(
+        cluster,
+        design,
+        Attributes.MEMBERS,
+        "member",
+        "Quorums, fault tolerance and capacity were decided for another number of members. They may"
+            + " no longer hold.");
+  }
+}

@@ -1,0 +1,78 @@
+package godmode.rules.drift;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.fact.PlaceholderAnswers;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import java.util.List;
+
+/** Flags design records that name another consensus protocol than the repository deploys. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "consensus protocol differs from the design record",
+    item = ChecklistItem.CONSENSUS_PROTOCOL,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Junqueira, Reed and Serafini, Zab: High-performance broadcast for primary-backup systems,"
+          + " DSN 2011",
+      "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014"
+    })
+public final class DriftedProtocolRule implements Rule.OfDesign {
+  @Override
+  public RuleOutcome judge(Design design) {
+    return ConsultedFacts.judge(given -> judge(design, given));
+  }
+
+  private static RuleOutcome judge(Design design, ConsultedFacts given) {
+    Fact<String> declared = design.fact(Attributes.CONSENSUS_PROTOCOL);
+    String recorded = declared.isAbsent() ? "none" : given.require(declared);
+    if (PlaceholderAnswers.isPlaceholder(recorded)) {
+      return notApplicable("the design record of %s names no protocol", design.id());
+    }
+    List<Cluster> voting = ConsensusClusters.named(design);
+    if (voting.isEmpty()) {
+      // An unknown product may run any protocol.
+      design.clusters().stream()
+          .filter(cluster -> cluster.technology().isEmpty())
+          .forEach(cluster -> given.require(cluster.detected().get(Attributes.TECHNOLOGY)));
+      return notApplicable("the repository of %s deploys no cluster that votes", design.id());
+    }
+    Cluster first = voting.get(0);
+    given.require(first.detected().get(Attributes.TECHNOLOGY));
+    for (Cluster cluster : voting) {
+      String runs = ConsensusClusters.protocol(cluster).orElseThrow();
+      if (recorded.endsWith(runs)) {
+        return holds("%s runs %s, as in the design record", cluster.id(), runs);
+      }
+    }
+    String runs = ConsensusClusters.protocol(first).orElseThrow();
+    return violated(
+            DriftComparison.outdated(first, design),
+            "%s runs %s, but the design record names %s",
+            first.id(),
+            runs,
+            recorded)
+        .because(
+            "Protocols give different guarantees for reads, leader changes and membership changes."
+                + " The recorded reasons may not apply to the deployed protocol.")
+        .fix(
+            Fix.needsDecision(
+                    "Set 'protocol: "
+                        + runs
+                        + "' under 'consensus' in the design record and update the reasons.")
+                .or("Or migrate to a product that uses " + recorded + "."));
+  }
+}

@@ -1,0 +1,77 @@
+package godmode.rules.drift;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.fixes.FailoverFixes;
+
+/** Flags stores that replicate synchronously only in the record, or only in the repository. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "replication mode differs from the design record",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Perry and Wolf, Foundations for the Study of Software Architecture, SIGSOFT SEN 17(4) 1992",
+      "https://www.postgresql.org/docs/current/warm-standby.html#SYNCHRONOUS-REPLICATION"
+    })
+public final class DriftedReplicationRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return ConsultedFacts.judge(given -> judge(store, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster store, Design design, ConsultedFacts given) {
+    Fact<String> declared = store.declared().get(Attributes.REPLICATION_MODE);
+    if (declared.isAbsent()) {
+      return notApplicable("the design record does not set the replication mode of %s", store.id());
+    }
+    Fact<String> detected = store.detected().get(Attributes.REPLICATION_MODE);
+    if (detected.isAbsent()) {
+      return notApplicable("the repository does not set the replication mode of %s", store.id());
+    }
+    String recorded = given.require(declared);
+    String deployed = given.require(detected);
+    if (recorded.equals(deployed)) {
+      return holds("%s, as in the design record", deployed);
+    }
+    boolean losesMore = deployed.equals("asynchronous");
+    Severity outdated = DriftComparison.outdated(store, design);
+    Fix restore =
+        losesMore
+            ? FailoverFixes.replicateSynchronously(store)
+            : Fix.needsDecision(
+                "Make the replication of "
+                    + store.id()
+                    + " asynchronous, if a failover may lose the latest writes.");
+    return violated(
+            losesMore && outdated == Severity.WARNING ? Severity.ERROR : outdated,
+            "%s replicates %sly in the repository but %sly in the design record",
+            store.id(),
+            deployed,
+            recorded)
+        .because(
+            losesMore
+                ? "A failover loses acknowledged writes that have not reached a replica. The design"
+                    + " record relies on synchronous replication, which prevents this."
+                : "Every write waits for a replica, so writes stop while no replica responds. The"
+                    + " design record does not expect this.")
+        .fix(
+            restore.or(
+                "Or review the decision and set 'mode: " + deployed + "' in the design record."));
+  }
+}

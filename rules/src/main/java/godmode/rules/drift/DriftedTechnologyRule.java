@@ -1,0 +1,72 @@
+package godmode.rules.drift;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.evidence.CompatibleProtocols;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import java.util.Locale;
+
+/** Flags stores that run another product than the design record says. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "technology differs from the design record",
+    item = ChecklistItem.CAP_TRADE_OFF,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Perry and Wolf, Foundations for the Study of Software Architecture, SIGSOFT SEN 17(4) 1992",
+      "Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, IEEE Computer"
+          + " 45(2) 2012"
+    })
+public final class DriftedTechnologyRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return ConsultedFacts.judge(given -> judge(store, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster store, Design design, ConsultedFacts given) {
+    Fact<String> declared = store.declared().get(Attributes.TECHNOLOGY);
+    if (declared.isAbsent()) {
+      return notApplicable("the design record does not name the technology of %s", store.id());
+    }
+    String recorded = given.require(declared);
+    String deployed = given.require(store.detected().get(Attributes.TECHNOLOGY));
+    if (isSame(recorded.toLowerCase(Locale.ROOT), deployed)) {
+      return holds("%s, as in the design record", recorded);
+    }
+    return violated(
+            DriftComparison.outdated(store, design),
+            "%s runs %s in the repository but %s in the design record",
+            store.id(),
+            deployed,
+            recorded)
+        .because(
+            "Decisions about consistency, partitions and failover were made for another product"
+                + " with other defaults and guarantees.")
+        .fix(
+            Fix.needsDecision(
+                    "Review the decisions about "
+                        + store.id()
+                        + ", then set 'technology: "
+                        + deployed
+                        + "' in the design record.")
+                .or("Or migrate the data to " + recorded + "."));
+  }
+
+  /** People also write {@code PostgreSQL 16}, and drivers do not tell related products apart. */
+  private static boolean isSame(String recorded, String deployed) {
+    return CompatibleProtocols.areCompatible(recorded, deployed) || recorded.contains(deployed);
+  }
+}

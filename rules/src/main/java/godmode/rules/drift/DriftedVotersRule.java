@@ -1,0 +1,93 @@
+package godmode.rules.drift;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.fact.Facts;
+import godmode.core.quorum.Majority;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.Plural;
+import godmode.rules.fixes.MembershipFixes;
+import java.util.List;
+
+/** Flags design records that count other voters than the repository deploys. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "number of voters differs from the design record",
+    item = ChecklistItem.CONSENSUS_PROTOCOL,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Ongaro, Consensus: Bridging Theory and Practice, dissertation, Stanford 2014, chapter 4",
+      "Perry and Wolf, Foundations for the Study of Software Architecture, SIGSOFT SEN 17(4) 1992"
+    })
+public final class DriftedVotersRule implements Rule.OfDesign {
+  @Override
+  public RuleOutcome judge(Design design) {
+    return ConsultedFacts.judge(given -> judge(design, given));
+  }
+
+  private static RuleOutcome judge(Design design, ConsultedFacts given) {
+    Fact<Integer> declared = design.fact(Attributes.VOTERS);
+    if (declared.isAbsent()) {
+      return notApplicable(
+          "the design record of %s does not set the number of voters", design.id());
+    }
+    List<Cluster> voting = ConsensusClusters.of(design);
+    if (voting.isEmpty()) {
+      return notApplicable("the repository of %s deploys no cluster that votes", design.id());
+    }
+    if (voting.size() > 1) {
+      return notApplicable(
+          "%d clusters vote in %s, and 'consensus.members' does not name one",
+          voting.size(), design.id());
+    }
+    Cluster cluster = voting.get(0);
+    Facts detected = cluster.detected();
+    int recorded = given.require(declared);
+    int deployed =
+        given.require(
+            FactOriginChecks.either(
+                detected.get(Attributes.VOTERS), detected.get(Attributes.MEMBERS)));
+    return recorded == deployed
+        ? holds("%d voters in %s, as in the design record", deployed, cluster.id())
+        : differ(cluster, design, recorded, deployed);
+  }
+
+  private static RuleOutcome differ(Cluster cluster, Design design, int recorded, int deployed) {
+    return violated(
+            DriftComparison.severity(recorded, deployed, cluster, design),
+            "%s has %s in the repository but %d in the design record",
+            cluster.id(),
+            Plural.of(deployed, "voter"),
+            recorded)
+        .because(
+            "The design record assumes that "
+                + Plural.of(Majority.tolerates(recorded), "voter")
+                + " may fail. The deployed cluster tolerates "
+                + Plural.of(Majority.tolerates(deployed), "failure")
+                + ".")
+        .fix(
+            Fix.needsDecision(
+                    "Deploy " + Plural.of(recorded, "member") + " of " + cluster.id() + ".",
+                    recorded > deployed
+                        ? MembershipFixes.addStep(cluster)
+                        : MembershipFixes.removeStep(cluster))
+                .or(
+                    "Or review the decision and set 'members: "
+                        + deployed
+                        + "' under 'consensus' in the design record."));
+  }
+}

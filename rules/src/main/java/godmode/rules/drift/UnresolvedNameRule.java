@@ -1,0 +1,97 @@
+package godmode.rules.drift;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Flags decisions that have no effect, because no store has the name that they are recorded under.
+ */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "design record names an unknown store",
+    item = ChecklistItem.CAP_TRADE_OFF,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Perry and Wolf, Foundations for the Study of Software Architecture, SIGSOFT SEN 17(4) 1992",
+      "Levenshtein, Binary Codes Capable of Correcting Deletions, Insertions, and Reversals, 1966"
+    })
+public final class UnresolvedNameRule implements Rule.OfDesign {
+  /** The largest edit distance that still counts as a typo. */
+  private static final int MAX_DISTANCE = 2;
+
+  @Override
+  public RuleOutcome judge(Design design) {
+    if (design.fact(Attributes.RECORDED_STORES).isAbsent()) {
+      return notApplicable("the design record of %s names no store", design.id());
+    }
+    return ConsultedFacts.judge(
+        given -> {
+          String names = given.require(design.fact(Attributes.UNRESOLVED_NAMES));
+          return names.isEmpty()
+              ? holds("all stores of the design record were found in the repository")
+              : unresolved(design, names);
+        });
+  }
+
+  private static RuleOutcome unresolved(Design design, String names) {
+    List<String> all = List.of(names.split(", ", -1));
+    Optional<String> near = all.stream().flatMap(name -> near(name, design).stream()).findFirst();
+    return violated(
+            near.isPresent() ? Severity.WARNING : Severity.INFO,
+            "the design record mentions %s, not found in the repository",
+            names)
+        .because(
+            "Decisions recorded under this name have no effect, so the intended store is reviewed"
+                + " without them.")
+        .fix(
+            near.isPresent()
+                ? Fix.safe("Did you mean " + near.get() + "? Use the name from the files.")
+                : Fix.needsDecision(
+                        "Rename "
+                            + all.get(0)
+                            + " to the name used in the files, or remove it if the store no longer exists.")
+                    .or("Or accept this finding if the store runs elsewhere."));
+  }
+
+  private static Optional<String> near(String name, Design design) {
+    return Stream.concat(design.clusters().stream(), design.services().stream())
+        .map(RuleSubject::id)
+        .filter(id -> Math.min(id.length(), name.length()) > MAX_DISTANCE + 1)
+        .filter(id -> distance(id, name) <= MAX_DISTANCE)
+        .findFirst();
+  }
+
+  private static int distance(String a, String b) {
+    int[] row = new int[b.length() + 1];
+    for (int j = 0; j <= b.length(); j++) {
+      row[j] = j;
+    }
+    for (int i = 1; i <= a.length(); i++) {
+      int diagonal = row[0];
+      row[0] = i;
+      for (int j = 1; j <= b.length(); j++) {
+        int changed = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+        diagonal = row[j];
+        row[j] = Math.min(changed, 1 + Math.min(row[j], row[j - 1]));
+      }
+    }
+    return row[b.length()];
+  }
+}

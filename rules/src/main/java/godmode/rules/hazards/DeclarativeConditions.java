@@ -1,0 +1,71 @@
+package godmode.rules.hazards;
+
+import godmode.core.catalog.DeclarativeRule;
+import godmode.core.catalog.HazardCondition;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.review.DataDefinedRule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What all rules that only compare facts have in common, whatever they judge. */
+interface DeclarativeConditions extends DataDefinedRule {
+  DeclarativeRule rule();
+
+  default RuleOutcome outcome(RuleSubject subject, Design design) {
+    return new DeclarativeRuleEvaluator(subject, design).judge(rule());
+  }
+
+  @Override
+  default String name() {
+    return rule().name();
+  }
+
+  @Override
+  default RuleMetadata card() {
+    return HazardMetadata.of(rule());
+  }
+
+  @Override
+  default String page() {
+    return RemedyText.pageWithSteps(rule());
+  }
+
+  @Override
+  default boolean hasWrittenPage() {
+    return true;
+  }
+
+  @Override
+  default boolean isAbout(RuleSubject subject) {
+    return true;
+  }
+
+  @Override
+  default List<Attribute<?>> evidence() {
+    return rule().cases().stream()
+        .flatMap(
+            one ->
+                Stream.of(
+                    one.needs().stream(),
+                    one.when().stream().flatMap(DeclarativeConditions::names),
+                    MessagePlaceholders.in(one.text())))
+        .flatMap(names -> names)
+        .distinct()
+        .flatMap(name -> Attributes.named(name).stream())
+        .sorted(Comparator.comparing(Attribute::name))
+        .toList();
+  }
+
+  /** The names on both sides of a condition. */
+  static Stream<String> names(HazardCondition condition) {
+    return Stream.concat(
+        Stream.of(condition.subject()),
+        condition.operands().stream().flatMap(MessagePlaceholders::in));
+  }
+}

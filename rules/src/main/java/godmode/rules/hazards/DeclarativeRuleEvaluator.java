@@ -1,0 +1,107 @@
+package godmode.rules.hazards;
+
+import godmode.core.catalog.DeclarativeFix;
+import godmode.core.catalog.DeclarativeRule;
+import godmode.core.catalog.HazardCondition;
+import godmode.core.catalog.HazardCondition.Operator;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Fact;
+import godmode.core.fact.PlaceholderAnswers;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.MissingFact;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.core.review.SupportingFact;
+import java.util.List;
+import java.util.Optional;
+
+/** Judges one subject by a rule that only compares facts. */
+record DeclarativeRuleEvaluator(FactValues values, RuleSubject subject, Design design) {
+  DeclarativeRuleEvaluator(RuleSubject subject, Design design) {
+    this(new FactValues(subject, design), subject, design);
+  }
+
+  RuleOutcome judge(DeclarativeRule rule) {
+    return ConsultedFacts.judge(given -> firstMatch(rule, given));
+  }
+
+  /** A case that can be neither confirmed nor ruled out leaves the rule undecided. */
+  private RuleOutcome firstMatch(DeclarativeRule rule, ConsultedFacts given) {
+    for (DeclarativeRule.Case one : rule.cases()) {
+      given.requireAll(one.needs().stream().map(values::needed).toArray(Fact<?>[]::new));
+      List<Fact<?>> consulted = values.in(one.when());
+      ThreeValuedTruth truth = ThreeValuedTruth.all(one.when(), this::evaluate);
+      if (truth == ThreeValuedTruth.UNKNOWN) {
+        return undecided(consulted);
+      }
+      consulted.stream().filter(fact -> fact.value().isPresent()).forEach(given::consult);
+      if (truth == ThreeValuedTruth.TRUE) {
+        given.requireAll(values.unknownIn(one.text()).toArray(Fact<?>[]::new));
+        return outcome(one)
+            .withEvidence(
+                consulted.stream().flatMap(it -> SupportingFact.of(it).stream()).toList());
+      }
+    }
+    throw new IllegalStateException("the last case of " + rule.name() + " has conditions");
+  }
+
+  private RuleOutcome undecided(List<Fact<?>> consulted) {
+    List<MissingFact> missing = MissingFact.among(consulted);
+    return new RuleOutcome.Undecided(
+        missing.isEmpty()
+            ? List.of(
+                new MissingFact(subject.id(), consulted.get(0).attribute(), "cannot be compared"))
+            : missing);
+  }
+
+  private RuleOutcome outcome(DeclarativeRule.Case one) {
+    String text = values.fill(one.text());
+    return switch (one.verdict()) {
+      case HOLDS -> RuleOutcome.holds("%s", text);
+      case NOT_APPLICABLE -> RuleOutcome.notApplicable("%s", text);
+      case PROBLEM -> {
+        DeclarativeFix remedy = one.remedy().orElseThrow();
+        FixBuilder fixes = new FixBuilder(subject, values::fill, values::needed);
+        yield RuleOutcome.violated(severity(one), "%s", text)
+            .because(values.fill(one.consequence()))
+            .fix(fixes.build(remedy, remedy.values()))
+            .assuming(one.assumes().map(values::fill).stream().toList());
+      }
+    };
+  }
+
+  private ThreeValuedTruth evaluate(HazardCondition condition) {
+    Optional<String> value = values.of(condition.subject());
+    if (condition.operator() == Operator.WRITTEN) {
+      Fact<?> fact = values.needed(condition.subject());
+      if (fact instanceof Fact.Unknown && !fact.isAbsent()) {
+        return ThreeValuedTruth.UNKNOWN;
+      }
+      boolean written =
+          !fact.isAbsent() && value.filter(PlaceholderAnswers::isPlaceholder).isEmpty();
+      return ThreeValuedTruth.of(written == Boolean.parseBoolean(condition.operand()));
+    }
+    if (value.isEmpty() || !condition.operands().stream().allMatch(values::canFill)) {
+      return ThreeValuedTruth.UNKNOWN;
+    }
+    List<String> operands = condition.operands().stream().map(values::fill).toList();
+    return condition.subject().equals("version")
+        ? ValueComparison.inRange(value.get(), condition.operand())
+        : ValueComparison.compare(value.get(), condition.operator(), operands, "");
+  }
+
+  private Severity severity(DeclarativeRule.Case one) {
+    boolean small =
+        design.environment().isForDevelopment()
+            || (subject instanceof Cluster cluster && cluster.onOneHost());
+    Optional<String> word =
+        small
+            ? one.severity("in-development")
+            : design.environment().isProduction()
+                ? one.severity("in-production")
+                : Optional.empty();
+    return word.or(() -> one.severity("severity")).flatMap(Severity::ofWord).orElseThrow();
+  }
+}

@@ -1,0 +1,91 @@
+package godmode.rules.hazards;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.CatalogSource;
+import godmode.core.catalog.DeclarativeRule;
+import godmode.core.design.Cluster;
+import godmode.core.design.CodeFlow;
+import godmode.core.design.DependencyLink;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.design.Service;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.RuleProvider;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.ServiceLoader;
+
+/** One rule for each page of the catalog that only compares facts. */
+@AutoService(RuleProvider.class)
+public final class DeclarativeRuleProvider implements RuleProvider {
+  @Override
+  public List<Rule> rules() {
+    List<Rule> rules = new ArrayList<>();
+    for (CatalogSource source : ServiceLoader.load(CatalogSource.class)) {
+      source.rules().forEach(rule -> rules.add(rule(rule)));
+    }
+    return rules;
+  }
+
+  private static Rule rule(DeclarativeRule rule) {
+    return switch (rule.about()) {
+      case "cluster" -> new OfCluster(rule);
+      case "service" -> new OfService(rule);
+      case "workload" -> new OfWorkload(rule);
+      case "link" -> new OfLink(rule);
+      case "design" -> new OfDesign(rule);
+      default -> new OfFlow(rule);
+    };
+  }
+
+  private record OfCluster(DeclarativeRule rule) implements DeclarativeConditions, Rule.OfCluster {
+    @Override
+    public RuleOutcome judge(Cluster cluster, Design design) {
+      return outcome(cluster, design);
+    }
+  }
+
+  private record OfService(DeclarativeRule rule) implements DeclarativeConditions, Rule.OfService {
+    @Override
+    public RuleOutcome judge(Service service, Design design) {
+      return outcome(service, design);
+    }
+  }
+
+  private record OfWorkload(DeclarativeRule rule)
+      implements DeclarativeConditions, Rule.OfWorkload {
+    @Override
+    public RuleOutcome judge(RuleSubject workload, Design design) {
+      return outcome(workload, design);
+    }
+  }
+
+  private record OfLink(DeclarativeRule rule) implements DeclarativeConditions, Rule.OfLink {
+    @Override
+    public RuleOutcome judge(DependencyLink link, Design design) {
+      return outcome(link, design);
+    }
+  }
+
+  private record OfDesign(DeclarativeRule rule) implements DeclarativeConditions, Rule.OfDesign {
+    @Override
+    public RuleOutcome judge(Design design) {
+      return outcome(design, design);
+    }
+  }
+
+  private record OfFlow(DeclarativeRule rule) implements DeclarativeConditions, Rule.OfFlow {
+    @Override
+    public CodeFlowKind kind() {
+      return CodeFlowKind.valueOf(rule.about().toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    @Override
+    public RuleOutcome judge(CodeFlow flow, Design design) {
+      return outcome(flow, design);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package godmode.rules.hazards;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.CatalogSource;
+import godmode.core.catalog.Hazard;
+import godmode.core.catalog.Technology;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleProvider;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+
+/** One rule for each name of a hazard, however many technologies have it. */
+@AutoService(RuleProvider.class)
+public final class HazardRuleProvider implements RuleProvider {
+  @Override
+  public List<Rule> rules() {
+    List<Technology> known = new ArrayList<>();
+    for (CatalogSource source : ServiceLoader.load(CatalogSource.class)) {
+      known.addAll(source.technologies().all());
+    }
+    return rules(known);
+  }
+
+  static List<Rule> rules(List<Technology> known) {
+    TreeMap<String, List<HazardRule.Of>> byName = new TreeMap<>();
+    for (Technology technology : known) {
+      for (Hazard hazard : technology.hazards()) {
+        byName
+            .computeIfAbsent(hazard.name(), unused -> new ArrayList<>())
+            .add(new HazardRule.Of(technology, hazard));
+      }
+    }
+    return byName.values().stream().<Rule>map(HazardRule::new).toList();
+  }
+}

@@ -1,0 +1,57 @@
+package godmode.rules.hazards;
+
+import godmode.core.catalog.DocumentedSetting;
+import godmode.core.catalog.HazardCondition;
+import godmode.core.catalog.Technology;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Fact;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Spells the key of a setting as the files of one component do. */
+record SettingKeySpelling(Technology technology, RuleSubject workload) {
+  private static final String KEY = "{KEY}";
+
+  /**
+   * The key as it is written. One that is not set becomes a variable if the image has one for it
+   * and the component is configured with variables; otherwise it is the documented key.
+   */
+  String of(String key) {
+    if (!fact(key).isAbsent()) {
+      return fact(key).key().orElse(key);
+    }
+    return technology
+        .setting(key)
+        .flatMap(DocumentedSetting::environment)
+        .flatMap(unused -> patternInUse())
+        .map(pattern -> variable(pattern, key))
+        .orElse(key);
+  }
+
+  /** The strongest pattern for variables that one of the component's settings follows. */
+  private Optional<String> patternInUse() {
+    List<String> written =
+        Stream.concat(
+                technology.settings().stream().map(DocumentedSetting::key),
+                technology.hazards().stream()
+                    .flatMap(hazard -> hazard.when().stream())
+                    .map(HazardCondition::subject))
+            .flatMap(key -> fact(key).key().stream())
+            .toList();
+    return technology.spelling().environment().stream()
+        .filter(pattern -> pattern.endsWith(KEY) && !pattern.equals(KEY))
+        .filter(pattern -> written.stream().anyMatch(it -> it.startsWith(pattern.replace(KEY, ""))))
+        .findFirst();
+  }
+
+  private static String variable(String pattern, String key) {
+    return pattern.replace(KEY, key.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"));
+  }
+
+  private Fact<String> fact(String key) {
+    return workload.fact(Attribute.setting(technology.id(), key));
+  }
+}

@@ -1,0 +1,49 @@
+package godmode.rules.locking;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.evidence.MutualExclusionKind;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+
+/** Flags leaders that can keep writing after they were replaced. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "former leader can still write",
+    item = ChecklistItem.LEADER_ELECTION_FENCING,
+    since = "0.1",
+    checked = "https://etcd.io/docs/v3.5/learning/why/",
+    sources = {
+      "Burrows, The Chubby Lock Service for Loosely-Coupled Distributed Systems, OSDI 2006, section"
+          + " 2.4",
+      "Kleppmann, How to do distributed locking, 2016:"
+          + " https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html",
+      "https://pkg.go.dev/k8s.io/client-go/tools/leaderelection"
+    })
+public final class UnfencedLeaderRule implements Rule.OfGuard {
+  @Override
+  public RuleOutcome judge(MutualExclusionGuard leader, Design design) {
+    return ConsultedFacts.judge(given -> judge(leader, given));
+  }
+
+  private static RuleOutcome judge(MutualExclusionGuard leader, ConsultedFacts given) {
+    if (leader.kind() != MutualExclusionKind.LEADER) {
+      return notApplicable("%s is not a leader election", leader.id());
+    }
+    String purpose =
+        given.assume(
+            leader.fact(Attributes.PURPOSE), "correctness", "two leaders at once corrupt data");
+    return purpose.equals("efficiency")
+        ? holds("two leaders of %s only waste work", leader.id())
+        : FencingAnalysis.judge(leader, "leader election", Severity.ERROR, given);
+  }
+}

@@ -1,0 +1,58 @@
+package godmode.rules.ownership;
+
+import godmode.core.design.DependencyLink;
+import godmode.core.design.Design;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ConsultedFacts;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The services behind the connections to a database. */
+final class DatabaseClientServices {
+  private DatabaseClientServices() {}
+
+  /** Whether a connection belongs to a service whose code is in the repository. */
+  static boolean isOfOwnService(DependencyLink link, Design design, ConsultedFacts given) {
+    return link.kind() == ConnectionKind.DATA
+        && design
+            .service(link.source())
+            .filter(service -> service.type().answersRequests())
+            .filter(
+                service ->
+                    !given.optional(service.fact(Attributes.THIRD_PARTY_IMAGE)).orElse(false))
+            .isPresent();
+  }
+
+  /** The connections that name their database, grouped by it. */
+  static SortedMap<String, List<DependencyLink>> byDatabase(List<DependencyLink> links) {
+    SortedMap<String, List<DependencyLink>> groups = new TreeMap<>();
+    for (DependencyLink link : links) {
+      link.fact(Attributes.DATABASE)
+          .value()
+          .ifPresent(name -> groups.computeIfAbsent(name, unused -> new ArrayList<>()).add(link));
+    }
+    return groups;
+  }
+
+  /**
+   * The parts of a product that is released as a whole share its database on purpose, as {@code
+   * tracker-api} and {@code importer} share {@code tracker}.
+   */
+  static boolean areOneProduct(String database, Collection<String> services) {
+    String name = letters(database);
+    return services.size() > 1
+        && services.stream()
+            .filter(id -> id.matches(".+[-_.].+"))
+            .map(id -> letters(id.replaceFirst("[-_.].*", "")))
+            .anyMatch(product -> !product.isEmpty() && name.startsWith(product));
+  }
+
+  private static String letters(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+  }
+}

@@ -1,0 +1,103 @@
+package godmode.rules.ownership;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
+import godmode.core.design.Design;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Flags databases that more than one service uses. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "several services share one database",
+    item = ChecklistItem.OPERATION_CONSISTENCY,
+    since = "0.1",
+    sources = {
+      "https://microservices.io/patterns/data/shared-database.html",
+      "Newman, Building Microservices, 2nd edition, chapter 4, 2021"
+    })
+public final class SharedDatabaseRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return ConsultedFacts.judge(given -> judge(store, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster store, Design design, ConsultedFacts given) {
+    if (store.type() != ComponentType.DATABASE) {
+      return notApplicable("%s is not a database: its type is %s", store.id(), store.type().word());
+    }
+    List<DependencyLink> users =
+        design.linksTo(store.id()).stream()
+            .filter(link -> DatabaseClientServices.isOfOwnService(link, design, given))
+            .toList();
+    if (design.distinctServices(sources(users)).size() < 2) {
+      return notApplicable("fewer than 2 services use %s", store.id());
+    }
+    SortedMap<String, List<DependencyLink>> byDatabase = DatabaseClientServices.byDatabase(users);
+    SortedMap<String, List<String>> together = new TreeMap<>();
+    byDatabase.forEach(
+        (name, links) ->
+            together.put(name, design.distinctServices(design.largestSystem(sources(links)))));
+    if (!together.isEmpty()
+        && together.entrySet().stream()
+            .allMatch(one -> DatabaseClientServices.areOneProduct(one.getKey(), one.getValue()))) {
+      return notApplicable("the services of %s are parts of one product", store.id());
+    }
+    for (Map.Entry<String, List<DependencyLink>> entry : byDatabase.entrySet()) {
+      List<String> services = together.getOrDefault(entry.getKey(), List.of());
+      if (services.size() > 1) {
+        entry.getValue().forEach(link -> given.require(database(link)));
+        return shared(store, entry.getKey(), new TreeSet<>(services));
+      }
+    }
+    if (byDatabase.values().stream()
+        .anyMatch(links -> design.distinctServices(sources(links)).size() > 1)) {
+      return notApplicable(
+          "the services of %s may each be deployed with their own instance of it", store.id());
+    }
+    given.requireAll(users.stream().map(SharedDatabaseRule::database).toArray(Fact<?>[]::new));
+    return holds("each service has its own database on %s: %s", store.id(), byDatabase.keySet());
+  }
+
+  private static Fact<String> database(DependencyLink link) {
+    return link.fact(Attributes.DATABASE);
+  }
+
+  private static List<String> sources(List<DependencyLink> links) {
+    return links.stream().map(DependencyLink::source).distinct().sorted().toList();
+  }
+
+  private static RuleOutcome shared(Cluster store, String database, SortedSet<String> services) {
+    return violated(
+            Severity.WARNING,
+            "%d services share the database %s on %s: %s",
+            services.size(),
+            database,
+            store.id(),
+            String.join(", ", services))
+        .because(
+            "Every service can change tables and lock rows that the others depend on. None of them"
+                + " can change the schema, scale or fail independently.")
+        .fix(
+            Fix.needsDecision("Let one service own " + database + ", and let the others call it."));
+  }
+}

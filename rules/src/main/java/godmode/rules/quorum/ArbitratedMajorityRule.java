@@ -1,0 +1,70 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.quorum.Majority;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.DeclaredGuarantees;
+import godmode.rules.FailureModelRule;
+import godmode.rules.Plural;
+import godmode.rules.ProductLookup;
+import godmode.rules.fixes.MembershipFixes;
+
+/** Flags majorities that need every data-bearing member, because arbiters store nothing. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "majority writes need every data-bearing member",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    checked = "https://www.mongodb.com/docs/manual/core/replica-set-arbiter/",
+    sources = {
+      "https://www.mongodb.com/docs/manual/reference/mongodb-defaults/",
+      "https://www.mongodb.com/docs/manual/core/replica-set-arbiter/"
+    })
+public final class ArbitratedMajorityRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    Fact<Integer> arbiterCount = store.subject().fact(Attributes.ARBITERS);
+    if (arbiterCount.isAbsent() || !StoreVoters.isNeededBy(store)) {
+      return notApplicable("%s has no known arbiter", store.component());
+    }
+    int arbiters = given.require(arbiterCount);
+    int voters = StoreVoters.of(store, given).voters();
+    int data = voters - arbiters;
+    if (arbiters == 0 || data < 1 || !ProductLookup.runs(store.subject(), "mongodb")) {
+      return notApplicable("writes to %s do not wait for the votes of arbiters", store.component());
+    }
+    if (data > Majority.of(voters)) {
+      return holds(
+          "%d data-bearing members, and a majority of %d voters is %d",
+          data, voters, Majority.of(voters));
+    }
+    return violated(
+            DeclaredGuarantees.noLoss(store.subject(), given)
+                ? Severity.ERROR
+                : Severity.forLowRedundancy(design.environment(), store.subject())
+                    .atMost(Severity.WARNING),
+            "%s blocks w:majority writes when 1 of %d data members is down (%s)",
+            store.component(),
+            data,
+            Plural.of(arbiters, "arbiter"))
+        .because(
+            "An arbiter counts toward the majority but stores no data. By default, MongoDB then"
+                + " acknowledges writes after 1 member has them, and a failover can roll them"
+                + " back.")
+        .fix(MembershipFixes.replaceArbiters());
+  }
+}

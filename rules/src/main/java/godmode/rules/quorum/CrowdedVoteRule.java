@@ -1,0 +1,72 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.quorum.Majority;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FailureModelRule;
+import godmode.rules.ProductLookup;
+import godmode.rules.fixes.MembershipFixes;
+
+/** Flags clusters with more voters than their vendor recommends. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "more voters than the vendor recommends",
+    item = ChecklistItem.CONSENSUS_PROTOCOL,
+    since = "0.1",
+    answers = false,
+    checked = "https://etcd.io/docs/v3.5/faq/",
+    sources = {
+      "https://etcd.io/docs/v3.6/faq/",
+      "Burrows, The Chubby Lock Service for Loosely-Coupled Distributed Systems, OSDI 2006"
+    })
+public final class CrowdedVoteRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    RuleSubject cluster = store.subject();
+    int most =
+        ProductLookup.of(cluster)
+            .flatMap(product -> product.quorum("members"))
+            .map(quorum -> quorum.maximum().orElse(0))
+            .orElse(0);
+    if (most == 0 || !StoreVoters.isNeededBy(store)) {
+      return notApplicable("no recommended maximum of voters is known for %s", cluster.id());
+    }
+    int n = StoreVoters.of(store, given).voters();
+    if (n <= 1) {
+      return notApplicable("a single member needs no vote: see single-copy");
+    }
+    if (n <= most) {
+      return holds("%d voters, at most %d recommended", n, most);
+    }
+    return violated(
+            Severity.INFO,
+            "%s has %d voters; %s recommends at most %d",
+            cluster.id(),
+            n,
+            ProductLookup.name(cluster),
+            most)
+        .because(
+            "Every write waits for a majority, so each further voter slows writes down. "
+                + most
+                + " voters already tolerate "
+                + Majority.tolerates(most)
+                + " failures.")
+        .fix(
+            Fix.needsSteps(
+                "Keep " + most + " voters, and run further members as learners or observers.",
+                MembershipFixes.removeStep(cluster)));
+  }
+}

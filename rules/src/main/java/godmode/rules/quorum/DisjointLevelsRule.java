@@ -1,0 +1,103 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.CodeFlow;
+import godmode.core.design.Design;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.Attributes;
+import godmode.core.quorum.Majority;
+import godmode.core.quorum.QuorumOverlap;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.DeclaredGuarantees;
+import java.util.List;
+import java.util.Optional;
+
+/** Flags tables whose consistency levels in the code allow reads that miss the latest write. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "consistency levels in the code allow stale reads",
+    item = ChecklistItem.OPERATION_CONSISTENCY,
+    since = "0.1",
+    checked = "https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html",
+    sources = {
+      "Gifford, Weighted Voting for Replicated Data, SOSP 1979",
+      "Bailis et al., Probabilistically Bounded Staleness, PVLDB 5(8), 2012",
+      "https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html"
+    },
+    answers = false)
+public final class DisjointLevelsRule implements Rule.OfFlow {
+  @Override
+  public CodeFlowKind kind() {
+    return CodeFlowKind.LEVELLED_READ;
+  }
+
+  @Override
+  public RuleOutcome judge(CodeFlow flow, Design design) {
+    return ConsultedFacts.judge(given -> judge(flow, design, given));
+  }
+
+  private static RuleOutcome judge(CodeFlow flow, Design design, ConsultedFacts given) {
+    String read = given.require(flow.fact(Attributes.READ_LEVEL));
+    String write = given.require(flow.fact(Attributes.WRITE_LEVEL));
+    if (isMajority(read) && isMajority(write)) {
+      return holds("%s is read at %s and written at %s", flow.id(), read, write);
+    }
+    int n = given.require(flow.fact(Attributes.REPLICATION_FACTOR));
+    if (QuorumOverlap.isCertain(n, count(read, n), count(write, n))) {
+      return holds("R=%s + W=%s > N=%d, so every read sees the latest write", read, write, n);
+    }
+    List<Cluster> stores =
+        design.clusters().stream()
+            .filter(store -> store.runs("cassandra") || store.runs("scylladb"))
+            .toList();
+    Optional<String> allowed =
+        stores.size() == 1 ? DeclaredGuarantees.staleReads(stores.get(0), given) : Optional.empty();
+    return allowed.isPresent()
+        ? holds("the design allows stale reads of %s: %s", flow.id(), allowed.get())
+        : stale(flow, n, read, write);
+  }
+
+  private static boolean isMajority(String level) {
+    return level.endsWith("QUORUM") || level.endsWith("SERIAL") || level.equals("ALL");
+  }
+
+  private static int count(String level, int copies) {
+    return switch (level) {
+      case "ANY" -> 0; // a hint on the coordinator is enough
+      case "ONE", "LOCAL_ONE" -> 1;
+      case "TWO" -> 2;
+      case "THREE" -> 3;
+      case "ALL" -> copies;
+      default -> Majority.of(copies);
+    };
+  }
+
+  private static RuleOutcome stale(CodeFlow flow, int n, String read, String write) {
+    return violated(
+            count(read, n) > 1 || count(write, n) > 1 ? Severity.WARNING : Severity.INFO,
+            "reads of %s can be stale: read at %s, written at %s, %d replicas",
+            flow.id(),
+            read,
+            write,
+            n)
+        .because(
+            "The replicas that answer a read may not be the ones that acknowledged the write. The"
+                + " read then returns an old row or none, without an error.")
+        .fix(
+            Fix.needsDecision(
+                    "Use LOCAL_QUORUM for reads and writes of " + flow.id() + ".",
+                    "Make sure that each data center has 3 replicas; with 2, a quorum needs both.",
+                    "Run a repair, so that a quorum has the older rows too.")
+                .or("Or declare in the design record that its reads may be stale."));
+  }
+}

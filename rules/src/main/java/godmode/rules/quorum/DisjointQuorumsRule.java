@@ -1,0 +1,79 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.quorum.Majority;
+import godmode.core.quorum.QuorumOverlap;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.DeclaredGuarantees;
+import godmode.rules.FactOriginChecks;
+import java.util.Optional;
+
+/** Flags stores whose read quorum can miss the replicas that have the latest write. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "read and write quorums may not overlap",
+    item = ChecklistItem.OPERATION_CONSISTENCY,
+    since = "0.1",
+    checked = "https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html",
+    sources = {
+      "Gifford, Weighted Voting for Replicated Data, SOSP 1979",
+      "Bailis et al., Probabilistically Bounded Staleness, PVLDB 5(8), 2012",
+      "https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html"
+    })
+public final class DisjointQuorumsRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster store, Design design) {
+    return ConsultedFacts.judge(given -> judge(store, given));
+  }
+
+  private static RuleOutcome judge(Cluster store, ConsultedFacts given) {
+    Fact<Integer> read = store.fact(Attributes.READ_QUORUM);
+    Fact<Integer> write = store.fact(Attributes.WRITE_QUORUM);
+    if (read.isAbsent() && write.isAbsent()) {
+      return notApplicable("the read and write quorums of %s are not configured", store.id());
+    }
+    Fact<Integer> copies =
+        FactOriginChecks.either(
+            store.fact(Attributes.REPLICATION_FACTOR), store.fact(Attributes.MEMBERS));
+    given.requireAll(copies, read, write);
+    int n = given.require(copies);
+    int r = given.require(read);
+    int w = given.require(write);
+    if (QuorumOverlap.isCertain(n, r, w)) {
+      return holds("R=%d + W=%d > N=%d, so every read sees the latest write", r, w, n);
+    }
+    Optional<String> allowed = DeclaredGuarantees.staleReads(store, given);
+    if (allowed.isPresent()) {
+      return holds("the design allows stale reads of %s: %s", store.id(), allowed.get());
+    }
+    Severity severity =
+        DeclaredGuarantees.latestReads(store, given) ? Severity.ERROR : Severity.WARNING;
+    return violated(severity, "reads of %s can be stale: R=%d + W=%d <= N=%d", store.id(), r, w, n)
+        .because(
+            "A read can reach only replicas that missed the latest write. It then returns an old"
+                + " value, without an error.")
+        .fix(
+            Fix.needsDecision(
+                    "Read from and write to " + Majority.of(n) + " of the " + n + " replicas.",
+                    "Raise the write quorum first, and repair the replicas.",
+                    "Raise the read quorum. Requests then fail without a majority of the replicas.")
+                .or(
+                    "Or declare 'data."
+                        + store.dataClass()
+                        + ".reads: any' if stale reads are harmless."));
+  }
+}

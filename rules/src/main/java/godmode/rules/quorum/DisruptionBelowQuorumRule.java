@@ -1,0 +1,93 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.FailureModelRule;
+import godmode.rules.fixes.PlacementFixes;
+import godmode.rules.workload.DisruptionBudgetLookup;
+import java.util.Optional;
+
+/** Flags budgets that let a drain evict more voters than the quorum can spare, or none at all. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "node drains can break the quorum, or are blocked",
+    item = ChecklistItem.SPLIT_BRAIN_PREVENTION,
+    since = "0.1",
+    answers = false,
+    checked = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
+    sources = {
+      "https://kubernetes.io/docs/concepts/workloads/pods/disruptions/",
+      "https://kubernetes.io/docs/tasks/run-application/configure-pdb/"
+    })
+public final class DisruptionBelowQuorumRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    String id = store.component();
+    if (!StoreVoters.isNeededBy(store)) {
+      return StoreVoters.notNeeded(store);
+    }
+    if (!store.subject().fact(Attributes.MISMATCHED_BUDGET).isAbsent()) {
+      return notApplicable("the budget of %s selects no pods: see idle-budget", id);
+    }
+    Optional<Fact<?>> limit = DisruptionBudgetLookup.limit(StoreVoters.placement(store));
+    if (limit.isEmpty()) {
+      return notApplicable("no limit on evictions of %s was found", id);
+    }
+    given.requireAll(limit.get());
+    StoreVoters quorum = StoreVoters.of(store, given);
+    int evicted = given.require(StoreVoters.placement(store).drainTakes());
+    if (quorum.spare() == 0) {
+      return quorum.tooSmall(store);
+    }
+    if (evicted == 0) {
+      return blocked(store, quorum);
+    }
+    if (evicted <= quorum.spare()) {
+      return holds(
+          "at most %d of %d voters can be evicted, and %d may fail",
+          evicted, quorum.voters(), quorum.spare());
+    }
+    boolean hasBudget = FactOriginChecks.isStated(limit.get());
+    return violated(
+            Severity.forLowRedundancy(design.environment(), store.subject())
+                .atMost(Severity.WARNING),
+            "%s can lose its quorum in a node drain: %d of %d voters may be evicted, it tolerates %d",
+            id,
+            evicted,
+            quorum.voters(),
+            quorum.spare())
+        .because(
+            (hasBudget ? "" : "No PodDisruptionBudget limits evictions. ")
+                + "A cluster upgrade drains nodes one after the other, as fast as"
+                + " PodDisruptionBudgets allow. Without a quorum, the cluster accepts no writes"
+                + " until members are back.")
+        .fix(PlacementFixes.evictOneAtATime(store.subject(), hasBudget));
+  }
+
+  private static RuleOutcome blocked(StoreAnalysis store, StoreVoters quorum) {
+    return violated(
+            Severity.INFO,
+            "%s blocks node drains: none of its %d voters may be evicted, though it tolerates %d",
+            store.component(),
+            quorum.voters(),
+            quorum.spare())
+        .because(
+            "Draining a node that runs one of these members never finishes. Operators then delete"
+                + " the pod by force, which bypasses every PodDisruptionBudget.")
+        .fix(PlacementFixes.evictOneAtATime(store.subject(), true));
+  }
+}

@@ -1,0 +1,106 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.ClusteringTrait;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.quorum.Majority;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.FailureModelRule;
+import godmode.rules.Plural;
+import godmode.rules.ProductLookup;
+import godmode.rules.fixes.MembershipFixes;
+
+/** Flags clusters with an even number of voters. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "even number of voters",
+    item = ChecklistItem.CONSENSUS_PROTOCOL,
+    since = "0.1",
+    checked = {
+      "https://etcd.io/docs/v3.5/faq/",
+      "https://etcd.io/docs/v3.5/op-guide/runtime-configuration/"
+    },
+    sources = {
+      "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014",
+      "https://etcd.io/docs/v3.6/faq/",
+      "https://www.rabbitmq.com/docs/clustering",
+      "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html"
+    })
+public final class EvenMembershipRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    if (!StoreVoters.isNeededBy(store)) {
+      return StoreVoters.notNeeded(store);
+    }
+    RuleSubject cluster = store.subject();
+    int n = StoreVoters.of(store, given).voters();
+    Fact<Integer> peers = cluster.fact(Attributes.PEERS);
+    if (FactOriginChecks.isWritten(peers)
+        && given.consult(peers) < n
+        && ProductLookup.of(cluster)
+            .filter(it -> it.has(ClusteringTrait.LISTS_VOTERS))
+            .isPresent()) {
+      return notApplicable("not all members of %s are listed: see mismatched-peers", cluster.id());
+    }
+    if (n <= 1) {
+      return notApplicable("a single member needs no vote: see single-copy");
+    }
+    String noun = cluster.fact(Attributes.VOTERS).isAbsent() ? "member" : "voter";
+    if (n % 2 == 1) {
+      return holds("%d %ss tolerate %s", n, noun, Plural.of(Majority.tolerates(n), "failure"));
+    }
+    if (StoreVoters.membersVote(cluster).orElse(null)
+        == godmode.core.catalog.EvenVoterCountEffect.HARMLESS) {
+      return notApplicable(
+          "%s excludes one voter if their number is even", ProductLookup.name(cluster));
+    }
+    return n == 2 ? two(cluster, noun) : even(cluster, n, noun);
+  }
+
+  private static RuleOutcome two(RuleSubject cluster, String noun) {
+    return violated(
+            Severity.ERROR,
+            "%s has 2 %ss and needs both: losing either one stops it",
+            cluster.id(),
+            noun)
+        .because(
+            "The quorum of 2 is 2, so the cluster stops when either one crashes or is isolated. It"
+                + " is down about twice as often as a single member.")
+        .fix(MembershipFixes.grow(cluster, 3, noun));
+  }
+
+  private static RuleOutcome even(RuleSubject cluster, int n, String noun) {
+    return violated(
+            Severity.WARNING,
+            "%s has %d %ss: it tolerates %s, the same as %d, and stops in a %d|%d split",
+            cluster.id(),
+            n,
+            noun,
+            Plural.of(Majority.tolerates(n), "failure"),
+            n - 1,
+            n / 2,
+            n / 2)
+        .because(
+            "The last member raises the quorum to "
+                + Majority.of(n)
+                + " and adds no fault tolerance. Every decision waits for one more response, and"
+                + " in an even split neither side has a quorum.")
+        .fix(
+            MembershipFixes.grow(cluster, n + 1, noun)
+                .or("Or run " + (n - 1) + ": remove one from the cluster before you stop it."));
+  }
+}

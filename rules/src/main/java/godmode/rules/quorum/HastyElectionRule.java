@@ -1,0 +1,111 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.time.Duration;
+
+/** Flags election timeouts that are too short for the heartbeat interval. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "leader election timeouts are misconfigured",
+    item = ChecklistItem.FAILURE_DETECTOR,
+    since = "0.1",
+    answers = false,
+    checked = {
+      "https://github.com/etcd-io/etcd/blob/main/server/embed/config.go",
+      "https://patroni.readthedocs.io/en/latest/releases.html"
+    },
+    sources = {
+      "https://etcd.io/docs/v3.6/tuning/",
+      "https://patroni.readthedocs.io/en/latest/dynamic_configuration.html",
+      "Ongaro, Consensus: Bridging Theory and Practice, dissertation, Stanford 2014, chapter 9"
+    })
+public final class HastyElectionRule implements Rule.OfCluster {
+  /** The limits that etcd checks at startup. */
+  private static final int MIN_HEARTBEATS = 5;
+
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(50);
+  private static final int ADVISED_HEARTBEATS = 10;
+
+  @Override
+  public RuleOutcome judge(Cluster cluster, Design design) {
+    return ConsultedFacts.judge(given -> judge(cluster, given));
+  }
+
+  private static RuleOutcome judge(Cluster cluster, ConsultedFacts given) {
+    Fact<Duration> heartbeat = cluster.fact(Attributes.HEARTBEAT);
+    Fact<Duration> election = cluster.fact(Attributes.ELECTION_TIMEOUT);
+    if (heartbeat.isAbsent() && election.isAbsent()) {
+      return notApplicable("the timeouts of %s are not configured", cluster.id());
+    }
+    Duration interval = given.require(heartbeat);
+    Duration timeout = given.require(election);
+    return cluster.runs("etcd")
+        ? etcd(cluster, interval, timeout)
+        : LeaderLease.judge(cluster, interval, timeout, given);
+  }
+
+  private static RuleOutcome etcd(Cluster cluster, Duration interval, Duration timeout) {
+    Fix fix = fix(cluster, interval);
+    if (timeout.compareTo(MAX_TIMEOUT) > 0) {
+      return violated(
+              Severity.ERROR,
+              "%s does not start: election timeout %s exceeds the limit of 50000 ms",
+              cluster.id(),
+              ms(timeout))
+          .because("Members of etcd refuse to start with a longer election timeout.")
+          .fix(fix);
+    }
+    if (timeout.compareTo(interval.multipliedBy(ADVISED_HEARTBEATS)) >= 0) {
+      return holds(
+          "%s waits %s for a heartbeat, which is sent every %s",
+          cluster.id(), ms(timeout), ms(interval));
+    }
+    boolean refused = timeout.compareTo(interval.multipliedBy(MIN_HEARTBEATS)) < 0;
+    return violated(
+            refused ? Severity.ERROR : Severity.INFO,
+            refused
+                ? "%s does not start: election timeout %s is less than 5 heartbeats of %s"
+                : "%s starts an election after %s without a heartbeat (interval: %s)",
+            cluster.id(),
+            ms(timeout),
+            ms(interval))
+        .because(
+            refused
+                ? "Members of etcd refuse to start with such a short election timeout."
+                : "A few delayed heartbeats replace a healthy leader. Writes stop until the next"
+                    + " leader is elected.")
+        .fix(fix);
+  }
+
+  private static Fix fix(Cluster cluster, Duration interval) {
+    Fact<Duration> election = cluster.fact(Attributes.ELECTION_TIMEOUT);
+    String key = election.key().orElse("election-timeout");
+    long advised = interval.multipliedBy(ADVISED_HEARTBEATS).toMillis();
+    return advised > MAX_TIMEOUT.toMillis()
+        ? Fix.safe(
+            "Lower the heartbeat interval to at most 5000 ms, and set "
+                + key
+                + " to 10 times that.")
+        : Fix.safe("Set " + key + " to " + advised + " (10 heartbeats) on every member.")
+            .changing(election, advised);
+  }
+
+  static String ms(Duration duration) {
+    return duration.toMillis() + " ms";
+  }
+}

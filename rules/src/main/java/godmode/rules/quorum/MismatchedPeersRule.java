@@ -1,0 +1,77 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.ClusteringTrait;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.quorum.Majority;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.Plural;
+import godmode.rules.fixes.MembershipFixes;
+
+/** Flags clusters that list another number of members than they deploy. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "configured and deployed members differ",
+    item = ChecklistItem.CONSENSUS_PROTOCOL,
+    since = "0.1",
+    checked = "https://etcd.io/docs/v3.5/op-guide/clustering/",
+    sources = {
+      "Ongaro, Consensus: Bridging Theory and Practice, dissertation, Stanford 2014, chapter 4",
+      "https://etcd.io/docs/v3.6/op-guide/clustering/",
+      "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html"
+    })
+public final class MismatchedPeersRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster cluster, Design design) {
+    return ConsultedFacts.judge(given -> judge(cluster, given));
+  }
+
+  private static RuleOutcome judge(Cluster cluster, ConsultedFacts given) {
+    Fact<Integer> peers = cluster.fact(Attributes.PEERS);
+    if (cluster.technology().filter(known -> known.has(ClusteringTrait.LISTS_VOTERS)).isEmpty()) {
+      return notApplicable("%s does not have to list every member", cluster.product());
+    }
+    if (peers.isAbsent()) {
+      return notApplicable("no membership list of %s was found", cluster.id());
+    }
+    int listed = given.require(peers);
+    // Kafka lists its controllers only. The other products list observers and learners too.
+    Fact<Integer> voters = cluster.fact(Attributes.VOTERS);
+    Fact<Integer> members = cluster.fact(Attributes.MEMBERS);
+    int running =
+        given.require(cluster.runs("kafka") ? voters : FactOriginChecks.either(voters, members));
+    if (listed == running
+        || (!cluster.runs("kafka") && !members.isAbsent() && listed == given.require(members))) {
+      return holds("%d members are listed, %d are deployed", listed, listed);
+    }
+    return violated(
+            Severity.ERROR,
+            "%s is configured with %s, but %s deployed",
+            cluster.id(),
+            Plural.of(listed, "member"),
+            running == 1 ? "1 is" : running + " are")
+        .because(
+            listed > running
+                ? "The quorum is calculated from the list: "
+                    + Majority.of(listed)
+                    + " of "
+                    + listed
+                    + " members must respond, but some of them do not exist."
+                : "The quorum is calculated from the list. A member that is not listed cannot join,"
+                    + " or starts a separate cluster.")
+        .fix(MembershipFixes.reconcile(cluster, listed, running));
+  }
+}

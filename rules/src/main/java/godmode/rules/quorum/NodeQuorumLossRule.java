@@ -1,0 +1,83 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.failure.MemberGroup;
+import godmode.core.failure.SpreadStrictness;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FailureModelRule;
+import godmode.rules.fixes.PlacementFixes;
+
+/** Flags clusters of which one node may hold more voters than the quorum can spare. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "losing one node can break the quorum",
+    item = ChecklistItem.SPLIT_BRAIN_PREVENTION,
+    since = "0.1",
+    answers = false,
+    checked =
+        "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
+    sources = {
+      "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/",
+      "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
+      "Ford et al., Availability in Globally Distributed Storage Systems, OSDI 2010"
+    })
+public final class NodeQuorumLossRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    String id = store.component();
+    if (!StoreVoters.isNeededBy(store)) {
+      return StoreVoters.notNeeded(store);
+    }
+    if (design.environment().isForDevelopment()) {
+      return notApplicable(
+          "losing %s is acceptable in the environment %s", id, design.environment());
+    }
+    MemberGroup voters = StoreVoters.placement(store);
+    if (store.isOnOneHost() || voters.nodeSpread().isAbsent()) {
+      return notApplicable("no manifest defines where the members of %s run", id);
+    }
+    SpreadStrictness spread = given.require(voters.nodeSpread());
+    StoreVoters quorum = StoreVoters.of(store, given);
+    if (quorum.spare() == 0) {
+      return quorum.tooSmall(store);
+    }
+    int together = given.require(voters.onOneNode());
+    if (together <= quorum.spare()) {
+      return holds("a node holds at most %d of the %d voters of %s", together, quorum.voters(), id);
+    }
+    return violated(
+            spread == SpreadStrictness.PREFERRED
+                ? Severity.INFO
+                : Severity.forLowRedundancy(design.environment(), store.subject()),
+            "%s can lose its quorum with one node, which may hold %d of %d voters (it tolerates %d)",
+            id,
+            together,
+            quorum.voters(),
+            quorum.spare())
+        .because(
+            cause(spread)
+                + " Losing or draining that node then leaves too few voters, and the cluster"
+                + " accepts no writes.")
+        .fix(PlacementFixes.spreadOverNodes(store.subject(), spread, quorum.voters()));
+  }
+
+  private static String cause(SpreadStrictness spread) {
+    return switch (spread) {
+      case NONE -> "No anti-affinity or constraint keeps the voters off the same node.";
+      case PREFERRED -> "The scheduler prefers to spread the voters, but not if nodes are full.";
+      case REQUIRED ->
+          "A spread constraint counts only the nodes that exist, unless minDomains demands more.";
+    };
+  }
+}

@@ -1,0 +1,103 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.ConsensusProtocol;
+import godmode.core.catalog.Technology;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.Replication;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.FailureModelRule;
+import godmode.rules.ProductLookup;
+import java.util.Set;
+
+/** Flags two members that fail over automatically, with nobody to break a tie. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "automatic failover between two members without a tie-breaker",
+    item = ChecklistItem.SPLIT_BRAIN_PREVENTION,
+    since = "0.1",
+    checked = "https://github.com/EnterpriseDB/repmgr/tree/master/doc",
+    sources = {
+      "Gilbert and Lynch, Brewer's Conjecture and the Feasibility of Consistent, Available,"
+          + " Partition-Tolerant Web Services, SIGACT News 33(2) 2002",
+      "https://www.postgresql.org/docs/current/warm-standby-failover.html"
+    })
+public final class UnguardedFailoverRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    String id = store.component();
+    Replication replication = store.replication();
+    if (replication.family().isAbsent()) {
+      return notApplicable("it is not known how the members of %s agree", id);
+    }
+    int members = given.require(store.members());
+    if (members < 2) {
+      return notApplicable("%s has 1 member, so it cannot be partitioned", id);
+    }
+    if (StoreVoters.isNeededBy(store)) {
+      return holds("at most one side of %s continues: electing a leader takes a quorum", id);
+    }
+    if (given.consult(replication.family()) != ReplicationFamily.PRIMARY_REPLICA
+        || hasOutsideArbiter(store, given)) {
+      return notApplicable("the members of %s do not decide on a failover", id);
+    }
+    String failover = given.require(store.subject().fact(Attributes.FAILOVER));
+    if (!failover.equals("automatic")) {
+      return holds("no automatic promotion: failover is %s", failover);
+    }
+    if (members > 2) {
+      return notApplicable("it is not known what decides on the failover of %s", id);
+    }
+    if (!replication.fenced().isAbsent() && given.consult(replication.fenced())) {
+      return holds("the primary of %s stops accepting writes when it is isolated", id);
+    }
+    return violated(
+            Severity.ERROR,
+            "%s can end up with two primaries: automatic failover, 2 members, no tie-breaker",
+            id)
+        .because(
+            "A member cannot tell whether the other one has failed or is only unreachable. In a"
+                + " partition, both become primary and accept writes, and the writes of one side"
+                + " are lost afterwards.")
+        .fix(
+            Fix.needsDecision(
+                    "Add a witness, so that 2 of 3 decide, and fence the old primary of "
+                        + id
+                        + ".",
+                    "Turn off automatic promotion until both members have registered the witness.")
+                .or("Or fail over manually."));
+  }
+
+  /** Sentinels decide from outside, and so does an operator, provider or manager like Patroni. */
+  private static boolean hasOutsideArbiter(StoreAnalysis store, ConsultedFacts given) {
+    Fact<String> failover = store.subject().fact(Attributes.FAILOVER);
+    boolean declared = FactOriginChecks.isDeclared(failover);
+    Fact<Orchestrator> platform = store.subject().fact(Attributes.ORCHESTRATOR);
+    return !store.subject().fact(Attributes.SENTINELS).isAbsent()
+        || ProductLookup.of(store.subject())
+            .flatMap(Technology::consensus)
+            .filter(consensus -> consensus.protocol() == ConsensusProtocol.PRIMARY_BACKUP)
+            .isEmpty()
+        || (!declared
+            && !failover.isAbsent()
+            && !platform.isAbsent()
+            && Set.of(Orchestrator.KUBERNETES, Orchestrator.MANAGED)
+                .contains(given.consult(platform)));
+  }
+}

@@ -1,0 +1,107 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.quorum.Majority;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.Plural;
+import godmode.rules.fixes.RedisFixes;
+
+/** Flags Sentinels that cannot agree on a failover, or agree too easily. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "unsafe number of Sentinels or Sentinel quorum",
+    item = ChecklistItem.SPLIT_BRAIN_PREVENTION,
+    since = "0.1",
+    checked = "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
+    sources = {
+      "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
+      "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014"
+    })
+public final class UnsoundSentinelQuorumRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster redis, Design design) {
+    return ConsultedFacts.judge(given -> judge(redis, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster redis, Design design, ConsultedFacts given) {
+    Fact<Integer> quorum = redis.fact(Attributes.SENTINEL_QUORUM);
+    if (redis.fact(Attributes.SENTINELS).isAbsent() && quorum.isAbsent()) {
+      return notApplicable("no Sentinel is known to monitor %s", redis.id());
+    }
+    int n = given.require(redis.fact(Attributes.SENTINELS));
+    // Fewer than three are too few with any quorum, so it need not be known.
+    if (n < 3 && !(FactOriginChecks.isWritten(quorum) && given.consult(quorum) > n)) {
+      return tooFew(redis, n, design);
+    }
+    return byQuorum(redis, n, given.require(quorum));
+  }
+
+  private static RuleOutcome tooFew(Cluster redis, int n, Design design) {
+    return violated(
+            n == 2 ? Severity.ERROR : Severity.forLowRedundancy(design.environment(), redis),
+            "%s cannot fail over when a Sentinel is down: it has %s and needs %d",
+            redis.id(),
+            Plural.of(n, "Sentinel"),
+            n / 2 + 1)
+        .because(
+            "A majority of all Sentinels must authorize a failover. With fewer than three, a host"
+                + " failure that stops the primary often breaks that majority as well.")
+        .fix(RedisFixes.threeSentinels());
+  }
+
+  private static RuleOutcome byQuorum(Cluster redis, int n, int quorum) {
+    Fix fix =
+        n < 3 ? RedisFixes.threeSentinels() : RedisFixes.sentinelQuorum(redis, Majority.of(n));
+    if (quorum > n) {
+      return violated(
+              Severity.ERROR,
+              "%s can never fail over: the quorum is %d, but it has %s",
+              redis.id(),
+              quorum,
+              Plural.of(n, "Sentinel"))
+          .because("More Sentinels must agree than exist, so a failover never starts.")
+          .fix(fix);
+    }
+    if (quorum == n) {
+      return violated(
+              Severity.WARNING,
+              "%s cannot fail over when a Sentinel is down: the quorum is all %d",
+              redis.id(),
+              n)
+          .because(
+              "If a host fails with both the primary and a Sentinel, the quorum cannot be reached."
+                  + " The failover never starts.")
+          .fix(fix);
+    }
+    if (quorum == 1) {
+      return violated(
+              Severity.WARNING,
+              "%s may fail over a healthy primary: 1 of %d Sentinels can declare it down",
+              redis.id(),
+              n)
+          .because(
+              "A Sentinel that loses its own connection can start a failover although the primary"
+                  + " is healthy. Writes that the old primary accepts during the failover are"
+                  + " lost.")
+          .fix(fix);
+    }
+    return holds(
+        "%d of %d Sentinels declare the primary down, and %d authorize the failover",
+        quorum, n, Majority.of(n));
+  }
+}

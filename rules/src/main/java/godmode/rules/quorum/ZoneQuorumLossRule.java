@@ -1,0 +1,83 @@
+package godmode.rules.quorum;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.failure.MemberGroup;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FailureModelRule;
+import godmode.rules.fixes.PlacementFixes;
+import java.util.Optional;
+
+/** Flags clusters of which one zone may hold more voters than the quorum can spare. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "losing one zone breaks the quorum",
+    item = ChecklistItem.SPLIT_BRAIN_PREVENTION,
+    since = "0.1",
+    answers = false,
+    checked =
+        "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
+    sources = {
+      "https://kubernetes.io/docs/setup/best-practices/multiple-zones/",
+      "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
+      "Ford et al., Availability in Globally Distributed Storage Systems, OSDI 2010"
+    })
+public final class ZoneQuorumLossRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    String id = store.component();
+    if (!StoreVoters.isNeededBy(store)) {
+      return StoreVoters.notNeeded(store);
+    }
+    if (design.environment().isForDevelopment()) {
+      return notApplicable(
+          "losing %s is acceptable in the environment %s", id, design.environment());
+    }
+    MemberGroup voters = StoreVoters.placement(store);
+    if (store.isOnOneHost() || (voters.zoneSpread().isAbsent() && voters.zones().isAbsent())) {
+      return notApplicable("the zones of %s are not known", id);
+    }
+    StoreVoters quorum = StoreVoters.of(store, given);
+    if (quorum.spare() == 0) {
+      return quorum.tooSmall(store);
+    }
+    Optional<Integer> zones =
+        voters.zones().isAbsent() ? Optional.empty() : Optional.of(given.require(voters.zones()));
+    boolean twoZones = zones.equals(Optional.of(2));
+    // One of two zones holds at least half of the voters, however they are spread.
+    int together = twoZones ? (quorum.voters() + 1) / 2 : given.require(voters.inOneZone());
+    if (together <= quorum.spare()) {
+      return holds("a zone holds at most %d of the %d voters of %s", together, quorum.voters(), id);
+    }
+    boolean meantToSurvive =
+        (zones.isPresent() && together < quorum.voters())
+            || given.optional(design.fact(Attributes.ZONES)).filter(n -> n > 1).isPresent();
+    return violated(
+            meantToSurvive
+                ? Severity.forLowRedundancy(design.environment(), store.subject())
+                : Severity.INFO,
+            "%s can lose its quorum with one zone, which may hold %d of %d voters (it tolerates %d)",
+            id,
+            together,
+            quorum.voters(),
+            quorum.spare())
+        .because(
+            twoZones
+                ? "One of two zones always holds at least half of the voters. Losing it stops the"
+                    + " cluster, so two zones are no safer than one."
+                : "No constraint spreads the voters over enough zones. Losing the zone with the"
+                    + " most voters stops the cluster.")
+        .fix(PlacementFixes.spreadOverZones(store.subject()));
+  }
+}

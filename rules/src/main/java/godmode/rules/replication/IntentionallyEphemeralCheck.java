@@ -1,0 +1,64 @@
+package godmode.rules.replication;
+
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.DerivedValue;
+import godmode.core.failure.FailureModel;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.vocabulary.Storage;
+import godmode.rules.quorum.StoreVoters;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells a forgotten volume from a setup that starts empty on purpose. */
+final class IntentionallyEphemeralCheck {
+  private IntentionallyEphemeralCheck() {}
+
+  /** The storage of the members, unless only voters lack a volume. One such voter is enough. */
+  static DerivedValue<Storage> weakest(StoreAnalysis store, ConsultedFacts given) {
+    if (!store.storage().matches(Storage::survivesRestart) || !StoreVoters.isNeededBy(store)) {
+      return store.storage();
+    }
+    Fact<Integer> some = store.subject().fact(Attributes.VOLATILE_MEMBERS);
+    if (given.optional(some).orElse(0) > 0) {
+      return new DerivedValue<>(Optional.of(Storage.CONTAINER), List.of(some));
+    }
+    DerivedValue<Storage> ofVoters = store.voterGroup().storage();
+    return ofVoters.isKnown() ? ofVoters : store.storage();
+  }
+
+  /**
+   * Production, a StatefulSet, several members or a neighbor with a volume show that data counts.
+   */
+  static boolean isForgotten(StoreAnalysis store, Design design, ConsultedFacts given) {
+    RuleSubject subject = store.subject();
+    if (design.environment().isProduction()
+        || !subject.fact(Attributes.START_ORDER).isAbsent()
+        || (store.members().isKnown() && given.consult(store.members()) > 1)) {
+      return true;
+    }
+    return design.clusters().stream()
+        .filter(other -> isComparable(store, other))
+        .map(other -> FailureModel.of(design, other).storage())
+        .anyMatch(storage -> storage.matches(Storage::survivesRestart));
+  }
+
+  /**
+   * Records and files are worth as much as those of any other store. A coordinator must remember as
+   * much as its broker. On one host, a broker is often just a pipe.
+   */
+  private static boolean isComparable(StoreAnalysis store, Cluster other) {
+    return store.subject() instanceof Cluster cluster
+        && switch (cluster.type()) {
+          case DATABASE, OBJECT_STORE -> true;
+          case COORDINATION -> other.type() == ComponentType.BROKER;
+          case BROKER -> !store.isOnOneHost();
+          default -> false;
+        };
+  }
+}

@@ -1,0 +1,35 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.violated;
+
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.DeclaredGuarantees;
+import godmode.rules.fixes.FailoverFixes;
+
+/** A primary that keeps accepting writes while a replica replaces it. */
+final class IsolatedPrimaryAnalysis {
+  private IsolatedPrimaryAnalysis() {}
+
+  static RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    RuleSubject subject = store.subject();
+    given.require(store.replication().automaticFailover());
+    boolean minor =
+        CacheClassifier.mayLoseData(store, given)
+            || Severity.forLowRedundancy(design.environment(), subject) == Severity.INFO;
+    Severity severity = minor ? Severity.INFO : Severity.WARNING;
+    return violated(
+            DeclaredGuarantees.noLoss(subject, given) ? Severity.ERROR : severity,
+            "%s loses writes in a partition: the isolated primary keeps accepting them",
+            subject.id())
+        .because(
+            "An isolated primary keeps accepting writes from clients that can still reach it. When"
+                + " the partition heals, it becomes a replica of the new primary and discards those"
+                + " writes.")
+        .fix(FailoverFixes.fence(subject));
+  }
+}

@@ -1,0 +1,86 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.violated;
+
+import godmode.core.catalog.VersionRange;
+import godmode.core.design.Cluster;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.VersionConditions;
+import godmode.rules.fixes.KafkaFixes;
+
+/** How many replicas may be down while Kafka still acknowledges writes with {@code acks=all}. */
+final class KafkaSpareReplicas {
+  /** Later versions cap min.insync.replicas at the number of replicas (KAFKA-15583). */
+  private static final VersionRange UNCAPPED = VersionRange.of("<3.7");
+
+  private KafkaSpareReplicas() {}
+
+  /** Judges a topic, or the defaults of a broker. */
+  static RuleOutcome judge(
+      RuleSubject owner, Cluster broker, int copies, Fact<Integer> minimum, ConsultedFacts given) {
+    int min = given.require(minimum);
+    if (min < copies) {
+      return holds(
+          "%d of %d replicas must have a write, so %d may be down", min, copies, copies - min);
+    }
+    if (min == 1) {
+      return holds("a single replica: see single-copy");
+    }
+    String name = owner instanceof MessageChannel ? "topic " + owner.id() : owner.id();
+    Fix fix =
+        copies == 2
+            ? KafkaFixes.threeReplicas(owner, broker, min)
+            : KafkaFixes.lowerMinimum(owner, broker, minimum, Math.max(1, copies - 1));
+    // With several replicas, every version needs all of them, so the version need not be known.
+    boolean versionMatters =
+        copies == 1 || FactOriginChecks.isWritten(broker.fact(Attributes.VERSION));
+    if (min > copies
+        && versionMatters
+        && VersionConditions.isIn(UNCAPPED, broker, given, "it runs Kafka 3.7 or later")) {
+      return neverWritable(name, copies, min).fix(fix);
+    }
+    return (copies == 1 ? capped(name, min) : noneToLose(name, copies, min)).fix(fix);
+  }
+
+  private static RuleOutcome.Explained capped(String name, int min) {
+    return violated(
+            Severity.INFO, "%s keeps 1 replica, although min.insync.replicas is %d", name, min)
+        .because(
+            "Since Kafka 3.7, min.insync.replicas is capped at the number of replicas. Writes"
+                + " succeed, but acknowledged records are on fewer brokers than the setting says.");
+  }
+
+  private static RuleOutcome.Explained neverWritable(String name, int copies, int min) {
+    return violated(
+            Severity.ERROR,
+            "%s rejects all acks=all writes: min.insync.replicas=%d, but there %s",
+            name,
+            min,
+            copies == 1 ? "is 1 replica" : "are " + copies + " replicas")
+        .because(
+            "Kafka rejects an acks=all write if fewer than min.insync.replicas replicas are in"
+                + " sync. That many replicas do not exist, so every such write fails.");
+  }
+
+  private static RuleOutcome.Explained noneToLose(String name, int copies, int min) {
+    return violated(
+            Severity.ERROR,
+            "%s rejects acks=all writes when 1 of %d replicas is down (min.insync.replicas=%d)",
+            name,
+            copies,
+            min)
+        .because(
+            "Kafka rejects an acks=all write if fewer than min.insync.replicas replicas are in"
+                + " sync. Here that is every replica, so restarting one broker blocks all acks=all"
+                + " producers, and every rolling update causes an outage.");
+  }
+}

@@ -1,0 +1,108 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.DeclaredGuarantees;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.VersionConditions;
+import godmode.rules.fixes.KafkaFixes;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Flags Kafka clusters that acknowledge a write when one replica has it. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "write is acknowledged with a single replica",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked = {
+      "https://kafka.apache.org/documentation/#design_ha",
+      "https://kafka.apache.org/41/operations/eligible-leader-replicas"
+    },
+    sources = {
+      "https://kafka.apache.org/documentation/#brokerconfigs_min.insync.replicas",
+      "https://cwiki.apache.org/confluence/display/KAFKA/KIP-966%3A+Eligible+Leader+Replicas"
+    })
+public final class LoneInSyncReplicaRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster broker, Design design) {
+    return ConsultedFacts.judge(given -> judge(broker, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster broker, Design design, ConsultedFacts given) {
+    if (!broker.runs("kafka")) {
+      return notApplicable("%s is not Kafka", broker.id());
+    }
+    Fact<Integer> factor = replicationFactor(broker, design);
+    if (!FactOriginChecks.isWritten(factor)) {
+      return notApplicable("the replication factor of topics on %s is not configured", broker.id());
+    }
+    Optional<Cluster> controllers = separateControllers(broker, design, given);
+    Fact<Integer> minimum = controllers.orElse(broker).fact(Attributes.MIN_INSYNC_REPLICAS);
+    int min = given.require(minimum);
+    int copies = given.require(factor);
+    Fact<Integer> brokers = broker.fact(Attributes.MEMBERS);
+    if (FactOriginChecks.isWritten(brokers) && given.consult(brokers) < copies) {
+      return notApplicable("%s has fewer than %d brokers for the replicas", broker.id(), copies);
+    }
+    if (copies < 2) {
+      return notApplicable("topics on %s have a single replica: see single-copy", broker.id());
+    }
+    if (min > 1) {
+      return holds("acknowledged records of %s are on %d replicas", broker.id(), min);
+    }
+    return violated(
+            DeclaredGuarantees.noLoss(broker, given) ? Severity.ERROR : Severity.WARNING,
+            "%s can lose acknowledged writes: 1 of %d replicas is enough (min.insync.replicas=1)",
+            broker.id(),
+            copies)
+        .because(
+            "While the other replicas lag or restart, acks=all waits only for the leader. If the"
+                + " leader's disk is lost then, acknowledged records are lost.")
+        .fix(
+            KafkaFixes.raiseMinimum(
+                broker, minimum, copies, controllers.isPresent() ? " on the controllers" : ""));
+  }
+
+  /** Since Kafka 4.1 the minimum of the controllers counts, whatever the brokers set. */
+  private static Optional<Cluster> separateControllers(
+      Cluster broker, Design design, ConsultedFacts given) {
+    return design.clusters().stream()
+        .filter(other -> broker.fact(Attributes.VOTERS).isAbsent() && other.runs("kafka"))
+        .filter(other -> !other.fact(Attributes.VOTERS).isAbsent())
+        .findFirst()
+        .filter(
+            other ->
+                VersionConditions.isIn(
+                    KafkaFixes.ELIGIBLE_LEADERS, broker, given, "it runs Kafka before 4.1"));
+  }
+
+  /** The default of the broker, else the largest factor of topics that set no minimum. */
+  private static Fact<Integer> replicationFactor(Cluster broker, Design design) {
+    Fact<Integer> byDefault = broker.fact(Attributes.REPLICATION_FACTOR);
+    List<Fact<Integer>> ofTopics =
+        design.channels().stream()
+            .filter(topic -> topic.broker().id().equals(broker.id()))
+            .filter(
+                topic -> !FactOriginChecks.isWritten(topic.fact(Attributes.MIN_INSYNC_REPLICAS)))
+            .map(topic -> topic.fact(Attributes.REPLICATION_FACTOR))
+            .toList();
+    return FactOriginChecks.isWritten(byDefault)
+        ? byDefault
+        : FactOriginChecks.firstWritten(ofTopics, Comparator.reverseOrder()).orElse(byDefault);
+  }
+}

@@ -1,0 +1,90 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.Replication;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.rules.DeclaredGuarantees;
+import godmode.rules.FailureModelRule;
+import godmode.rules.fixes.FailoverFixes;
+
+/** Flags stores whose failover discards acknowledged writes. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "failover can lose acknowledged writes",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    checked = "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
+    sources = {
+      "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
+      "https://patroni.readthedocs.io/en/latest/replication_modes.html",
+      "https://www.postgresql.org/docs/current/warm-standby.html"
+    })
+public final class LossyFailoverRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    RuleSubject subject = store.subject();
+    Fact<Integer> sentinels = subject.fact(Attributes.SENTINELS);
+    Fact<String> mode = subject.fact(Attributes.REPLICATION_MODE);
+    if (!sentinels.isAbsent()) {
+      given.require(sentinels);
+      if (given.consult(store.replication().spareVoters()) < 0) {
+        return holds("%s has too few Sentinels for a failover", subject.id());
+      }
+    }
+    if (promotesReplicas(store) && !given.require(store.replication().fenced())) {
+      return IsolatedPrimaryAnalysis.judge(store, design, given);
+    }
+    if (sentinels.isAbsent() && mode.isAbsent()) {
+      return notApplicable("the replication mode of %s is not configured", subject.id());
+    }
+    if (sentinels.isAbsent() && given.require(mode).equals("synchronous")) {
+      return holds("writes to %s wait for a replica", subject.id());
+    }
+    // Asynchronous replication is a choice. It is a defect only where nothing may be lost.
+    if (!DeclaredGuarantees.noLoss(subject, given)) {
+      return holds("replication of %s is asynchronous, and no RPO of 0 is set", subject.id());
+    }
+    Fix fix =
+        sentinels.isAbsent()
+            ? FailoverFixes.replicateSynchronously(subject)
+            : Fix.needsDecision(
+                "Keep data that must not be lost in a store with synchronous replication.",
+                "Copy the data to that store before its clients switch.");
+    return violated(
+            Severity.ERROR,
+            "%s can lose acknowledged writes: replication is asynchronous, but the RPO is 0",
+            subject.id())
+        .because(
+            "A failover loses acknowledged writes that have not reached a replica."
+                + (sentinels.isAbsent()
+                    ? ""
+                    : " The setting min-replicas-to-write counts connected replicas only."))
+        .fix(fix.or("Or allow some loss with 'rpo' in the design record."));
+  }
+
+  /** Whether a replica is known to take over, and the model knows how the primary is fenced. */
+  private static boolean promotesReplicas(StoreAnalysis store) {
+    Replication replication = store.replication();
+    return replication.family().is(ReplicationFamily.PRIMARY_REPLICA)
+        && replication.automaticFailover().is(true)
+        && !replication.fenced().isAbsent()
+        && !replication.copies().is(1);
+  }
+}

@@ -1,0 +1,50 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.notApplicable;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.rules.FactOriginChecks;
+
+/** Flags brokers whose topics cannot be written while one replica is down. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "writes stop when one replica is down",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked = {
+      "https://github.com/apache/kafka/blob/trunk/core/src/main/scala/kafka/cluster/Partition.scala",
+      "https://kafka.apache.org/41/operations/eligible-leader-replicas"
+    },
+    sources = {
+      "https://kafka.apache.org/documentation/#brokerconfigs_min.insync.replicas",
+      "https://kafka.apache.org/documentation/#design_ha"
+    })
+public final class MinIsrWithoutSpareRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster broker, Design design) {
+    return ConsultedFacts.judge(given -> judge(broker, given));
+  }
+
+  private static RuleOutcome judge(Cluster broker, ConsultedFacts given) {
+    if (!broker.runs("kafka")) {
+      return notApplicable("%s is not Kafka", broker.id());
+    }
+    Fact<Integer> copies = broker.fact(Attributes.REPLICATION_FACTOR);
+    if (!FactOriginChecks.isWritten(copies)) {
+      return notApplicable(
+          "the default replication factor of topics on %s is not configured", broker.id());
+    }
+    Fact<Integer> minimum = broker.fact(Attributes.MIN_INSYNC_REPLICAS);
+    given.requireAll(minimum, copies);
+    return KafkaSpareReplicas.judge(broker, broker, given.require(copies), minimum, given);
+  }
+}

@@ -1,0 +1,85 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.Plural;
+import godmode.rules.fixes.SettingKeys;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Flags replication factors that exceed the number of members. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "replication factor exceeds the number of members",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked =
+        "https://kafka.apache.org/documentation/#brokerconfigs_offsets.topic.replication.factor",
+    sources = {
+      "https://kafka.apache.org/documentation/#brokerconfigs_offsets.topic.replication.factor",
+      "https://kafka.apache.org/documentation/#basic_ops_add_topic"
+    })
+public final class ReplicationBeyondMembersRule implements Rule.OfCluster {
+  private static final List<Attribute<Integer>> FACTORS =
+      List.of(
+          Attributes.REPLICATION_FACTOR,
+          Attributes.OFFSETS_REPLICATION_FACTOR,
+          Attributes.TRANSACTIONS_REPLICATION_FACTOR);
+
+  @Override
+  public RuleOutcome judge(Cluster cluster, Design design) {
+    return ConsultedFacts.judge(given -> judge(cluster, given));
+  }
+
+  private static RuleOutcome judge(Cluster cluster, ConsultedFacts given) {
+    Optional<Fact<Integer>> largest =
+        FactOriginChecks.firstWritten(
+            FACTORS.stream().map(cluster::fact).toList(), Comparator.reverseOrder());
+    if (largest.isEmpty()) {
+      return notApplicable("the replication factor of %s is not configured", cluster.id());
+    }
+    int wanted = given.require(largest.get());
+    int members = given.require(cluster.fact(Attributes.MEMBERS));
+    if (wanted <= members) {
+      return holds("%s on %s", Plural.of(wanted, "replica"), Plural.of(members, "member"));
+    }
+    String key = SettingKeys.of(largest.get(), cluster);
+    return violated(
+            Severity.ERROR,
+            "%s needs %d replicas but has %s (%s)",
+            cluster.id(),
+            wanted,
+            Plural.of(members, "member"),
+            key)
+        .because(
+            "Each replica needs its own member. Kafka refuses to create such a topic; other"
+                + " products keep fewer replicas than configured.")
+        .fix(
+            Fix.needsDecision(
+                    "Run at least " + wanted + " members of " + cluster.id() + ".",
+                    "Join one new member at a time to the existing cluster.")
+                .or(
+                    "Or set "
+                        + key
+                        + " to "
+                        + members
+                        + ", and do not let writes wait for more replicas than that."));
+  }
+}

@@ -1,0 +1,59 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.violated;
+
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.fixes.MembershipFixes;
+import java.util.List;
+import java.util.Optional;
+
+/** A coordinator with one member, which defeats the replication of a store that depends on it. */
+final class SingleCoordinatorAnalysis {
+  private SingleCoordinatorAnalysis() {}
+
+  /** Only in Kubernetes: on the one host of a Compose file, more members gain nothing. */
+  static Optional<RuleOutcome> judge(
+      StoreAnalysis coordinator, Design design, ConsultedFacts given) {
+    if (!(coordinator.subject() instanceof Cluster cluster)
+        || cluster.type() != ComponentType.COORDINATION
+        || cluster.fact(Attributes.NODE_SPREAD).isAbsent()
+        || coordinator.isOnOneHost()) {
+      return Optional.empty();
+    }
+    return design.linksTo(cluster.id()).stream()
+        .flatMap(link -> design.cluster(link.source()).stream())
+        .filter(store -> FactOriginChecks.isWritten(store.fact(Attributes.MEMBERS)))
+        .filter(store -> given.any(List.of(store.fact(Attributes.MEMBERS)), n -> n > 2))
+        .findFirst()
+        .map(store -> beneath(cluster, store, given.consult(store.fact(Attributes.MEMBERS))));
+  }
+
+  private static RuleOutcome beneath(Cluster coordinator, Cluster store, int members) {
+    return violated(
+            Severity.WARNING,
+            "%s has 1 member, but the %d members of %s depend on it",
+            coordinator.id(),
+            members,
+            store.id())
+        .because(
+            "While it is down, no member of "
+                + store.id()
+                + " can take over from another. If its disk is lost, so is the metadata of the"
+                + " whole cluster.")
+        .fix(
+            Fix.needsSteps(
+                "Run 3 members of " + coordinator.id() + ".",
+                "Take a backup. Never start two empty members at once: they can form a quorum"
+                    + " without the data.",
+                MembershipFixes.addStep(coordinator)));
+  }
+}

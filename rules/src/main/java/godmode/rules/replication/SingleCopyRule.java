@@ -1,0 +1,100 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.failure.FailureModel;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.rules.DeclaredGuarantees;
+import godmode.rules.FactOriginChecks;
+import java.util.Optional;
+
+/** Flags stores that depend on one member, although they have several or the design wants more. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "data is stored on a single member",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked = {
+      "https://www.postgresql.org/docs/current/warm-standby-failover.html",
+      "https://kafka.apache.org/documentation/#design_ha"
+    },
+    sources = {
+      "Kleppmann, Designing Data-Intensive Applications, chapter 5, 2017",
+      "https://kafka.apache.org/documentation/#replication",
+      "https://www.postgresql.org/docs/current/high-availability.html"
+    })
+public final class SingleCopyRule implements Rule.OfCluster {
+  @Override
+  public RuleOutcome judge(Cluster cluster, Design design) {
+    return ConsultedFacts.judge(given -> judge(cluster, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster cluster, Design design, ConsultedFacts given) {
+    Optional<RuleOutcome> exempt = ReplicationExemptions.from(cluster, design);
+    if (exempt.isPresent()) {
+      return exempt.get();
+    }
+    int members = given.require(cluster.fact(Attributes.MEMBERS));
+    StoreAnalysis store = FailureModel.of(design, cluster);
+    if (members > 1 && store.replication().family().is(ReplicationFamily.SINGLE_NODE)) {
+      return SinglePointOfFailureAnalysis.unjoined(store, members, given);
+    }
+    if (DeclaredGuarantees.singleCopy(cluster, given)) {
+      return holds("the design record accepts a single copy");
+    }
+    if (CacheClassifier.isCacheProduct(cluster)
+        && DeclaredGuarantees.staleReads(cluster, given).isPresent()) {
+      return holds("the cache can be refilled: the design record allows stale reads");
+    }
+    Severity severity =
+        CacheClassifier.mayLoseData(store, given) || design.isObservabilityStore(cluster)
+            ? Severity.INFO
+            : Severity.forLowRedundancy(design.environment(), cluster);
+    Optional<RuleOutcome> pair = PrimaryReplicaPair.judge(cluster, severity, design, given);
+    if (members > 1) {
+      return pair.orElseGet(
+          () -> SinglePointOfFailureAnalysis.judge(store, members, severity, given));
+    }
+    return pair.or(() -> SingleCoordinatorAnalysis.judge(store, design, given))
+        .orElseGet(() -> alone(cluster, severity));
+  }
+
+  /**
+   * One member is a choice that files show to everybody. It is a defect only against a decision.
+   */
+  private static RuleOutcome alone(Cluster store, Severity severity) {
+    if (!FactOriginChecks.isWritten(store.fact(Attributes.PARTITION))) {
+      return notApplicable("the design record demands no replicas of %s", store.id());
+    }
+    return violated(
+            severity,
+            "%s has no replica, but the design record decides what its replicas do in a partition",
+            store.id())
+        .because(
+            "While its only member restarts or is repaired, everything that depends on it waits. If"
+                + " its disk is lost, all data since the last backup is lost.")
+        .fix(
+            Fix.needsDecision(
+                    "Add replicas with automatic failover to " + store.id() + ".",
+                    "Take a backup, and seed each replica from the existing member; more instances"
+                        + " alone do not replicate.")
+                .or(
+                    "Or accept the risk in the design record with 'data."
+                        + store.dataClass()
+                        + ".partition: single-copy' and an 'rto'."));
+  }
+}

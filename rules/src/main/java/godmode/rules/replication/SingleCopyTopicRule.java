@@ -1,0 +1,103 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.MessageChannel;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.DeclaredGuarantees;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.fixes.KafkaFixes;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Flags topics with one replica in a cluster that could keep more. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "topic has one replica although more brokers exist",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked = "https://kafka.apache.org/documentation/#basic_ops_increase_replication_factor",
+    sources = {
+      "https://kafka.apache.org/documentation/#replication",
+      "https://kafka.apache.org/documentation/#basic_ops_add_topic"
+    })
+public final class SingleCopyTopicRule implements Rule.OfChannel {
+  private static final int SHOWN = 3;
+
+  @Override
+  public RuleOutcome judge(MessageChannel topic, Design design) {
+    return ConsultedFacts.judge(given -> judge(topic, design, given));
+  }
+
+  private static RuleOutcome judge(MessageChannel topic, Design design, ConsultedFacts given) {
+    Cluster broker = topic.broker();
+    if (!FactOriginChecks.isWritten(factor(topic))) {
+      return notApplicable("%s uses the replication factor of its broker", topic.id());
+    }
+    int copies = given.require(factor(topic));
+    int brokers = given.require(broker.fact(Attributes.MEMBERS));
+    if (brokers == 1) {
+      return notApplicable("%s has 1 member: see single-copy", broker.id());
+    }
+    if (copies > 1) {
+      return holds("%d replicas on %d brokers", copies, brokers);
+    }
+    if (DeclaredGuarantees.singleCopy(broker, given)) {
+      return holds("the design record accepts a single copy");
+    }
+    List<MessageChannel> alike =
+        design.channels().stream()
+            .filter(other -> other.broker().id().equals(broker.id()))
+            .filter(other -> FactOriginChecks.isWritten(factor(other)))
+            .filter(other -> given.any(List.of(factor(other)), n -> n == 1))
+            .sorted(Comparator.comparing(MessageChannel::id))
+            .toList();
+    return alike.get(0).id().equals(topic.id())
+        ? unreplicated(alike, brokers, Severity.forLowRedundancy(design.environment(), broker))
+        : notApplicable("reported with %s", alike.get(0).id());
+  }
+
+  private static Fact<Integer> factor(MessageChannel topic) {
+    return topic.fact(Attributes.REPLICATION_FACTOR);
+  }
+
+  /** All such topics of a broker share one finding, at the first of them. */
+  private static RuleOutcome unreplicated(
+      List<MessageChannel> topics, int brokers, Severity severity) {
+    MessageChannel first = topics.get(0);
+    String names =
+        topics.stream().limit(SHOWN).map(MessageChannel::id).collect(Collectors.joining(", "));
+    String which =
+        topics.size() == 1
+            ? "topic " + first.id() + " has"
+            : topics.size() + " topics (" + names + (topics.size() > SHOWN ? ", …" : "") + ") have";
+    return violated(
+            severity,
+            "%s only 1 replica, although %s has %d brokers",
+            which,
+            first.broker().id(),
+            brokers)
+        .because(
+            "Each partition of such a topic is on a single broker. While that broker is down, the"
+                + " partition cannot be read or written; if its disk is lost, its records are"
+                + " lost.")
+        .fix(
+            KafkaFixes.raiseFactor(
+                "the replication factor of " + (topics.size() == 1 ? first.id() : "these topics"),
+                topics.stream().map(SingleCopyTopicRule::factor).toList(),
+                Math.min(3, brokers)));
+  }
+}

@@ -1,0 +1,106 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.Cause;
+import godmode.core.failure.Fault;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.ProductLookup;
+import godmode.rules.fixes.FailoverFixes;
+import godmode.rules.fixes.StorageFixes;
+
+/** The ways in which a store with several members still depends on one of them. */
+final class SinglePointOfFailureAnalysis {
+  private SinglePointOfFailureAnalysis() {}
+
+  /** Instances that do not know each other. */
+  static RuleOutcome unjoined(StoreAnalysis store, int members, ConsultedFacts given) {
+    RuleSubject subject = store.subject();
+    if (!subject.fact(Attributes.SHARED_CLAIM).isAbsent()) {
+      return notApplicable(
+          "the instances of %s share a volume: see overlapping-update", subject.id());
+    }
+    if (ProductLookup.of(subject).isEmpty()) {
+      return notApplicable("it is not known how %s replicates", subject.id());
+    }
+    given.require(store.replication().family());
+    return violated(
+            Severity.WARNING,
+            "%s runs %d instances without replication: each has its own data",
+            subject.id(),
+            members)
+        .because(
+            "A client finds a write only on the instance that accepted it. If a disk is lost, so is"
+                + " its part of the data.")
+        .fix(
+            Fix.needsDecision(
+                "Configure the replication of "
+                    + ProductLookup.name(subject)
+                    + ", or run 1 instance.",
+                "Export and merge the data of all instances first; either change keeps the data of"
+                    + " only one."));
+  }
+
+  /** Members that are one cluster. */
+  static RuleOutcome judge(
+      StoreAnalysis store, int members, Severity severity, ConsultedFacts given) {
+    RuleSubject subject = store.subject();
+    Fact<Integer> factor = subject.fact(Attributes.REPLICATION_FACTOR);
+    // Defaults and single topics have rules of their own.
+    if (FactOriginChecks.isWritten(factor) && given.require(factor) == 1) {
+      return violated(
+              severity,
+              "%s keeps only 1 replica of each item on its %d members",
+              subject.id(),
+              members)
+          .because(
+              "While one member is down, its part of the data cannot be used. If its disk is lost,"
+                  + " that part is lost, except for what a backup holds.")
+          .fix(StorageFixes.raiseFactor(subject, Math.min(3, members)));
+    }
+    boolean stuck =
+        store
+            .outcome(Fault.MEMBER)
+            .filter(it -> it.causes().contains(Cause.NO_FAILOVER))
+            .isPresent();
+    return stuck && !subject.fact(Attributes.JOINED).isAbsent()
+        ? unpromoted(subject, "a replica", severity, given)
+        : holds("%d members", members);
+  }
+
+  /** A primary with replicas and no failover. */
+  static RuleOutcome unpromoted(
+      RuleSubject store, String replica, Severity severity, ConsultedFacts given) {
+    Fact<String> failover = store.fact(Attributes.FAILOVER);
+    String mode = given.assume(failover, "none", "no failover manager runs outside the repository");
+    if (mode.equals("automatic")
+        || (mode.equals("manual") && FactOriginChecks.isDeclared(failover))) {
+      return holds("the failover of %s is %s", store.id(), mode);
+    }
+    return violated(
+            severity.atMost(Severity.WARNING),
+            "%s is a single point of failure for writes: nothing promotes %s",
+            store.id(),
+            replica)
+        .because(
+            "While the primary is down, no writes are possible, because no replica is promoted"
+                + " automatically. If the disk of the primary is lost, writes that have not reached"
+                + " a replica are lost too.")
+        .fix(
+            FailoverFixes.promoteAutomatically(store)
+                .or(
+                    "Or accept manual failover in the design record with 'stores."
+                        + store.id()
+                        + ".failover: manual' and an 'rto'."));
+  }
+}

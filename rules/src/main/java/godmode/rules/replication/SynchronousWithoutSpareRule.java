@@ -1,0 +1,83 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.DerivedValue;
+import godmode.core.failure.Replication;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.FailureModelRule;
+import godmode.rules.Plural;
+import godmode.rules.fixes.FailoverFixes;
+import godmode.rules.fixes.StorageFixes;
+
+/** Flags stores whose writes wait for every replica. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "synchronous replication has no spare replica",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    checked = {
+      "https://cloudnative-pg.io/documentation/current/replication/",
+      "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
+    },
+    sources = {
+      "https://www.postgresql.org/docs/current/warm-standby.html#SYNCHRONOUS-REPLICATION",
+      "https://cloudnative-pg.io/documentation/current/replication/"
+    })
+public final class SynchronousWithoutSpareRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    Replication replication = store.replication();
+    DerivedValue<ReplicationFamily> family = replication.family();
+    Fact<Integer> standbys =
+        FactOriginChecks.either(
+            store.subject().fact(Attributes.SYNCHRONOUS_COPIES),
+            store.subject().fact(Attributes.MIN_REPLICAS_TO_WRITE));
+    boolean waits =
+        family.is(ReplicationFamily.LEADERLESS)
+            || (family.is(ReplicationFamily.PRIMARY_REPLICA)
+                && (!standbys.isAbsent() || !replication.copiesNeeded().evidence().isEmpty()));
+    if (!waits) {
+      return notApplicable(
+          "the number of synchronous replicas of %s is not configured", store.component());
+    }
+    int needed = given.require(replication.copiesNeeded());
+    if (needed < 2) {
+      return notApplicable("writes to %s wait for no second replica", store.component());
+    }
+    given.consult(store.members());
+    int copies = given.require(replication.copies());
+    if (needed < copies) {
+      return holds(
+          "a write needs %d of %d copies, so %d may be down", needed, copies, copies - needed);
+    }
+    return violated(
+            Severity.WARNING,
+            "writes to %s stop when a replica is down: it requires %s and has %d",
+            store.component(),
+            Plural.of(needed - 1, "synchronous replica"),
+            copies - 1)
+        .because(
+            "Writes stop whenever a replica restarts, is drained or lags. They are therefore less"
+                + " available than with a single member.")
+        .fix(
+            family.is(ReplicationFamily.LEADERLESS)
+                ? StorageFixes.raiseFactor(store.subject(), copies + 1)
+                : FailoverFixes.spareStandby(store.subject(), needed - 1, copies - 1));
+  }
+}

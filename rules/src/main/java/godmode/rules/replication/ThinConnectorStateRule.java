@@ -1,0 +1,81 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
+import godmode.core.design.Design;
+import godmode.core.design.Service;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.Plural;
+import godmode.rules.fixes.KafkaFixes;
+import java.util.List;
+
+/** Flags Kafka Connect workers whose state topics have fewer replicas than they could. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "connector state topics have too few replicas",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked =
+        "https://kafka.apache.org/documentation/#connectconfigs_offset.storage.replication.factor",
+    sources = {
+      "https://kafka.apache.org/documentation/#connectconfigs_offset.storage.replication.factor",
+      "https://kafka.apache.org/documentation/#connectconfigs_config.storage.replication.factor"
+    })
+public final class ThinConnectorStateRule implements Rule.OfService {
+  private static final int ENOUGH = 3;
+
+  @Override
+  public RuleOutcome judge(Service service, Design design) {
+    return ConsultedFacts.judge(given -> judge(service, design, given));
+  }
+
+  private static RuleOutcome judge(Service service, Design design, ConsultedFacts given) {
+    Fact<Integer> factor = service.fact(Attributes.INTERNAL_TOPIC_REPLICAS);
+    List<Cluster> clusters =
+        design.linksFrom(service.id()).stream()
+            .map(DependencyLink::target)
+            .distinct()
+            .flatMap(target -> design.cluster(target).stream())
+            .filter(cluster -> cluster.runs("kafka"))
+            .toList();
+    if (factor.isAbsent() || clusters.size() != 1) {
+      return notApplicable(
+          "the replication factor of the state topics of %s is not configured", service.id());
+    }
+    Cluster kafka = clusters.get(0);
+    int copies = given.require(factor);
+    int brokers = given.require(kafka.fact(Attributes.MEMBERS));
+    int advised = Math.min(ENOUGH, brokers);
+    if (copies >= advised) {
+      return holds(
+          "%s on %s of %s", Plural.of(copies, "replica"), Plural.of(brokers, "broker"), kafka.id());
+    }
+    String keys =
+        factor.key().map(key -> key + " and its counterparts").orElse("the replication factors")
+            + " for the config, offset and status topics";
+    return violated(
+            copies == 1 ? Severity.WARNING : Severity.INFO,
+            "%s keeps its state in topics with %s, although %s has %d brokers",
+            service.id(),
+            Plural.of(copies, "replica"),
+            kafka.id(),
+            brokers)
+        .because(
+            "These topics store the configuration and the offsets of all connectors. Connectors"
+                + " stop while every replica is down; if the replicas are lost, connectors start"
+                + " again from their default position.")
+        .fix(KafkaFixes.raiseFactor(keys, List.of(), advised));
+  }
+}

@@ -1,0 +1,81 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.fixes.KafkaFixes;
+import godmode.rules.fixes.SettingKeys;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Flags Kafka clusters whose internal topics have fewer replicas than they could. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "internal topics have too few replicas",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked = "https://kafka.apache.org/documentation/#basic_ops_increase_replication_factor",
+    sources = {
+      "https://kafka.apache.org/documentation/#brokerconfigs_offsets.topic.replication.factor",
+      "https://kafka.apache.org/documentation/#brokerconfigs_transaction.state.log.replication.factor"
+    })
+public final class ThinInternalTopicsRule implements Rule.OfCluster {
+  private static final int ENOUGH = 3;
+
+  @Override
+  public RuleOutcome judge(Cluster kafka, Design design) {
+    return ConsultedFacts.judge(given -> judge(kafka, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster kafka, Design design, ConsultedFacts given) {
+    // Only written values count: images ship configuration files that differ from the default.
+    Optional<Fact<Integer>> smallest =
+        FactOriginChecks.firstWritten(
+            List.of(
+                kafka.fact(Attributes.OFFSETS_REPLICATION_FACTOR),
+                kafka.fact(Attributes.TRANSACTIONS_REPLICATION_FACTOR)),
+            Comparator.naturalOrder());
+    if (smallest.isEmpty()) {
+      return notApplicable(
+          "the replication factor of internal topics on %s is not configured", kafka.id());
+    }
+    int copies = given.require(smallest.get());
+    int brokers = given.require(kafka.fact(Attributes.MEMBERS));
+    if (brokers == 1) {
+      return notApplicable("%s has 1 member: see single-copy", kafka.id());
+    }
+    int advised = Math.min(ENOUGH, brokers);
+    if (copies >= advised) {
+      return holds("internal topics have %d replicas on %d brokers", copies, brokers);
+    }
+    String key = SettingKeys.of(smallest.get(), kafka);
+    return violated(
+            copies == 1 && !design.environment().isForDevelopment()
+                ? Severity.WARNING
+                : Severity.INFO,
+            "%s has %d brokers, but %s is only %d",
+            kafka.id(),
+            brokers,
+            key,
+            copies)
+        .because(
+            "Internal topics store the offsets of consumer groups and the state of transactions."
+                + " Commits fail while every replica is down, and the state is lost with the"
+                + " replicas.")
+        .fix(KafkaFixes.raiseFactor(key, List.of(smallest.get()), advised));
+  }
+}

@@ -1,0 +1,70 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.MessageChannel;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.Plural;
+
+/** Flags topics that need more replicas than there are brokers. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "topic needs more replicas than there are brokers",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked = "https://github.com/apache/kafka/tree/trunk/metadata",
+    sources = {
+      "https://kafka.apache.org/documentation/#basic_ops_add_topic",
+      "https://kafka.apache.org/documentation/#replication"
+    })
+public final class TopicBeyondBrokersRule implements Rule.OfChannel {
+  @Override
+  public RuleOutcome judge(MessageChannel topic, Design design) {
+    return ConsultedFacts.judge(given -> judge(topic, given));
+  }
+
+  private static RuleOutcome judge(MessageChannel topic, ConsultedFacts given) {
+    Fact<Integer> factor = topic.fact(Attributes.REPLICATION_FACTOR);
+    if (!FactOriginChecks.isWritten(factor)) {
+      return notApplicable("%s uses the replication factor of its broker", topic.id());
+    }
+    int wanted = given.require(factor);
+    int brokers = given.require(topic.broker().fact(Attributes.MEMBERS));
+    if (wanted <= brokers) {
+      return holds("%s on %s", Plural.of(wanted, "replica"), Plural.of(brokers, "broker"));
+    }
+    return violated(
+            Severity.ERROR,
+            "topic %s cannot be created: it needs %d replicas, but %s has %s",
+            topic.id(),
+            wanted,
+            topic.broker().id(),
+            Plural.of(brokers, "broker"))
+        .because(
+            "Each replica of a partition needs its own broker. The topic is not created, so its"
+                + " producers fail.")
+        .fix(
+            Fix.needsDecision(
+                    "Run " + wanted + " brokers.",
+                    "Give each new broker its own ID; adding it moves no existing partition.")
+                .or(
+                    "Or create "
+                        + topic.id()
+                        + " with a replication factor of "
+                        + brokers
+                        + " in this environment only."));
+  }
+}

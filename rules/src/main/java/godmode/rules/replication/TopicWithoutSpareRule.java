@@ -1,0 +1,53 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.notApplicable;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.MessageChannel;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.rules.FactOriginChecks;
+
+/** Flags topics that cannot be written while one replica is down. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "writes to a topic stop when one replica is down",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked =
+        "https://github.com/apache/kafka/blob/trunk/core/src/main/scala/kafka/cluster/Partition.scala",
+    sources = {
+      "https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas",
+      "https://kafka.apache.org/documentation/#design_ha"
+    })
+public final class TopicWithoutSpareRule implements Rule.OfChannel {
+  @Override
+  public RuleOutcome judge(MessageChannel topic, Design design) {
+    return ConsultedFacts.judge(given -> judge(topic, given));
+  }
+
+  private static RuleOutcome judge(MessageChannel topic, ConsultedFacts given) {
+    Cluster broker = topic.broker();
+    Fact<Integer> ownCopies = topic.fact(Attributes.REPLICATION_FACTOR);
+    Fact<Integer> ownMinimum = topic.fact(Attributes.MIN_INSYNC_REPLICAS);
+    if (!broker.runs("kafka")) {
+      return notApplicable("%s is not a Kafka topic", topic.id());
+    }
+    if (!FactOriginChecks.isWritten(ownCopies) && !FactOriginChecks.isWritten(ownMinimum)) {
+      return notApplicable("%s uses both settings of its broker", topic.id());
+    }
+    Fact<Integer> minimum =
+        FactOriginChecks.either(ownMinimum, broker.fact(Attributes.MIN_INSYNC_REPLICAS));
+    int copies =
+        given.require(
+            FactOriginChecks.either(ownCopies, broker.fact(Attributes.REPLICATION_FACTOR)));
+    return KafkaSpareReplicas.judge(topic, broker, copies, minimum, given);
+  }
+}

@@ -1,0 +1,77 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.FailureModel;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.fixes.FailoverFixes;
+import java.util.Optional;
+
+/** Flags clients that do not wait until their writes are replicated. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "client does not wait for replication",
+    item = ChecklistItem.OPERATION_CONSISTENCY,
+    since = "0.1",
+    answers = false,
+    checked = "https://kafka.apache.org/documentation/#producerconfigs_acks",
+    sources = {
+      "https://kafka.apache.org/documentation/#producerconfigs_acks",
+      "https://www.mongodb.com/docs/manual/reference/write-concern/"
+    })
+public final class UnacknowledgedWritesRule implements Rule.OfLink {
+  @Override
+  public RuleOutcome judge(DependencyLink link, Design design) {
+    return ConsultedFacts.judge(given -> judge(link, design, given));
+  }
+
+  private static RuleOutcome judge(DependencyLink link, Design design, ConsultedFacts given) {
+    Optional<Cluster> target = design.cluster(link.target());
+    if (link.fact(Attributes.ACKNOWLEDGED_BY).isAbsent() || target.isEmpty()) {
+      return notApplicable("it is not known which acknowledgment %s waits for", link.id());
+    }
+    Cluster store = target.get();
+    String by = given.require(link.fact(Attributes.ACKNOWLEDGED_BY));
+    int members = given.require(store.fact(Attributes.MEMBERS));
+    Fix fix = FailoverFixes.waitForReplicas(link, FailureModel.of(design, store));
+    if (by.equals("none")) {
+      return violated(Severity.WARNING, "%s does not wait for acknowledgments", link.id())
+          .because(
+              "Writes are lost without an error if the connection breaks or the member rejects"
+                  + " them.")
+          .fix(fix);
+    }
+    if (!by.equals("leader") || members < 2 || hasOneCopy(store, given)) {
+      return holds("%s waits for replication", link.source());
+    }
+    return violated(
+            Severity.WARNING,
+            "%s can lose acknowledged writes: it waits for 1 of %d members",
+            link.id(),
+            members)
+        .because(
+            "If this member fails before another one has replicated the write, the write is lost,"
+                + " whatever is configured for the cluster.")
+        .fix(fix);
+  }
+
+  /** With one replica of each record, waiting for the leader is waiting for all. */
+  private static boolean hasOneCopy(Cluster store, ConsultedFacts given) {
+    Fact<Integer> factor = store.fact(Attributes.REPLICATION_FACTOR);
+    return store.runs("kafka") && given.assume(factor, 3, "its topics have replicas") == 1;
+  }
+}

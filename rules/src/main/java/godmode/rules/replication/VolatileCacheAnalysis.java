@@ -1,0 +1,67 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.Replication;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.rules.DeclaredGuarantees;
+import godmode.rules.ProductLookup;
+import godmode.rules.fixes.StorageFixes;
+import java.util.Optional;
+
+/** Caches without a volume: a pure cache can be refilled, but a queue in it cannot. */
+final class VolatileCacheAnalysis {
+  private VolatileCacheAnalysis() {}
+
+  static RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    RuleSubject cache = store.subject();
+    Fact<String> eviction = cache.fact(Attributes.EVICTION);
+    boolean evicts = !eviction.isAbsent() && !given.consult(eviction).equals("noeviction");
+    if (store.isCache() || evicts || DeclaredGuarantees.staleReads(cache, given).isPresent()) {
+      return holds("%s is a cache and can be refilled", cache.id());
+    }
+    Optional<String> use = otherUse(store, design, given);
+    if (use.isEmpty()) {
+      return notApplicable("nothing shows that %s is more than a cache", cache.id());
+    }
+    return violated(
+            Severity.WARNING,
+            "%s (%s) has no volume, but is more than a cache: %s",
+            cache.id(),
+            ProductLookup.name(cache),
+            use.get())
+        .because(
+            "A cache can be refilled, but sessions, carts, counters, queues and locks cannot. They"
+                + " are lost when the container is replaced.")
+        .fix(
+            StorageFixes.addVolume(store)
+                .or("Or, if it is a pure cache, set maxmemory and an evicting maxmemory-policy."));
+  }
+
+  /** Replicas show that the data matters, and they copy a primary that comes back empty. */
+  private static Optional<String> otherUse(
+      StoreAnalysis store, Design design, ConsultedFacts given) {
+    Replication replication = store.replication();
+    if (replication.family().is(ReplicationFamily.PRIMARY_REPLICA)
+        && replication.copies().isKnown()
+        && given.consult(replication.copies()) > 1) {
+      return Optional.of("its replicas copy a primary that restarts empty");
+    }
+    return design.linksTo(store.component()).stream()
+        .filter(
+            link -> link.kind() == ConnectionKind.PUBLISH || link.kind() == ConnectionKind.CONSUME)
+        .findFirst()
+        .map(link -> link.source() + " uses it as a queue");
+  }
+}

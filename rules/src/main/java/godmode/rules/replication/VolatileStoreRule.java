@@ -1,0 +1,114 @@
+package godmode.rules.replication;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.Technology;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.ComponentType;
+import godmode.core.failure.DerivedValue;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.Storage;
+import godmode.rules.DisposableStores;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.FailureModelRule;
+import godmode.rules.ProductLookup;
+import godmode.rules.fixes.StorageFixes;
+import godmode.rules.quorum.StoreVoters;
+import java.util.Set;
+
+/** Flags stores and voters whose data is lost when their container is replaced. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "data is lost when the container is replaced",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    checked = {
+      "https://github.com/kubernetes/api/blob/master/core/v1/types.go",
+      "https://github.com/docker-library/docs/tree/master/postgres"
+    },
+    sources = {
+      "https://docs.docker.com/engine/storage/",
+      "https://kubernetes.io/docs/concepts/storage/volumes/#emptydir",
+      "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
+    })
+public final class VolatileStoreRule implements FailureModelRule {
+  private static final Set<ComponentType> OF_RECORD =
+      Set.of(
+          ComponentType.DATABASE,
+          ComponentType.BROKER,
+          ComponentType.COORDINATION,
+          ComponentType.OBJECT_STORE);
+
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    RuleSubject subject = store.subject();
+    if (ProductLookup.of(subject).filter(product -> !product.stateful()).isPresent()) {
+      return notApplicable("%s stores nothing itself", ProductLookup.name(subject));
+    }
+    if (store.replication().family().is(ReplicationFamily.SERVERLESS)) {
+      return notApplicable("the provider keeps the data of %s", subject.id());
+    }
+    Severity severity = Severity.forLowRedundancy(design.environment(), subject);
+    if (severity == Severity.INFO) {
+      return notApplicable("%s serves development, where it may start empty", subject.id());
+    }
+    boolean ofRecord =
+        subject instanceof Cluster cluster
+            ? OF_RECORD.contains(cluster.type())
+            : StoreVoters.isNeededBy(store);
+    if (!ofRecord && !(CacheClassifier.isCacheProduct(subject) && store.storage().isKnown())) {
+      return notApplicable("%s stores only data that can be recomputed", subject.id());
+    }
+    DerivedValue<Storage> weakest = IntentionallyEphemeralCheck.weakest(store, given);
+    Storage storage = given.require(weakest);
+    if (storage.survivesRestart()) {
+      return holds("the data of %s outlives its container", subject.id());
+    }
+    if (storage == Storage.MEMORY) {
+      return notApplicable("%s writes nothing to disk, so a volume would not help", subject.id());
+    }
+    if (!ofRecord) {
+      return VolatileCacheAnalysis.judge(store, design, given);
+    }
+    if (!IntentionallyEphemeralCheck.isForgotten(store, design, given)) {
+      return notApplicable("no store has a volume, so the setup is meant to start empty");
+    }
+    if (subject instanceof Cluster cluster && design.isObservabilityStore(cluster)) {
+      severity = Severity.INFO;
+    } else if (weakest.facts().stream().noneMatch(FactOriginChecks::isStated)) {
+      severity = Severity.WARNING; // Only a file that asks for volatile storage supports an error.
+    }
+    boolean onlyVoters = store.storage().matches(Storage::survivesRestart);
+    return volatileStore(store, DisposableStores.lower(severity, subject, design), onlyVoters);
+  }
+
+  private static RuleOutcome volatileStore(
+      StoreAnalysis store, Severity severity, boolean onlyVoters) {
+    return violated(
+            severity,
+            store.isOnOneHost()
+                ? "%s (%s) loses its %s with 'docker compose down': no named volume"
+                : "%s (%s) loses its %s when its container is replaced: no volume",
+            store.component(),
+            ProductLookup.of(store.subject()).map(Technology::name).orElse("unknown product"),
+            onlyVoters ? "voters' data" : "data")
+        .because(
+            "Without a persistent volume, the next container starts empty. "
+                + (store.members().is(1)
+                    ? "No other member has the data."
+                    : "A member that restarts without its data can still vote or become leader."))
+        .fix(StorageFixes.addVolume(store));
+  }
+}

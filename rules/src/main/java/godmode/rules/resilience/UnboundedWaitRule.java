@@ -1,0 +1,82 @@
+package godmode.rules.resilience;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.CodeFlow;
+import godmode.core.design.Design;
+import godmode.core.evidence.CodeFlowKind;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+
+/** Flags remote clients without a read timeout. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "remote call has no timeout",
+    item = ChecklistItem.FAILURE_DETECTOR,
+    since = "0.1",
+    sources = {
+      "Nygard, Release It!, 2nd edition 2018, chapter 5 (timeouts)",
+      "https://docs.spring.io/spring-framework/docs/current/javadoc-api/org/springframework/http/client/SimpleClientHttpRequestFactory.html",
+      "https://hc.apache.org/httpcomponents-core-5.3.x/current/httpcore5/apidocs/org/apache/hc/core5/http/io/SocketConfig.html",
+      "https://docs.spring.io/spring-cloud-openfeign/reference/spring-cloud-openfeign.html#timeout-handling",
+      "https://docs.spring.io/spring-boot/reference/io/email.html",
+      "https://javaee.github.io/javamail/docs/api/com/sun/mail/smtp/package-summary.html"
+    },
+    answers = false)
+public final class UnboundedWaitRule implements Rule.OfFlow {
+  @Override
+  public CodeFlowKind kind() {
+    return CodeFlowKind.REMOTE_CLIENT;
+  }
+
+  @Override
+  public RuleOutcome judge(CodeFlow flow, Design design) {
+    return ConsultedFacts.judge(given -> judge(flow, given));
+  }
+
+  private static RuleOutcome judge(CodeFlow flow, ConsultedFacts given) {
+    String client = given.require(flow.fact(Attributes.CLIENT));
+    String limit = given.require(flow.fact(Attributes.RESPONSE_TIMEOUT));
+    if (limit.equals("set")) {
+      return holds("%s sets a timeout on %s", flow.id(), client);
+    }
+    // Clients that one setting would limit are reported together.
+    int others = given.optional(flow.fact(Attributes.SIMILAR_CLIENTS)).orElse(1) - 1;
+    return violated(
+            hasUsableDefault(client, limit) ? Severity.INFO : Severity.WARNING,
+            "no read timeout in %s: %s waits %s",
+            flow.id() + (others > 0 ? " and " + others + " more" : ""),
+            client,
+            waits(limit))
+        .because(
+            limit.contains("Ribbon")
+                ? "The default timeout of Ribbon (1 s) applies, although nobody chose it for this"
+                    + " call. Calls that are slow but successful can fail."
+                : "If the called service hangs, its callers wait too, until their threads and"
+                    + " connections are exhausted.")
+        .fix(
+            Fix.needsDecision(
+                "Set a connect timeout and a read timeout for "
+                    + client
+                    + ", both shorter than the timeouts of this service's callers."));
+  }
+
+  private static boolean hasUsableDefault(String client, String limit) {
+    return limit.startsWith("until") || (client.equals("Feign") && !limit.equals("none"));
+  }
+
+  private static String waits(String limit) {
+    if (limit.startsWith("until")) {
+      return limit.contains("Ribbon") ? limit + " (default: 1 s)" : limit;
+    }
+    return limit.equals("none") ? "indefinitely" : "up to " + limit;
+  }
+}

@@ -1,0 +1,107 @@
+package godmode.rules.topology;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.Service;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Flags liveness probes that check the health of the stores that an instance uses. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "liveness probe depends on another component",
+    item = ChecklistItem.FAILURE_DETECTOR,
+    since = "0.1",
+    answers = false,
+    checked = "https://docs.spring.io/spring-boot/reference/actuator/endpoints.html",
+    sources = {
+      "https://docs.spring.io/spring-boot/reference/actuator/endpoints.html#actuator.endpoints.kubernetes-probes",
+      "https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/",
+      "https://quarkus.io/guides/smallrye-health"
+    })
+public final class CascadingRestartRule implements Rule.OfService {
+  /** Framework paths whose response includes every store that the application is connected to. */
+  private static final Pattern AGGREGATE =
+      Pattern.compile("(/[^?]*)?(/actuator/health|/management/health|/q/health|/q/health/ready)/?");
+
+  private static final Set<ComponentType> CHECKED =
+      Set.of(ComponentType.DATABASE, ComponentType.CACHE, ComponentType.SEARCH);
+
+  @Override
+  public RuleOutcome judge(Service service, Design design) {
+    return ConsultedFacts.judge(given -> judge(service, design, given));
+  }
+
+  private static RuleOutcome judge(Service service, Design design, ConsultedFacts given) {
+    if (service.fact(Attributes.LIVENESS_PATH).isAbsent()) {
+      return notApplicable("%s has no HTTP liveness probe", service.id());
+    }
+    String path = given.require(service.fact(Attributes.LIVENESS_PATH));
+    List<String> stores = checkedStores(service, design);
+    if (stores.isEmpty() || !isAggregate(path, service, given)) {
+      return holds("the liveness probe of %s checks only its own state", service.id());
+    }
+    return violated(
+            Severity.WARNING,
+            "%s is restarted when %s is down: its liveness probe calls %s",
+            service.id(),
+            String.join(" or ", stores),
+            path)
+        .because(
+            "This path reports an error when any dependency is down. Even a short outage then"
+                + " restarts all instances at once, and all of them reconnect at the same time.")
+        .fix(
+            Fix.needsSteps(
+                    "Let the liveness probe of "
+                        + service.id()
+                        + " check only its own state: /actuator/health/liveness in Spring Boot 2.3 or"
+                        + " later, /actuator/info before, /q/health/live in Quarkus.",
+                    "Check first that the new path responds with 200 without credentials; otherwise"
+                        + " the probe restarts every new instance.")
+                .changing(service.fact(Attributes.LIVENESS_PATH), livenessPath(path)));
+  }
+
+  private static String livenessPath(String aggregate) {
+    String base = aggregate.replaceFirst("(/ready)?/?$", "");
+    return base + (base.endsWith("/q/health") ? "/live" : "/liveness");
+  }
+
+  private static boolean isAggregate(String path, Service service, ConsultedFacts given) {
+    return AGGREGATE.matcher(path).matches()
+        || given
+            .optional(service.fact(Attributes.HEALTH_PATH))
+            .filter(path.replaceFirst("/$", "")::endsWith)
+            .isPresent();
+  }
+
+  /**
+   * The probe runs in Kubernetes, so stores of a Compose file count only if there are no others.
+   */
+  private static List<String> checkedStores(Service service, Design design) {
+    List<Cluster> stores =
+        design.linksFrom(service.id()).stream()
+            .filter(link -> link.kind() != ConnectionKind.DEPENDENCY)
+            .flatMap(link -> design.cluster(link.target()).stream())
+            .filter(store -> CHECKED.contains(store.type()) || store.runs("rabbitmq"))
+            .toList();
+    List<Cluster> nearby = stores.stream().filter(store -> !store.onOneHost()).toList();
+    return (nearby.isEmpty() ? stores : nearby)
+        .stream().map(Cluster::id).distinct().sorted().toList();
+  }
+}

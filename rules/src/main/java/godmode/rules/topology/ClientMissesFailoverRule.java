@@ -1,0 +1,66 @@
+package godmode.rules.topology;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.failure.Cause;
+import godmode.core.failure.DerivedValue;
+import godmode.core.failure.Fault;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FailureModelRule;
+
+/** Flags stores that fail over automatically while a client keeps writing to the old primary. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "clients do not follow a failover",
+    item = ChecklistItem.PARTITION_HANDLING,
+    since = "0.1",
+    answers = false,
+    checked = "https://redis.io/docs/latest/develop/reference/sentinel-clients/",
+    sources = {
+      "https://redis.io/docs/latest/develop/reference/sentinel-clients/",
+      "https://www.mongodb.com/docs/manual/reference/connection-string-options/"
+    })
+public final class ClientMissesFailoverRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    DerivedValue<Boolean> follow = store.replication().clientsFollow();
+    if (follow.facts().isEmpty()) {
+      return notApplicable("no file shows how clients find the primary of %s", store.component());
+    }
+    if (given.require(follow)) {
+      return holds("the clients of %s follow its primary", store.component());
+    }
+    given.consult(store.members());
+    if (store
+        .outcome(Fault.MEMBER)
+        .filter(outcome -> outcome.causes().contains(Cause.CLIENT_DOES_NOT_FOLLOW))
+        .isEmpty()) {
+      return notApplicable("%s has no automatic failover", store.component());
+    }
+    given.consult(store.replication().automaticFailover());
+    return violated(
+            Severity.forLowRedundancy(design.environment(), store.subject())
+                .atMost(Severity.WARNING),
+            "writes to %s fail after a failover: a client does not follow the new primary",
+            store.component())
+        .because(
+            "The client connects to one fixed member or to any of them, or does not refresh its"
+                + " view of the cluster. Its writes reach a replica or a member that is down.")
+        .fix(
+            Fix.needsDecision(
+                "Let the client discover the primary: connect through the Sentinels, name the"
+                    + " replica set, turn on topology refresh, or use a Service or proxy that"
+                    + " selects the primary."));
+  }
+}

@@ -1,0 +1,68 @@
+package godmode.rules.topology;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.CallGraph;
+import godmode.core.design.Design;
+import godmode.core.design.Service;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.util.List;
+
+/** Flags services that call each other synchronously in a cycle. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "services call each other in a cycle",
+    item = ChecklistItem.PARTITION_HANDLING,
+    since = "0.1",
+    sources = {
+      "Taibi and Lenarduzzi, On the Definition of Microservice Bad Smells, IEEE Software 35(3),"
+          + " 2018",
+      "https://learn.microsoft.com/en-us/azure/architecture/microservices/design/interservice-communication"
+    },
+    answers = false)
+public final class CyclicCallsRule implements Rule.OfService {
+  @Override
+  public RuleOutcome judge(Service service, Design design) {
+    return ConsultedFacts.judge(given -> judge(service, design, given));
+  }
+
+  private static RuleOutcome judge(Service service, Design design, ConsultedFacts given) {
+    if (!CallGraph.mayWait(service, design)) {
+      return notApplicable("%s calls no other service", service.id());
+    }
+    CallGraph seen = CallGraph.seen(design);
+    CallGraph calls =
+        seen.shortestCycle(service.id()).isEmpty() ? CallGraph.possible(design) : seen;
+    List<String> cycle = calls.shortestCycle(service.id());
+    if (cycle.isEmpty()) {
+      return holds("%s is in no call cycle", service.id());
+    }
+    if (cycle.stream().anyMatch(other -> other.compareTo(service.id()) < 0)) {
+      return notApplicable("the call cycle of %s is reported for another service", service.id());
+    }
+    given.requireAll(calls.facts(cycle).toArray(Fact<?>[]::new));
+    return violated(
+            Severity.WARNING,
+            "%s is part of a synchronous call cycle: %s",
+            service.id(),
+            String.join(" -> ", cycle))
+        .because(
+            "Each service needs the others to be available. If one is slow, its callers wait, and a"
+                + " request that passes through the whole cycle can exhaust the threads of all"
+                + " services.")
+        .fix(
+            Fix.needsDecision("Replace one of the " + (cycle.size() - 1) + " calls with a message.")
+                .or("Or move the shared logic into a service that calls none of them."))
+        .along(calls.steps(cycle));
+  }
+}

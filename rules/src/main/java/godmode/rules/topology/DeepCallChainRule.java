@@ -1,0 +1,73 @@
+package godmode.rules.topology;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.CallGraph;
+import godmode.core.design.Design;
+import godmode.core.design.Service;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.util.List;
+
+/** Flags requests that wait for a long chain of services. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "request depends on a long synchronous call chain",
+    item = ChecklistItem.PARTITION_HANDLING,
+    since = "0.1",
+    sources = {
+      "Dean and Barroso, The Tail at Scale, CACM 56(2), 2013",
+      "https://learn.microsoft.com/en-us/azure/architecture/microservices/design/interservice-communication"
+    },
+    answers = false)
+public final class DeepCallChainRule implements Rule.OfService {
+  private static final int MAX_CALLS = 3;
+
+  @Override
+  public RuleOutcome judge(Service service, Design design) {
+    return ConsultedFacts.judge(given -> judge(service, design, given));
+  }
+
+  private static RuleOutcome judge(Service service, Design design, ConsultedFacts given) {
+    String id = service.id();
+    if (!CallGraph.mayWait(service, design)) {
+      return notApplicable("%s calls no other service", id);
+    }
+    CallGraph seen = CallGraph.seen(design);
+    boolean proved = !seen.isCalled(id) && seen.longestChain(id).size() - 1 > MAX_CALLS;
+    CallGraph graph = proved ? seen : CallGraph.possible(design);
+    if (graph.isCalled(id)) {
+      return notApplicable("the call chain through %s is reported for its first service", id);
+    }
+    List<String> chain = graph.longestChain(id);
+    int calls = chain.size() - 1;
+    if (calls <= MAX_CALLS) {
+      return holds("%s waits on a chain of at most %d synchronous calls", id, calls);
+    }
+    given.requireAll(graph.facts(chain).toArray(Fact<?>[]::new));
+    return violated(
+            Severity.INFO,
+            "%s can wait on a chain of %d synchronous calls: %s",
+            id,
+            calls,
+            String.join(" -> ", chain))
+        .because(
+            "A request succeeds only if all services in the chain succeed, and it is slow if any of"
+                + " them is slow.")
+        .fix(
+            Fix.needsDecision(
+                "Publish the data of "
+                    + chain.get(calls)
+                    + " as messages, so that no request has to wait for it."))
+        .along(graph.steps(chain));
+  }
+}

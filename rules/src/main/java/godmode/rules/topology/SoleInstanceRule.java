@@ -1,0 +1,96 @@
+package godmode.rules.topology;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.DependencyLink;
+import godmode.core.design.Design;
+import godmode.core.design.Service;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.FailureModel;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import java.util.List;
+import java.util.Set;
+
+/** Flags shared infrastructure with one instance, although replicated services need it. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "shared component runs as a single instance",
+    item = ChecklistItem.PARTITION_HANDLING,
+    since = "0.1",
+    answers = false,
+    sources = {
+      "Nygard, Release It!, second edition, 2018",
+      "Beyer et al., Site Reliability Engineering, chapter 22, 2016"
+    })
+public final class SoleInstanceRule implements Rule.OfService {
+  private static final Set<ComponentType> SHARED =
+      Set.of(
+          ComponentType.CONFIG_SERVER,
+          ComponentType.DISCOVERY,
+          ComponentType.AUTH_SERVER,
+          ComponentType.GATEWAY);
+
+  @Override
+  public RuleOutcome judge(Service service, Design design) {
+    return ConsultedFacts.judge(given -> judge(service, design, given));
+  }
+
+  private static RuleOutcome judge(Service service, Design design, ConsultedFacts given) {
+    if (!SHARED.contains(service.type())) {
+      return notApplicable("%s is not a shared component", service.id());
+    }
+    if (design.environment().isForDevelopment() || FailureModel.of(design, service).isOnOneHost()) {
+      return notApplicable("%s runs on the same host as its clients", service.id());
+    }
+    List<String> users =
+        design.linksTo(service.id()).stream()
+            .filter(link -> link.kind() != ConnectionKind.DEPENDENCY)
+            .map(DependencyLink::source)
+            .distinct()
+            .toList();
+    if (users.size() < 2) {
+      return notApplicable("fewer than 2 components use %s", service.id());
+    }
+    // A replicated client shows that the system is meant to survive the loss of an instance.
+    List<Fact<Integer>> sizes =
+        users.stream()
+            .flatMap(user -> design.service(user).stream())
+            .map(user -> user.fact(Attributes.MEMBERS))
+            .filter(FactOriginChecks::isWritten)
+            .toList();
+    if (!given.any(sizes, n -> n > 1)) {
+      return notApplicable("no client of %s is known to be replicated", service.id());
+    }
+    int instances = given.require(service.fact(Attributes.MEMBERS));
+    if (instances > 1) {
+      return holds("%d instances of %s", instances, service.id());
+    }
+    return violated(
+            design.environment().isProduction() ? Severity.WARNING : Severity.INFO,
+            "%s is a single point of failure: 1 instance, used by %d components",
+            service.id(),
+            users.size())
+        .because(
+            "While this instance is down, the other components get no response from it. Components"
+                + " that need it at startup cannot start.")
+        .fix(
+            Fix.needsDecision(
+                    "Run 2 instances of " + service.id() + " on different nodes.",
+                    "Make sure first that the instances share their state, such as sessions, keys"
+                        + " or registrations.")
+                .or("Or let its clients continue with the last data they received."));
+  }
+}

@@ -1,0 +1,83 @@
+package godmode.rules.topology;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.ClusteringTrait;
+import godmode.core.catalog.Technology;
+import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
+import godmode.core.design.Design;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.util.Optional;
+import java.util.Set;
+
+/** Flags clients that are configured with only one member of a cluster. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "client is configured with one cluster member only",
+    item = ChecklistItem.PARTITION_HANDLING,
+    since = "0.1",
+    checked = "https://kafka.apache.org/documentation/#producerconfigs_bootstrap.servers",
+    sources = {
+      "https://kafka.apache.org/documentation/#producerconfigs_bootstrap.servers",
+      "https://www.rabbitmq.com/docs/connections#recovery",
+      "https://etcd.io/docs/v3.6/learning/design-client/"
+    })
+public final class StrandedClientRule implements Rule.OfLink {
+  private static final Set<ComponentType> TOOLS =
+      Set.of(ComponentType.ADMIN, ComponentType.DASHBOARD, ComponentType.JOB);
+
+  @Override
+  public RuleOutcome judge(DependencyLink link, Design design) {
+    return ConsultedFacts.judge(given -> judge(link, design, given));
+  }
+
+  private static RuleOutcome judge(DependencyLink link, Design design, ConsultedFacts given) {
+    Optional<Cluster> target = design.cluster(link.target());
+    boolean isTool =
+        design.service(link.source()).filter(client -> TOOLS.contains(client.type())).isPresent();
+    if (link.fact(Attributes.KNOWN_MEMBERS).isAbsent() || target.isEmpty() || isTool) {
+      return notApplicable("%s is not configured with individual members", link.id());
+    }
+    Optional<Technology> server = target.get().technology();
+    boolean discovers = server.filter(it -> it.has(ClusteringTrait.CLIENTS_DISCOVER)).isPresent();
+    if (!discovers && server.filter(it -> it.has(ClusteringTrait.CLIENTS_ARE_TOLD)).isEmpty()) {
+      return notApplicable("clients of %s do not choose a member", link.target());
+    }
+    int listed = given.require(link.fact(Attributes.KNOWN_MEMBERS));
+    int members = given.require(target.get().fact(Attributes.MEMBERS));
+    if (listed > 1 || members < 2) {
+      return holds("%s is configured with %d of %d members", link.source(), listed, members);
+    }
+    return violated(
+            discovers || design.environment().isForDevelopment() ? Severity.INFO : Severity.WARNING,
+            "%s lists 1 of %d members: it cannot connect while that one is down",
+            link.id(),
+            members)
+        .because(
+            discovers
+                ? "The client learns the other members from this one. While it is down, the client"
+                    + " cannot start, although the cluster is available."
+                : "While this member is down, the client cannot use the cluster, although the other"
+                    + " members are available.")
+        .fix(
+            Fix.safe(
+                    "Configure "
+                        + link.source()
+                        + " with the addresses of all members of "
+                        + link.target()
+                        + ".")
+                .or("Or use one name that resolves to all of them."));
+  }
+}

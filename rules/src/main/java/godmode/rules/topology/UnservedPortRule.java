@@ -1,0 +1,69 @@
+package godmode.rules.topology;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.Service;
+import godmode.core.fact.Attributes;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.util.List;
+
+/** Flags services that connect to a port that the target's Service does not expose. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "client connects to a port that is not exposed",
+    item = ChecklistItem.PARTITION_HANDLING,
+    since = "0.1",
+    answers = false,
+    checked = "https://github.com/kubernetes/api/blob/master/core/v1/types.go",
+    sources = {
+      "https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service",
+      "https://kubernetes.io/docs/reference/networking/virtual-ips/"
+    })
+public final class UnservedPortRule implements Rule.OfService {
+  @Override
+  public RuleOutcome judge(Service service, Design design) {
+    return ConsultedFacts.judge(given -> judge(service, given));
+  }
+
+  private static RuleOutcome judge(Service service, ConsultedFacts given) {
+    if (service.fact(Attributes.UNSERVED_ADDRESS).isAbsent()) {
+      return notApplicable("all ports that %s connects to are exposed", service.id());
+    }
+    String address = given.require(service.fact(Attributes.UNSERVED_ADDRESS));
+    String served = given.require(service.fact(Attributes.SERVED_PORTS));
+    String host = address.substring(0, address.lastIndexOf(':'));
+    String port = address.substring(host.length() + 1);
+    List<String> ports = List.of(served.split(", ", -1));
+    if (ports.contains(port)) {
+      return holds("%s is exposed", address);
+    }
+    return violated(
+            Severity.WARNING,
+            "%s connects to %s, but the Service %s exposes only port %s",
+            service.id(),
+            address,
+            host,
+            served)
+        .because(
+            "A Kubernetes Service forwards only the ports it lists. Every connection to another"
+                + " port fails or times out.")
+        .fix(
+            Fix.needsDecision(
+                    "Add port "
+                        + port
+                        + " to the Service "
+                        + host
+                        + " if its container listens there.")
+                .or("Or connect to " + host + ":" + ports.get(0) + "."));
+  }
+}

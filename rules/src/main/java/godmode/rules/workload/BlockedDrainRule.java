@@ -1,0 +1,87 @@
+package godmode.rules.workload;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.FailureModel;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.fixes.PlacementFixes;
+import godmode.rules.quorum.StoreVoters;
+
+/** Flags disruption budgets that allow no eviction at all. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "a disruption budget prevents every eviction",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    checked = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
+    sources = {
+      "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
+      "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/"
+    })
+public final class BlockedDrainRule implements Rule.OfWorkload {
+  @Override
+  public RuleOutcome judge(RuleSubject workload, Design design) {
+    return ConsultedFacts.judge(given -> judge(workload, design, given));
+  }
+
+  private static RuleOutcome judge(RuleSubject workload, Design design, ConsultedFacts given) {
+    Fact<Integer> maxUnavailable = workload.fact(Attributes.MAX_UNAVAILABLE);
+    Fact<Integer> limit =
+        FactOriginChecks.either(maxUnavailable, workload.fact(Attributes.MIN_AVAILABLE));
+    if (limit.isAbsent()) {
+      return notApplicable("no disruption budget selects %s", workload.id());
+    }
+    int value = given.require(limit);
+    int pods = given.require(workload.fact(Attributes.MEMBERS));
+    StoreAnalysis store = FailureModel.of(design, workload);
+    int evicted = given.require(store.memberGroup().drainTakes());
+    if (evicted > 0 || pods == 0) {
+      return holds("a drain may evict %d of %d instances", evicted, pods);
+    }
+    if (pods > 2 && StoreVoters.isNeededBy(store) && !store.replication().dedicatedVoters()) {
+      return notApplicable("the members of %s vote: see disruption-below-quorum", workload.id());
+    }
+    // Kubernetes documents this budget for a single instance that only a person may stop.
+    boolean deliberate = pods == 1 && !maxUnavailable.isAbsent();
+    return violated(
+            deliberate || design.environment().isForDevelopment()
+                ? Severity.INFO
+                : Severity.WARNING,
+            "%s blocks node drains: %s be evicted (%s: %d)",
+            workload.id(),
+            pods == 1 ? "its only pod may not" : "none of its " + pods + " pods may",
+            maxUnavailable.isAbsent() ? "minAvailable" : "maxUnavailable",
+            value)
+        .because(
+            "A drain of its node waits indefinitely, and so does every upgrade of the nodes."
+                + " Eventually somebody deletes the pod by force, which bypasses every budget.")
+        .fix(fix(store, pods));
+  }
+
+  private static Fix fix(StoreAnalysis store, int pods) {
+    if (pods > 1 && !StoreVoters.isNeededBy(store)) {
+      return PlacementFixes.evictOneAtATime(store.subject(), true);
+    }
+    return Fix.needsDecision(
+            "Delete the budget of "
+                + store.component()
+                + ", if it may be down during a drain. Deleting it restarts nothing.")
+        .or("Or add instances until one may be down; those of a store must replicate.");
+  }
+}

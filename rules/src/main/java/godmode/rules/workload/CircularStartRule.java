@@ -1,0 +1,88 @@
+package godmode.rules.workload;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FailureModelRule;
+import godmode.rules.fixes.PlacementFixes;
+import godmode.rules.quorum.StoreVoters;
+
+/** Flags clusters whose first member waits for members that start after it. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "a stopped cluster cannot start: members wait for each other",
+    item = ChecklistItem.FAILURE_DETECTOR,
+    since = "0.1",
+    answers = false,
+    checked = {
+      "https://github.com/kubernetes/api/blob/master/apps/v1/types.go",
+      "https://www.rabbitmq.com/docs/clustering"
+    },
+    sources = {
+      "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-management-policies",
+      "https://github.com/rabbitmq/cluster-operator/issues/989"
+    })
+public final class CircularStartRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    RuleSubject cluster = store.subject();
+    if (cluster.fact(Attributes.START_ORDER).isAbsent()) {
+      return notApplicable("no StatefulSet starts the members of %s", cluster.id());
+    }
+    Fact<String> needs = cluster.fact(Attributes.READINESS_NEEDS);
+    if (needs.isAbsent() && !StoreVoters.isNeededBy(store)) {
+      return notApplicable("no member of %s is known to need a majority", cluster.id());
+    }
+    String order = given.require(cluster.fact(Attributes.START_ORDER));
+    int members = given.require(store.members());
+    if (members < 2) {
+      return notApplicable("%s has 1 member", cluster.id());
+    }
+    if (order.equals("parallel")) {
+      return holds("the %d members of %s start together", members, cluster.id());
+    }
+    // The remark below is true whatever the probe needs.
+    if (!needs.isAbsent() && given.require(needs).equals("majority")) {
+      return deadlock(cluster, members, design);
+    }
+    if (members < 3) {
+      return holds("no probe of %s is known to need the other member", cluster.id());
+    }
+    return violated(
+            Severity.INFO,
+            "%s replaces no pod while an earlier one is down: OrderedReady with %d members",
+            cluster.id(),
+            members)
+        .because(
+            "A StatefulSet creates a pod only when all pods before it are ready. If the first"
+                + " member cannot start, a second one that is evicted stays down as well, and the"
+                + " quorum is lost.")
+        .fix(PlacementFixes.startInParallel(cluster));
+  }
+
+  private static RuleOutcome deadlock(RuleSubject cluster, int members, Design design) {
+    return violated(
+            design.environment().isForDevelopment() ? Severity.INFO : Severity.WARNING,
+            "%s may not restart after a full stop: OrderedReady starts its %d members in turn",
+            cluster.id(),
+            members)
+        .because(
+            "A StatefulSet starts the next pod when the previous one is ready. The readiness probe"
+                + " passes only with a majority of the members, so the first pod waits for pods"
+                + " that are never started.")
+        .fix(PlacementFixes.startInParallel(cluster));
+  }
+}

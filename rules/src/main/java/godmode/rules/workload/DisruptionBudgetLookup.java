@@ -1,0 +1,27 @@
+package godmode.rules.workload;
+
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.MemberGroup;
+import java.util.Optional;
+import java.util.Set;
+
+/** The disruption budget behind the number of pods that a drain may evict. */
+public final class DisruptionBudgetLookup {
+  private static final Set<Attribute<?>> LIMITS =
+      Set.of(
+          Attributes.MAX_UNAVAILABLE,
+          Attributes.MIN_AVAILABLE,
+          Attributes.MAX_UNAVAILABLE.ofVoters(),
+          Attributes.MIN_AVAILABLE.ofVoters());
+
+  private DisruptionBudgetLookup() {}
+
+  /** The limit on evictions; empty if the files do not show one, as an operator may create it. */
+  public static Optional<Fact<?>> limit(MemberGroup pods) {
+    return pods.drainTakes().facts().stream()
+        .filter(fact -> LIMITS.contains(fact.attribute()) && !fact.isAbsent())
+        .findFirst();
+  }
+}

@@ -1,0 +1,92 @@
+package godmode.rules.workload;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.Environment;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.failure.FailureModel;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.quorum.StoreVoters;
+
+/** Flags members that can resolve each other's names only while they are ready. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "members cannot find each other before they are ready",
+    item = ChecklistItem.FAILURE_DETECTOR,
+    since = "0.1",
+    answers = false,
+    checked = "https://github.com/kubernetes/api/blob/master/core/v1/types.go",
+    sources = {
+      "https://kubernetes.io/docs/reference/kubernetes-api/service-resources/service-v1/",
+      "https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/"
+    })
+public final class HiddenPeersRule implements Rule.OfWorkload {
+  @Override
+  public RuleOutcome judge(RuleSubject workload, Design design) {
+    return ConsultedFacts.judge(given -> judge(workload, design, given));
+  }
+
+  private static RuleOutcome judge(RuleSubject workload, Design design, ConsultedFacts given) {
+    Fact<Boolean> addresses = workload.fact(Attributes.UNREADY_ADDRESSES);
+    if (addresses.isAbsent()) {
+      return notApplicable("the members of %s do not look each other up by name", workload.id());
+    }
+    // Replicas of a database wait only for their primary, which is ready alone.
+    if (workload instanceof Cluster
+        && workload.fact(Attributes.SENTINELS).isAbsent()
+        && !StoreVoters.isNeededBy(FailureModel.of(design, workload))) {
+      return notApplicable("each member of %s is ready without the others", workload.id());
+    }
+    boolean published = given.require(addresses);
+    int members = given.require(workload.fact(Attributes.MEMBERS));
+    if (members < 2) {
+      return notApplicable("%s has 1 member", workload.id());
+    }
+    if (published) {
+      return holds("the %d members of %s find each other at once", members, workload.id());
+    }
+    // A larger cluster suffers with any probe, and so does one that has the obsolete annotation.
+    boolean withAnyProbe =
+        (members > 2 && !design.environment().equals(Environment.CLUSTER_MODE))
+            || FactOriginChecks.isStated(addresses);
+    Fact<String> needs = workload.fact(Attributes.READINESS_NEEDS);
+    boolean deadlocks =
+        !(withAnyProbe && needs.isAbsent()) && !given.require(needs).equals("itself");
+    if (!deadlocks && !withAnyProbe) {
+      return holds("each member of %s is ready without the others", workload.id());
+    }
+    boolean serious =
+        !design.environment().isForDevelopment() && (workload instanceof Cluster || deadlocks);
+    return violated(
+            serious ? Severity.WARNING : Severity.INFO,
+            "%s hides members that are not ready from each other: publishNotReadyAddresses is off",
+            workload.id())
+        .because(
+            "Members look each other up through a headless Service, which lists only ready pods. "
+                + (deadlocks
+                    ? "After a full stop none is ready, so they cannot form a cluster, or each"
+                        + " starts its own."
+                    : "A member that fails its probe for a moment loses its name, and the others"
+                        + " cannot reconnect to it, although it runs."))
+        .fix(
+            Fix.needsSteps(
+                    "Set publishNotReadyAddresses: true on the headless Service of the members.",
+                    "Move clients to a second Service first; otherwise they reach members that are"
+                        + " not ready.")
+                .changing(addresses, true));
+  }
+}

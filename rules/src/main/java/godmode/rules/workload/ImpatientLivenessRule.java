@@ -1,0 +1,93 @@
+package godmode.rules.workload;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.failure.FailureModel;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.fixes.PlacementFixes;
+import java.time.Duration;
+import java.util.Map;
+
+/** Flags liveness probes that restart a member while it recovers. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "a liveness probe restarts members that are recovering",
+    item = ChecklistItem.FAILURE_DETECTOR,
+    since = "0.1",
+    answers = false,
+    checked =
+        "https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/",
+    sources = {
+      "https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/",
+      "https://galeracluster.com/library/documentation/state-transfer.html"
+    })
+public final class ImpatientLivenessRule implements Rule.OfCluster {
+  /** What a member does before it responds, and how long that often takes. */
+  private record Recovery(String work, Duration duration) {}
+
+  private static final Duration TRANSFER = Duration.ofMinutes(10);
+  private static final Duration REPLAY = Duration.ofMinutes(2);
+
+  /** Even small databases sometimes need this long. */
+  private static final Duration SHORT_REPLAY = Duration.ofMinutes(1);
+
+  private static final Map<String, Recovery> RECOVERIES =
+      Map.of(
+          "galera", new Recovery("a state transfer (SST)", TRANSFER),
+          "mysql-group-replication", new Recovery("distributed recovery", TRANSFER),
+          "mysql", new Recovery("InnoDB crash recovery", REPLAY),
+          "postgresql", new Recovery("crash recovery", REPLAY),
+          "mongodb", new Recovery("recovery from the journal", REPLAY),
+          "cassandra", new Recovery("the replay of its commit log", REPLAY),
+          "neo4j", new Recovery("recovery from its transaction log", REPLAY));
+
+  @Override
+  public RuleOutcome judge(Cluster cluster, Design design) {
+    return ConsultedFacts.judge(given -> judge(cluster, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster cluster, Design design, ConsultedFacts given) {
+    Recovery recovery = cluster.technology().map(known -> RECOVERIES.get(known.id())).orElse(null);
+    if (cluster.fact(Attributes.LIVENESS_DEADLINE).isAbsent() || recovery == null) {
+      return notApplicable("no liveness probe is known to disturb a recovery of %s", cluster.id());
+    }
+    Duration deadline = given.require(cluster.fact(Attributes.LIVENESS_DEADLINE));
+    if (deadline.compareTo(recovery.duration()) >= 0) {
+      return holds("%s has %d s to recover", cluster.id(), deadline.toSeconds());
+    }
+    boolean oftenEnough =
+        recovery.duration().equals(REPLAY) && deadline.compareTo(SHORT_REPLAY) >= 0;
+    return violated(
+            design.environment().isForDevelopment() || oftenEnough
+                ? Severity.INFO
+                : Severity.WARNING,
+            "%s is restarted while it recovers: the liveness probe gives up after %d s",
+            cluster.id(),
+            deadline.toSeconds())
+        .because(
+            "A member does not respond during "
+                + recovery.work()
+                + ", which takes longer as the data grows. The probe mistakes that for a hang and"
+                + " restarts the member, so the recovery may never finish.")
+        .fix(
+            PlacementFixes.podChange(
+                    FailureModel.of(design, cluster),
+                    "Add a startupProbe to "
+                        + cluster.id()
+                        + " that allows for the longest recovery, such as failureThreshold: 360"
+                        + " with periodSeconds: 10.")
+                .or("Or remove the liveness probe.")
+                .changing(cluster.fact(Attributes.LIVENESS_DEADLINE), Duration.ofHours(1)));
+  }
+}

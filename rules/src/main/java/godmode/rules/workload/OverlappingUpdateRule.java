@@ -1,0 +1,112 @@
+package godmode.rules.workload;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.rules.FactOriginChecks;
+import godmode.rules.fixes.PlacementFixes;
+import godmode.rules.fixes.StorageFixes;
+import java.util.List;
+
+/** Flags workloads of which two instances use one volume, at least during updates. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "two instances use the same volume",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    checked = {
+      "https://github.com/kubernetes/api/blob/master/apps/v1/types.go",
+      "https://github.com/kubernetes/api/blob/master/core/v1/types.go"
+    },
+    sources = {
+      "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy",
+      "https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes"
+    })
+public final class OverlappingUpdateRule implements Rule.OfWorkload {
+  @Override
+  public RuleOutcome judge(RuleSubject workload, Design design) {
+    return ConsultedFacts.judge(given -> judge(workload, design, given));
+  }
+
+  private static RuleOutcome judge(RuleSubject workload, Design design, ConsultedFacts given) {
+    if (workload.fact(Attributes.SHARED_CLAIM).isAbsent()) {
+      return notApplicable("the instances of %s share no volume", workload.id());
+    }
+    String claim = given.require(workload.fact(Attributes.SHARED_CLAIM));
+    if (workload instanceof Cluster store) {
+      Fact<Integer> members = store.fact(Attributes.MEMBERS);
+      return store.members().size() < 2
+              && FactOriginChecks.isWritten(members)
+              && given.any(List.of(members), n -> n > 1)
+          ? together(store, claim, given.require(members), design)
+          : update(store, given.require(store.fact(Attributes.UPDATE_ORDER)), design);
+    }
+    if (workload.fact(Attributes.CLAIM_ACCESS).isAbsent()) {
+      return notApplicable("the access mode of the volume of %s is not known", workload.id());
+    }
+    if (!given.require(workload.fact(Attributes.UPDATE_ORDER)).equals("overlap")
+        || !given.require(workload.fact(Attributes.CLAIM_ACCESS)).equals("one-node")) {
+      return holds("an update of %s does not wait for its volume", workload.id());
+    }
+    return violated(
+            design.environment().isForDevelopment() ? Severity.INFO : Severity.WARNING,
+            "a rolling update of %s can hang: both pods need the same volume (%s)",
+            workload.id(),
+            claim)
+        .because(
+            "The volume is ReadWriteOnce: only one node can mount it. A new pod on another node"
+                + " waits for the volume, and the old pod keeps it until the new one is ready.")
+        .fix(PlacementFixes.recreate(workload));
+  }
+
+  private static RuleOutcome together(Cluster store, String claim, int members, Design design) {
+    return violated(
+            severity(store, design),
+            "%s runs %d instances on the same volume (%s)",
+            store.id(),
+            members,
+            claim)
+        .because(
+            "Each instance treats the data directory as its own. They overwrite each other's files,"
+                + " or all but one refuse to start.")
+        .fix(StorageFixes.separateVolumes());
+  }
+
+  private static RuleOutcome update(Cluster store, String order, Design design) {
+    if (!order.equals("overlap")) {
+      return holds("an update of %s stops the old instance first", store.id());
+    }
+    return violated(
+            severity(store, design),
+            "%s runs two instances on the same volume during each update: RollingUpdate",
+            store.id())
+        .because(
+            "A Deployment starts the new pod before it stops the old one. On one node both write to"
+                + " the same data directory, which can corrupt it; on another node, or with a"
+                + " locked directory, the update never finishes.")
+        .fix(PlacementFixes.recreate(store));
+  }
+
+  private static Severity severity(Cluster store, Design design) {
+    if (design.environment().isForDevelopment()) {
+      return Severity.INFO;
+    }
+    boolean ofRecord = store.technology().isPresent() && store.type() != ComponentType.CACHE;
+    return ofRecord ? Severity.ERROR : Severity.WARNING;
+  }
+}

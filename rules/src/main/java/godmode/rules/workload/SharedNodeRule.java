@@ -1,0 +1,92 @@
+package godmode.rules.workload;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.Environment;
+import godmode.core.failure.MemberGroup;
+import godmode.core.failure.Replication;
+import godmode.core.failure.SpreadStrictness;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.rules.DisposableStores;
+import godmode.rules.FailureModelRule;
+import godmode.rules.fixes.PlacementFixes;
+import godmode.rules.quorum.StoreVoters;
+
+/** Flags replicated stores and brokers whose members may all run on one node. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "losing one node can stop all replicas",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    checked =
+        "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
+    sources = {
+      "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/",
+      "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/"
+    })
+public final class SharedNodeRule implements FailureModelRule {
+  @Override
+  public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
+    String id = store.component();
+    MemberGroup members = store.memberGroup();
+    Replication replication = store.replication();
+    if (store.isOnOneHost() || members.nodeSpread().isAbsent()) {
+      return notApplicable("no manifest places the members of %s", id);
+    }
+    if (StoreVoters.isNeededBy(store) && !replication.dedicatedVoters()) {
+      return notApplicable("the members of %s vote: see node-quorum-loss", id);
+    }
+    if (design.environment().isForDevelopment()
+        || design.environment().equals(Environment.CLUSTER_MODE)) {
+      return notApplicable("placement is left open in the environment %s", design.environment());
+    }
+    if (replication.family().isAbsent()) {
+      return notApplicable("the members of %s may hold different data", id);
+    }
+    SpreadStrictness spread = given.require(members.nodeSpread());
+    int n = given.require(store.members());
+    // Each topic or index chooses its own number of replicas, whatever the default is.
+    if (n < 2
+        || (given.consult(replication.family()) != ReplicationFamily.IN_SYNC_REPLICAS
+            && given.consult(replication.copies()) < 2)) {
+      return notApplicable("%s has no replicas", id);
+    }
+    boolean byZones =
+        !members.zoneSpread().isAbsent()
+            && given.consult(members.zoneSpread()) != SpreadStrictness.NONE;
+    if (spread != SpreadStrictness.NONE || byZones || given.require(members.onOneNode()) < n) {
+      return holds("the %d members of %s are spread over nodes", n, id);
+    }
+    return violated(
+            DisposableStores.lower(severity(store, design), store.subject(), design),
+            "%s can lose %s members with one node: no anti-affinity spreads them",
+            id,
+            n == 2 ? "both" : "all " + n)
+        .because(
+            "The scheduler may place all members on the same node. A drain or a failure of that"
+                + " node then stops the store, and replication does not help.")
+        .fix(PlacementFixes.spreadOverNodes(store.subject(), spread, n));
+  }
+
+  private static Severity severity(StoreAnalysis store, Design design) {
+    boolean minor =
+        store.isCache()
+            || (store.subject() instanceof Cluster cluster
+                && (cluster.type() == ComponentType.CACHE || design.isObservabilityStore(cluster)));
+    return minor ? Severity.INFO : Severity.WARNING;
+  }
+}

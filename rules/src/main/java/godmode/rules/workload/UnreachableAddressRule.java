@@ -1,0 +1,72 @@
+package godmode.rules.workload;
+
+import static godmode.core.review.RuleOutcome.holds;
+import static godmode.core.review.RuleOutcome.notApplicable;
+import static godmode.core.review.RuleOutcome.violated;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.ConsultedFacts;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.Severity;
+import java.util.regex.Pattern;
+
+/** Flags servers that advertise a loopback address to clients in other containers. */
+@AutoService(Rule.class)
+@RuleMetadata(
+    title = "a server advertises an address that clients cannot reach",
+    item = ChecklistItem.FAILURE_DETECTOR,
+    since = "0.1",
+    answers = false,
+    checked = "https://kafka.apache.org/documentation/#brokerconfigs_advertised.listeners",
+    sources = {
+      "https://kafka.apache.org/documentation/#brokerconfigs_advertised.listeners",
+      "https://www.mongodb.com/docs/manual/reference/replica-configuration/"
+    })
+public final class UnreachableAddressRule implements Rule.OfCluster {
+  private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.0\\.0\\.1|::1");
+
+  @Override
+  public RuleOutcome judge(Cluster cluster, Design design) {
+    return ConsultedFacts.judge(given -> judge(cluster, design, given));
+  }
+
+  private static RuleOutcome judge(Cluster cluster, Design design, ConsultedFacts given) {
+    Fact<String> advertised = cluster.fact(Attributes.ADVERTISED_ADDRESS);
+    if (advertised.isAbsent()) {
+      return notApplicable("%s advertises no unreachable address", cluster.id());
+    }
+    if (design.environment().isForDevelopment() && design.linksTo(cluster.id()).isEmpty()) {
+      return notApplicable("developers connect to %s from the host", cluster.id());
+    }
+    String address = given.require(advertised);
+    if (!LOOPBACK.matcher(address).find()) {
+      return holds("%s advertises %s", cluster.id(), address);
+    }
+    return violated(
+            Severity.ERROR,
+            "%s cannot be reached by other containers: it advertises %s",
+            cluster.id(),
+            address)
+        .because(
+            "A client connects once to learn the addresses of all members, and then uses those. In"
+                + " another container, "
+                + address
+                + " is the client itself, so every request fails.")
+        .fix(
+            Fix.needsSteps(
+                "Advertise the name that the clients connect to"
+                    + advertised.key().map(" in "::concat).orElse("")
+                    + ".",
+                cluster.runs("mongodb")
+                    ? "Change the hosts with rs.reconfig(); a replica set stores its configuration."
+                    : "Keep localhost on a second listener if clients on the host use it."));
+  }
+}

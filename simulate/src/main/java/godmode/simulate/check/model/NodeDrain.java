@@ -1,0 +1,83 @@
+package godmode.simulate.check.model;
+
+import godmode.simulate.check.explore.Invariant;
+import godmode.simulate.check.explore.Model;
+import godmode.simulate.check.explore.ReachabilityGoal;
+import godmode.simulate.check.explore.Successors;
+import java.util.List;
+
+/**
+ * An upgrade that drains the voters' nodes one by one, as fast as a disruption budget allows
+ * (https://kubernetes.io/docs/concepts/workloads/pods/disruptions/). An evicted voter eventually
+ * restarts on another node.
+ *
+ * @param voters each on a node of its own, up to 9
+ * @param needed the quorum size
+ * @param allowed how many voters the budget allows to be down at once
+ */
+public record NodeDrain(int voters, int needed, int allowed)
+    implements Model<NodeDrain.World, NodeDrain.Action> {
+  private static final int VOTERS_MAX = 9;
+
+  /** The kinds of action. */
+  public enum Act {
+    ASK,
+    EVICT,
+    RETURN
+  }
+
+  /** An action on a voter, from 0. */
+  public record Action(Act act, int voter) {}
+
+  /**
+   * Sets of voters are bit masks.
+   *
+   * @param asked voters whose nodes somebody drains or has drained
+   * @param evicted of those, the ones that have left
+   * @param away of those, the ones that are not back yet
+   */
+  public record World(int asked, int evicted, int away) {
+    boolean waits() {
+      return asked != evicted;
+    }
+  }
+
+  /** A quorum remains available, and no drain blocks indefinitely. */
+  public static Invariant<World> servesAndEnds(NodeDrain model) {
+    return new Invariant<>(
+        w -> model.voters - Integer.bitCount(w.away) >= model.needed, World::waits);
+  }
+
+  /** Drains go through. */
+  public static final List<ReachabilityGoal<World>> GOALS =
+      List.of(new ReachabilityGoal<>("a voter was moved", w -> (w.evicted & ~w.away) != 0));
+
+  public NodeDrain {
+    if (voters < 1 || voters > VOTERS_MAX || needed < 1 || needed > voters || allowed < 0) {
+      throw new IllegalArgumentException(
+          voters + " voters of which " + needed + " decide and " + allowed + " may be away");
+    }
+  }
+
+  @Override
+  public World start() {
+    return new World(0, 0, 0);
+  }
+
+  @Override
+  public void moves(World w, Successors<World, Action> out) {
+    for (int voter = 0; voter < voters; voter++) {
+      int bit = 1 << voter;
+      if ((w.asked & bit) == 0 && (voter == 0 || (w.evicted & bit >> 1) != 0)) {
+        out.step(new Action(Act.ASK, voter), new World(w.asked | bit, w.evicted, w.away));
+      }
+      boolean pending = (w.asked & ~w.evicted & bit) != 0;
+      if (pending && Integer.bitCount(w.away) < allowed) {
+        out.step(new Action(Act.EVICT, voter), new World(w.asked, w.evicted | bit, w.away | bit));
+      }
+      if ((w.away & bit) != 0) {
+        out.step(new Action(Act.RETURN, voter), new World(w.asked, w.evicted, w.away & ~bit));
+      }
+    }
+  }
+}

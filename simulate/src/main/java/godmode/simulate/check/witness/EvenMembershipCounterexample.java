@@ -1,0 +1,62 @@
+package godmode.simulate.check.witness;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.failure.FailureModel;
+import godmode.core.quorum.Majority;
+import godmode.simulate.check.explore.Scenario;
+import godmode.simulate.check.model.MajorityVoters;
+import godmode.simulate.check.model.MajorityVoters.World;
+import java.util.Optional;
+
+/** A split into two halves that are both too small to elect a leader. */
+@AutoService(CounterexampleScenario.class)
+public final class EvenMembershipCounterexample implements CounterexampleScenario {
+  private static final int VOTERS_MAX = 9;
+
+  @Override
+  public String rule() {
+    return "even-membership";
+  }
+
+  @Override
+  public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    if (!(subject instanceof Cluster cluster)) {
+      return Optional.empty();
+    }
+    return FailureModel.of(design, cluster)
+        .replication()
+        .voters()
+        .value()
+        .filter(n -> n > 1 && n <= VOTERS_MAX)
+        .map(
+            n -> {
+              MajorityVoters model = new MajorityVoters(n, Majority.of(n), 1, 0);
+              return new Scenario<>(
+                  model,
+                  MajorityVoters.SOME_LEADER,
+                  MajorityVoters.GOALS,
+                  new ElectionNarrator(
+                      model,
+                      cluster,
+                      "leader",
+                      "In every partition into two sides, one side of "
+                          + cluster.id()
+                          + " elects a leader.",
+                      last -> ending(model, last)));
+            });
+  }
+
+  private static String ending(MajorityVoters model, World last) {
+    int other = Integer.bitCount(last.other());
+    return "Neither side can elect a leader during the partition: "
+        + (model.voters() - other)
+        + " and "
+        + other
+        + " voters can reach each other, but "
+        + model.needed()
+        + " votes are needed.";
+  }
+}

@@ -1,0 +1,67 @@
+package godmode.simulate.check.witness;
+
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.review.Counterexample;
+import godmode.core.review.CounterexampleFinder;
+import godmode.core.review.CounterexampleSearchResult;
+import godmode.simulate.check.explore.ExplorationReports;
+import godmode.simulate.check.explore.Scenario;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/** Explores the scenarios of witnesses. */
+public final class ScenarioCounterexampleFinder implements CounterexampleFinder {
+  private final List<CounterexampleScenario> witnesses;
+
+  ScenarioCounterexampleFinder(List<CounterexampleScenario> witnesses) {
+    this.witnesses = List.copyOf(witnesses);
+  }
+
+  /** With every witness on the class path. */
+  public static ScenarioCounterexampleFinder onClassPath() {
+    return new ScenarioCounterexampleFinder(
+        ServiceLoader.load(CounterexampleScenario.class).stream()
+            .map(ServiceLoader.Provider::get)
+            .sorted(Comparator.comparing(CounterexampleScenario::rule))
+            .toList());
+  }
+
+  @Override
+  public List<String> rules() {
+    return witnesses.stream().map(CounterexampleScenario::rule).toList();
+  }
+
+  @Override
+  public boolean models(String rule, RuleSubject subject, Design design) {
+    return scenario(rule, subject, design).isPresent();
+  }
+
+  @Override
+  public CounterexampleSearchResult find(
+      String rule, RuleSubject subject, Design design, Budget budget) {
+    Optional<Scenario<?, ?>> scenario = scenario(rule, subject, design);
+    return scenario.isPresent()
+        ? ExplorationReports.search(scenario.get(), budget)
+        : new CounterexampleSearchResult.NotModelled(
+            rules().contains(rule)
+                ? rule + " has nothing to check on " + subject.id() + ", or a value is not known"
+                : rule + " has no model");
+  }
+
+  @Override
+  public Optional<Counterexample> replay(
+      String rule, RuleSubject subject, Design design, String token) {
+    return scenario(rule, subject, design)
+        .flatMap(scenario -> ExplorationReports.replay(scenario, token));
+  }
+
+  private Optional<Scenario<?, ?>> scenario(String rule, RuleSubject subject, Design design) {
+    return witnesses.stream()
+        .filter(witness -> witness.rule().equals(rule))
+        .findFirst()
+        .flatMap(witness -> witness.scenario(subject, design));
+  }
+}

@@ -1,0 +1,75 @@
+package godmode.simulate.check.witness;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.ConsensusProtocol;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.PrimaryReplicaPairs;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.simulate.check.explore.Scenario;
+import java.util.Optional;
+
+/** A request blocks while the only member with the item is down. */
+@AutoService(CounterexampleScenario.class)
+public final class SingleCopyCounterexample implements CounterexampleScenario {
+  @Override
+  public String rule() {
+    return "single-copy";
+  }
+
+  @Override
+  public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    if (!(subject instanceof Cluster store) || !store.type().keepsState()) {
+      return Optional.empty();
+    }
+    if (isAccepted(store) || isReplaced(store, design)) {
+      return Optional.empty();
+    }
+    Fact<Integer> factor = store.fact(Attributes.REPLICATION_FACTOR);
+    boolean oneCopy =
+        ActorNames.isWritten(factor) && factor.value().filter(n -> n == 1).isPresent();
+    return store
+        .fact(Attributes.MEMBERS)
+        .value()
+        .flatMap(
+            members ->
+                SingleCopyScenario.scenario(
+                    item(store) + " of " + store.id(),
+                    store,
+                    members,
+                    oneCopy ? 1 : members,
+                    design));
+  }
+
+  private static String item(Cluster store) {
+    return store.type() == ComponentType.BROKER ? "a message" : "an item";
+  }
+
+  /** Whether it is a copy of another store, or a copy of it takes its place. */
+  private static boolean isReplaced(Cluster store, Design design) {
+    boolean promoted =
+        store.fact(Attributes.SENTINELS).value().filter(n -> n > 0).isPresent()
+            || store.fact(Attributes.FAILOVER).value().filter("manual"::equals).isPresent();
+    return PrimaryReplicaPairs.primaryOf(store, design).isPresent()
+        || (promoted && PrimaryReplicaPairs.copyOf(store, design).isPresent());
+  }
+
+  /** The vendor keeps the copies, the design says that one is enough, or it can be filled again. */
+  private static boolean isAccepted(Cluster store) {
+    boolean managed =
+        store
+            .technology()
+            .flatMap(known -> known.consensus())
+            .filter(consensus -> consensus.protocol() == ConsensusProtocol.MANAGED)
+            .isPresent();
+    boolean declared =
+        store.fact(Attributes.PARTITION).value().filter("single-copy"::equals).isPresent();
+    boolean refilled =
+        store.type() == ComponentType.CACHE
+            && store.fact(Attributes.READS).value().filter(r -> !r.equals("latest")).isPresent();
+    return managed || declared || refilled;
+  }
+}

@@ -1,0 +1,39 @@
+package godmode.simulate.check.witness;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.MessageChannel;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.simulate.check.explore.Scenario;
+import java.util.Optional;
+
+/** A request for a partition blocks while its only broker is down. */
+@AutoService(CounterexampleScenario.class)
+public final class SingleCopyTopicCounterexample implements CounterexampleScenario {
+  @Override
+  public String rule() {
+    return "single-copy-topic";
+  }
+
+  @Override
+  public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    if (!(subject instanceof MessageChannel topic)) {
+      return Optional.empty();
+    }
+    Fact<Integer> copies = topic.fact(Attributes.REPLICATION_FACTOR);
+    Optional<Integer> brokers = topic.broker().fact(Attributes.MEMBERS).value();
+    boolean accepted =
+        topic.broker().fact(Attributes.PARTITION).value().filter("single-copy"::equals).isPresent();
+    if (!ActorNames.isWritten(copies) || accepted || brokers.filter(n -> n > 1).isEmpty()) {
+      return Optional.empty();
+    }
+    return SingleCopyScenario.scenario(
+        "a partition of topic " + topic.id(),
+        topic.broker(),
+        brokers.get(),
+        copies.value().orElseThrow(),
+        design);
+  }
+}

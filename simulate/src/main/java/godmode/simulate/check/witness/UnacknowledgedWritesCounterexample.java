@@ -1,0 +1,142 @@
+package godmode.simulate.check.witness;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.DependencyLink;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.quorum.Majority;
+import godmode.simulate.check.explore.Scenario;
+import godmode.simulate.check.explore.ScenarioText;
+import godmode.simulate.check.explore.ScenarioText.StepText;
+import godmode.simulate.check.model.KafkaPartition;
+import godmode.simulate.check.model.PrimaryBackup;
+import godmode.simulate.check.model.UnansweredWrite;
+import java.util.List;
+import java.util.Optional;
+
+/** A client considers a write complete before it is replicated, and a member fails. */
+@AutoService(CounterexampleScenario.class)
+public final class UnacknowledgedWritesCounterexample implements CounterexampleScenario {
+  private static final int COPIES_MAX = 5;
+  private static final int COPIES_ASSUMED = 3;
+
+  @Override
+  public String rule() {
+    return "unacknowledged-writes";
+  }
+
+  @Override
+  public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    if (!(subject instanceof DependencyLink link)) {
+      return Optional.empty();
+    }
+    Optional<String> by = link.fact(Attributes.ACKNOWLEDGED_BY).value();
+    return design
+        .cluster(link.target())
+        .flatMap(
+            target ->
+                by.flatMap(
+                    who ->
+                        target
+                            .fact(Attributes.MEMBERS)
+                            .value()
+                            .flatMap(members -> scenario(link, target, who, members))));
+  }
+
+  private static Optional<Scenario<?, ?>> scenario(
+      DependencyLink link, Cluster target, String by, int members) {
+    if (by.equals("none")) {
+      return Optional.of(unanswered(link.source(), target.id()));
+    }
+    boolean leaderAlone = by.equals("leader");
+    if (target.runs("kafka")) {
+      return partition(link, target, members, leaderAlone);
+    }
+    return target.runs("mongodb")
+        ? replicaSet(link, target, members, leaderAlone)
+        : Optional.empty();
+  }
+
+  /** A producer, a leader and its copies; topics may have copies of their own, unseen. */
+  private static Optional<Scenario<?, ?>> partition(
+      DependencyLink link, Cluster target, int members, boolean leaderAlone) {
+    Fact<Integer> factor = target.fact(Attributes.REPLICATION_FACTOR);
+    boolean written = ActorNames.isWritten(factor);
+    int copies = written ? factor.value().orElse(0) : Math.min(members, COPIES_ASSUMED);
+    // A record with one replica has no broker to fail over to.
+    if (copies < 1 || copies > Math.min(members, COPIES_MAX) || (copies == 1 && members > 1)) {
+      return Optional.empty();
+    }
+    int min =
+        target.fact(Attributes.MIN_INSYNC_REPLICAS).value().filter(n -> n <= copies).orElse(1);
+    KafkaPartition model = new KafkaPartition(copies, min, !leaderAlone, false, 1, true, 1, 0);
+    return Optional.of(
+        new Scenario<>(
+            model,
+            KafkaPartition.LEADER_HAS_ALL,
+            KafkaPartition.GOALS,
+            new PartitionNarrator(
+                model,
+                "What "
+                    + link.source()
+                    + " considers acknowledged is on the broker of "
+                    + target.id()
+                    + " that becomes the next leader.",
+                target.id(),
+                link.source(),
+                ActorNames.nodes(target, copies),
+                written
+                    ? List.of()
+                    : List.of("the replication factor is assumed, not configured"))));
+  }
+
+  /** A primary, its copies, and an election among a majority. */
+  private static Optional<Scenario<?, ?>> replicaSet(
+      DependencyLink link, Cluster target, int members, boolean primaryAlone) {
+    int arbiters = target.fact(Attributes.ARBITERS).value().orElse(0);
+    int data = members - arbiters;
+    int majority = Majority.of(members);
+    // Without a majority besides the primary, there is no failover.
+    if (data < 2 || data > COPIES_MAX || members - 1 < majority || data < majority) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ReplicatedWriteScenario.scenario(
+            new PrimaryBackup(
+                data - 1, primaryAlone ? 0 : majority - 1, majority, arbiters, true, true),
+            target,
+            link.source(),
+            ""));
+  }
+
+  private static Scenario<?, ?> unanswered(String client, String store) {
+    return new Scenario<>(
+        new UnansweredWrite(false),
+        UnansweredWrite.KEPT,
+        UnansweredWrite.GOALS,
+        new ScenarioText<>(
+            "What " + client + " considers written is in " + store + ".",
+            List.of(
+                client + " waits for no acknowledgment",
+                "1 write",
+                "the connection breaks once during the write"),
+            (before, act, after) -> told(act, client, store),
+            (last, stuck) ->
+                client
+                    + " continues and never learns that "
+                    + store
+                    + " did not receive its write."));
+  }
+
+  private static StepText told(UnansweredWrite.Act act, String client, String store) {
+    return switch (act) {
+      case SEND -> StepText.to(client, "sends a write", store);
+      case BREAK -> StepText.of("the connection", "breaks, and the write is lost");
+      case STORE -> StepText.of(store, "stores it");
+      case TAKE_FOR_DONE -> StepText.of(client, "considers the write done");
+    };
+  }
+}

@@ -1,0 +1,32 @@
+package godmode.simulate.check.witness;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.MutualExclusionKind;
+import godmode.core.fact.Attributes;
+import godmode.simulate.check.explore.Scenario;
+import java.util.Optional;
+
+/** A leader that was replaced, does not know it, and writes after its successor. */
+@AutoService(CounterexampleScenario.class)
+public final class UnfencedLeaderCounterexample implements CounterexampleScenario {
+  @Override
+  public String rule() {
+    return "unfenced-leader";
+  }
+
+  @Override
+  public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    if (!(subject instanceof MutualExclusionGuard leader)
+        || leader.kind() != MutualExclusionKind.LEADER) {
+      return Optional.empty();
+    }
+    boolean wastesOnlyWork =
+        leader.fact(Attributes.PURPOSE).value().filter("efficiency"::equals).isPresent();
+    return wastesOnlyWork
+        ? Optional.empty()
+        : StaleHolderScenarios.scenario(leader, "leadership", 1);
+  }
+}

@@ -1,0 +1,31 @@
+package godmode.simulate.check.witness;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.MutualExclusionKind;
+import godmode.core.fact.Attributes;
+import godmode.simulate.check.explore.Scenario;
+import java.util.Optional;
+
+/** A holder that is paused, and writes after its successor. */
+@AutoService(CounterexampleScenario.class)
+public final class UnfencedLockCounterexample implements CounterexampleScenario {
+  @Override
+  public String rule() {
+    return "unfenced-lock";
+  }
+
+  @Override
+  public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    if (!(subject instanceof MutualExclusionGuard lock)
+        || lock.kind() != MutualExclusionKind.LOCK) {
+      return Optional.empty();
+    }
+    return lock.fact(Attributes.PURPOSE)
+        .value()
+        .filter(purpose -> !purpose.equals("efficiency"))
+        .flatMap(purpose -> StaleHolderScenarios.scenario(lock, "lock", 0));
+  }
+}

@@ -1,0 +1,146 @@
+package godmode.simulate.check.witness;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.core.quorum.Majority;
+import godmode.core.review.Counterexample;
+import godmode.simulate.check.explore.Scenario;
+import godmode.simulate.check.explore.ScenarioNarrator;
+import godmode.simulate.check.model.SentinelFailover;
+import godmode.simulate.check.model.SentinelFailover.Action;
+import godmode.simulate.check.model.SentinelFailover.World;
+import java.util.List;
+import java.util.Optional;
+
+/** A failover that cannot start, or that starts although the primary is healthy. */
+@AutoService(CounterexampleScenario.class)
+public final class UnsoundSentinelQuorumCounterexample implements CounterexampleScenario {
+  private static final int SENTINELS_MAX = 7;
+
+  @Override
+  public String rule() {
+    return "unsound-sentinel-quorum";
+  }
+
+  @Override
+  public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    if (!(subject instanceof Cluster redis)) {
+      return Optional.empty();
+    }
+    Optional<Integer> sentinels =
+        redis.fact(Attributes.SENTINELS).value().filter(n -> n >= 1 && n <= SENTINELS_MAX);
+    Optional<Integer> quorum = redis.fact(Attributes.SENTINEL_QUORUM).value().filter(q -> q >= 1);
+    if (sentinels.isEmpty() || (quorum.isEmpty() && sentinels.get() > 2)) {
+      return Optional.empty();
+    }
+    int n = sentinels.get();
+    SentinelFailover model = new SentinelFailover(n, quorum.orElse(Majority.of(n)));
+    return Optional.of(
+        new Scenario<>(
+            model,
+            SentinelFailover.SERVES,
+            SentinelFailover.GOALS,
+            new Story(model, redis, quorum.isPresent(), ActorNames.clients(design, redis).get(0))));
+  }
+
+  private record Story(SentinelFailover model, Cluster redis, boolean stated, String client)
+      implements ScenarioNarrator<World, Action> {
+    private List<String> names() {
+      return ActorNames.counted("sentinel", model.sentinels());
+    }
+
+    private String primary() {
+      return redis.id() + " primary";
+    }
+
+    private String replica() {
+      return redis.id() + " replica";
+    }
+
+    @Override
+    public String claim() {
+      return "A client of "
+          + redis.id()
+          + " is served after a failover, and its acknowledged writes still exist.";
+    }
+
+    @Override
+    public List<String> bounds() {
+      return List.of(
+          ActorNames.count(model.sentinels(), "Sentinel", "Sentinels"),
+          "a quorum of " + model.quorum() + (stated ? "" : ", assumed, not configured"),
+          Majority.of(model.sentinels()) + " authorize it",
+          "1 write",
+          "no replication lag",
+          "either the host of the primary and one Sentinel fails, or one Sentinel cannot reach the"
+              + " primary");
+    }
+
+    @Override
+    public Counterexample.Step tell(World before, Action a, World after, boolean fault) {
+      String who = a.sentinel() < 0 ? "" : names().get(a.sentinel());
+      return switch (a.act()) {
+        case SEND -> step(client, "sends a write", primary(), "", fault);
+        case HOST_FAILS ->
+            step("the host", "of " + primary() + " and " + who + " fails", "", "", fault);
+        case CUT -> step(who, "cannot reach " + primary() + ", which is healthy", "", "", fault);
+        case SUSPECT ->
+            step(
+                who,
+                "sees " + primary() + " down",
+                "",
+                Integer.bitCount(after.suspects()) + " of " + model.quorum() + " consider it down",
+                fault);
+        case BEGIN -> step(who, "starts a failover", "", authorised(after), fault);
+        case AUTHORISE ->
+            step(who, "authorizes it", names().get(after.leads()), authorised(after), fault);
+        case PROMOTE -> step(who, "promotes " + replica(), replica(), "", fault);
+        case DEMOTE ->
+            step(
+                who,
+                "makes " + primary() + " a replica, which discards what " + replica() + " lacks",
+                primary(),
+                "",
+                fault);
+        case STORE_ON_BOTH ->
+            step(primary(), "and " + replica() + " store the write", client, "", fault);
+        case STORE_ON_OLD ->
+            step(
+                primary(),
+                "stores and acknowledges the write",
+                client,
+                "only " + primary() + " has it",
+                fault);
+        case STORE_ON_NEW -> step(replica(), "stores the write", client, "", fault);
+      };
+    }
+
+    private String authorised(World w) {
+      int needed = Math.max(Majority.of(model.sentinels()), model.quorum());
+      return Integer.bitCount(w.authorised()) + " of " + needed + " authorize it";
+    }
+
+    private static Counterexample.Step step(
+        String actor, String action, String target, String change, boolean fault) {
+      return new Counterexample.Step(actor, action, target, change, fault);
+    }
+
+    @Override
+    public String ending(World last, boolean stuck) {
+      if (!stuck) {
+        return "The acknowledged write of " + client + " is lost, although no node has failed.";
+      }
+      return ActorNames.first(client)
+          + " waits, and no failover can complete: "
+          + ActorNames.count(model.sentinels() - 1, "Sentinel is", "Sentinels are")
+          + " left; "
+          + model.quorum()
+          + " must consider the primary down and "
+          + Math.max(Majority.of(model.sentinels()), model.quorum())
+          + " must authorize the failover.";
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package godmode.simulate.check.witness;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.fact.Attributes;
+import godmode.simulate.check.explore.Scenario;
+import godmode.simulate.check.explore.ScenarioText;
+import godmode.simulate.check.explore.ScenarioText.StepText;
+import godmode.simulate.check.model.UnflushedLog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A write that was acknowledged from memory, and a machine that loses its power. */
+@AutoService(CounterexampleScenario.class)
+public final class UnsyncedWritesCounterexample implements CounterexampleScenario {
+  @Override
+  public String rule() {
+    return "unsynced-writes";
+  }
+
+  @Override
+  public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    if (!(subject instanceof Cluster store)) {
+      return Optional.empty();
+    }
+    boolean mayLose = store.fact(Attributes.RPO).value().filter(Duration::isZero).isEmpty();
+    return store
+        .fact(Attributes.FLUSH)
+        .value()
+        .filter(when -> when.equals("each-write") || when.equals("never") || !mayLose)
+        .map(when -> log(store, design, when));
+  }
+
+  private static Scenario<?, ?> log(Cluster store, Design design, String when) {
+    String client = ActorNames.clients(design, store).get(0);
+    return new Scenario<>(
+        new UnflushedLog(when.equals("each-write")),
+        UnflushedLog.DURABLE,
+        UnflushedLog.GOALS,
+        new ScenarioText<>(
+            "What " + store.id() + " acknowledged is there after a power failure.",
+            List.of("fsync: " + when, "1 write", "the power fails once"),
+            (before, act, after) -> told(act, store.id(), client),
+            (last, stuck) ->
+                "The acknowledged write of " + client + " was only in memory and is lost."));
+  }
+
+  private static StepText told(UnflushedLog.Act act, String store, String client) {
+    return switch (act) {
+      case SEND -> StepText.to(client, "sends a write", store);
+      case WRITE -> StepText.of(store, "passes it to the operating system");
+      case FLUSH -> StepText.of("the operating system", "writes it to the disk of " + store);
+      case ACKNOWLEDGE -> StepText.to(store, "acknowledges it", client);
+      case LOSE_POWER -> StepText.of(store, "loses its power");
+      case START -> StepText.of(store, "restarts with the data on its disk");
+    };
+  }
+}

@@ -1,0 +1,29 @@
+package godmode.simulate.check.witness;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.failure.FailureModel;
+import godmode.core.failure.StoreAnalysis;
+import godmode.simulate.check.explore.Scenario;
+import java.util.Optional;
+
+/** A lost zone takes more voters than the quorum can spare. */
+@AutoService(CounterexampleScenario.class)
+public final class ZoneQuorumLossCounterexample implements CounterexampleScenario {
+  @Override
+  public String rule() {
+    return "zone-quorum-loss";
+  }
+
+  @Override
+  public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    if (!(subject instanceof Cluster cluster)) {
+      return Optional.empty();
+    }
+    StoreAnalysis store = FailureModel.of(design, cluster);
+    return FailureDomains.places(store, store.voterGroup().inOneZone())
+        .map(places -> FailureDomains.scenario(cluster, "zone", places));
+  }
+}

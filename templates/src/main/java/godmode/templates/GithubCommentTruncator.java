@@ -1,0 +1,56 @@
+package godmode.templates;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Cuts a Markdown comment to the length that GitHub accepts: 65,536 characters. */
+public final class GithubCommentTruncator {
+  private static final int CHARACTERS_MAX = 65_536;
+
+  /** Room for what follows the cut. */
+  private static final int RESERVE = 500;
+
+  private static final String OPEN = "<details>";
+  private static final String CLOSED = "</details>";
+  private static final String FENCE = "```";
+
+  private GithubCommentTruncator() {}
+
+  /** The text, or as many of its lines as fit, with a note about the rest. */
+  public static String fitting(String text) {
+    if (text.length() <= CHARACTERS_MAX) {
+      return text;
+    }
+    StringBuilder kept = new StringBuilder();
+    Deque<String> open = new ArrayDeque<>();
+    for (String line : text.split("\n", -1)) {
+      if (kept.length() + line.length() + 1 > CHARACTERS_MAX - RESERVE) {
+        break;
+      }
+      kept.append(line).append('\n');
+      follow(line, open);
+    }
+    open.forEach(end -> kept.append(end).append('\n'));
+    return kept
+        + "\n"
+        + "**The rest is cut: GitHub accepts 65,536 characters in a comment.** The log of the job,"
+        + " `--format json` and `--format html` have every finding.\n";
+  }
+
+  /** Tracks the constructs that are still open after a line, innermost first. */
+  private static void follow(String line, Deque<String> open) {
+    if (line.startsWith(FENCE)) {
+      if (FENCE.equals(open.peek())) {
+        open.pop();
+      } else {
+        open.push(FENCE);
+      }
+    }
+    if (line.contains(OPEN)) {
+      open.push(CLOSED);
+    }
+    if (line.contains(CLOSED) && CLOSED.equals(open.peek())) {
+      open.pop();
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package godmode.templates;
+
+import godmode.core.design.Cluster;
+import godmode.core.fact.Attributes;
+import godmode.core.requirement.ReviewedStore;
+import godmode.core.review.Review;
+import godmode.core.vocabulary.Storage;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The settings that a planned store needs in order to behave as its failure analysis says. */
+public final class PlannedStoreSettings {
+  private PlannedStoreSettings() {}
+
+  /** One line for each planned store; none for a system that files deploy. */
+  public static Map<String, String> of(Review review) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    ReviewedStore.all(review.designs()).stream()
+        .filter(ReviewedStore::isPlanned)
+        .forEach(store -> settings.put(store.id(), String.join("; ", of(store))));
+    return settings;
+  }
+
+  private static List<String> of(ReviewedStore planned) {
+    Cluster store = planned.cluster();
+    List<String> settings = new ArrayList<>();
+    String storage = planned.analysis().storage().is(Storage.MEMORY) ? "" : " on network volumes";
+    settings.add(planned.size().orElse("members") + storage);
+    placement(store).ifPresent(settings::add);
+    if (store.runs("kafka")) {
+      store
+          .fact(Attributes.REPLICATION_FACTOR)
+          .value()
+          .ifPresent(n -> settings.add("default.replication.factor=" + n));
+      store
+          .fact(Attributes.MIN_INSYNC_REPLICAS)
+          .value()
+          .ifPresent(n -> settings.add("min.insync.replicas=" + n + " and acks=all"));
+    } else {
+      store
+          .detected()
+          .get(Attributes.REPLICATION_FACTOR)
+          .value()
+          .ifPresent(n -> settings.add(n + " copies of each item"));
+    }
+    store
+        .declared()
+        .get(Attributes.REPLICATION_MODE)
+        .value()
+        .ifPresent(mode -> settings.add(mode + " replication"));
+    store
+        .declared()
+        .get(Attributes.FAILOVER)
+        .value()
+        .filter("automatic"::equals)
+        .ifPresent(
+            unused ->
+                settings.add(
+                    store.detected().get(Attributes.FENCED).value().orElse(false)
+                        ? "automatic failover that fences the old primary"
+                        : "automatic failover"));
+    return settings;
+  }
+
+  private static Optional<String> placement(Cluster store) {
+    int regions = store.fact(Attributes.REGIONS).value().orElse(1);
+    if (regions > 1) {
+      return Optional.of("spread evenly over " + regions + " regions");
+    }
+    return store
+        .fact(Attributes.ZONE_SPREAD)
+        .value()
+        .map(spread -> "spread evenly over 3 zones")
+        .or(() -> store.fact(Attributes.NODE_SPREAD).value().map(spread -> "one per node"));
+  }
+}

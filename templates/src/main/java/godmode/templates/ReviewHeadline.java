@@ -1,0 +1,188 @@
+package godmode.templates;
+
+import godmode.core.consistency.SystemConsistency;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.evidence.MutualExclusionKind;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.quorum.Majority;
+import godmode.core.requirement.ConsistencyRequirement;
+import godmode.core.review.Review;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A review in a dozen words, for the summary and the session log. What nobody decided reads {@code
+ * not decided}; what does not apply or is not known reads {@code -}.
+ *
+ * @param nodes the clusters of more than one node with their sizes
+ * @param cap {@code CP}, {@code AP} or {@code mixed}
+ * @param operations how many operations are documented
+ * @param quorum such as {@code 2 of 3}
+ * @param shards how many shards there are
+ */
+public record ReviewHeadline(
+    String system,
+    String topology,
+    String nodes,
+    String cap,
+    String pacelc,
+    String consistency,
+    int operations,
+    String consensus,
+    String quorum,
+    String sharding,
+    String partitionKey,
+    String shards,
+    String conflicts,
+    String leader,
+    String fencing,
+    String verdict,
+    long passed,
+    long applicable) {
+  /** For a decision that nobody made. */
+  public static final String NOT_DECIDED = "not decided";
+
+  /** For what does not apply or is not known. */
+  public static final String NONE = "-";
+
+  /** For decisions that exclude each other. */
+  public static final String CONTRADICTION = "contradiction";
+
+  /** The headline of a review. */
+  public static ReviewHeadline of(Review review) {
+    Design design = review.design();
+    List<DataClass> data = DataClass.of(review);
+    SystemConsistency model = SystemConsistency.of(review.designs(), review.declared());
+    String sharding = decided(design.fact(Attributes.SHARDING_STRATEGY));
+    return new ReviewHeadline(
+        review.system(),
+        review.declared().text("system.topology").orElse(NOT_DECIDED),
+        nodes(design),
+        of(model, model.cap()),
+        of(model, model.pacelc()),
+        consistency(model, ConsistencyRequirement.of(review).map(ConsistencyRequirement::level)),
+        design.operations().size(),
+        decided(design.fact(Attributes.CONSENSUS_PROTOCOL)),
+        quorum(review, design),
+        sharding,
+        sharding.equals("none") ? NONE : decided(design.fact(Attributes.SHARDING_KEY)),
+        review.declared().text("sharding.shards").orElse(sharding.equals("none") ? "1" : NONE),
+        conflicts(data),
+        leader(design),
+        fencing(design),
+        review.verdictWords(),
+        review.passed(),
+        review.applicable());
+  }
+
+  private static String consistency(SystemConsistency model, Optional<String> level) {
+    return model.contradictions().isEmpty() ? level.orElse(NOT_DECIDED) : CONTRADICTION;
+  }
+
+  private static String decided(Fact<String> fact) {
+    return fact.value().orElse(NOT_DECIDED);
+  }
+
+  private static String nodes(Design design) {
+    List<String> sizes =
+        design.clusters().stream().flatMap(cluster -> size(cluster).stream()).toList();
+    return sizes.isEmpty() ? NONE : String.join(", ", sizes);
+  }
+
+  private static Optional<String> size(Cluster cluster) {
+    return cluster
+        .fact(Attributes.MEMBERS)
+        .value()
+        .filter(n -> n > 1)
+        .map(n -> cluster.id() + " " + n);
+  }
+
+  /** What the model says; nothing where no data has replicas, and open while one is undecided. */
+  private static String of(SystemConsistency model, Optional<String> word) {
+    if (!model.contradictions().isEmpty()) {
+      return CONTRADICTION;
+    }
+    return word.orElse(model.isSingle() ? NONE : NOT_DECIDED);
+  }
+
+  private static String quorum(Review review, Design design) {
+    Optional<Integer> declared =
+        review
+            .declared()
+            .text("consensus.members")
+            .filter(text -> text.matches("[1-9]\\d{0,3}"))
+            .map(Integer::valueOf);
+    if (declared.isPresent()) {
+      return quorum(declared.get());
+    }
+    List<VotingCluster> voters =
+        VotingCluster.in(design).stream().filter(it -> it.voters() > 1).toList();
+    return voters.isEmpty()
+        ? NONE
+        : voters.stream()
+            .map(it -> (voters.size() == 1 ? "" : it.cluster().id() + " ") + quorum(it.voters()))
+            .collect(Collectors.joining(", "));
+  }
+
+  private static String quorum(int voters) {
+    return Majority.of(voters) + " of " + voters;
+  }
+
+  private static String conflicts(List<DataClass> data) {
+    List<String> strategies =
+        data.stream()
+            .flatMap(d -> d.fact(Attributes.CONFLICTS).value().stream())
+            .distinct()
+            .toList();
+    if (!strategies.isEmpty()) {
+      return String.join(", ", strategies);
+    }
+    boolean allSettled =
+        !data.isEmpty()
+            && data.stream()
+                .allMatch(d -> d.isSingleCopy() || d.cap().filter("CP"::equals).isPresent());
+    return allSettled ? NONE : NOT_DECIDED;
+  }
+
+  private static String leader(Design design) {
+    List<MutualExclusionGuard> leaders = guards(design, MutualExclusionKind.LEADER);
+    if (leaders.isEmpty()) {
+      return NONE;
+    }
+    return String.join(
+        ", ",
+        leaders.stream()
+            .map(guard -> decided(guard.fact(Attributes.MECHANISM)))
+            .distinct()
+            .toList());
+  }
+
+  private static String fencing(Design design) {
+    List<Fact<String>> tokens =
+        design.guards().stream()
+            .filter(ReviewHeadline::needsFencing)
+            .map(guard -> guard.fact(Attributes.FENCING_TOKEN))
+            .toList();
+    if (tokens.isEmpty()) {
+      return NONE;
+    }
+    if (tokens.stream().anyMatch(token -> token.value().filter("none"::equals).isPresent())) {
+      return "no";
+    }
+    return tokens.stream().allMatch(token -> token.value().isPresent()) ? "yes" : NOT_DECIDED;
+  }
+
+  private static boolean needsFencing(MutualExclusionGuard guard) {
+    return guard.kind() == MutualExclusionKind.LEADER
+        || guard.fact(Attributes.PURPOSE).value().filter("correctness"::equals).isPresent();
+  }
+
+  /** The guards of one kind, in the order of the design. */
+  public static List<MutualExclusionGuard> guards(Design design, MutualExclusionKind kind) {
+    return design.guards().stream().filter(guard -> guard.kind() == kind).toList();
+  }
+}

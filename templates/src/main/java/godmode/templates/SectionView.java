@@ -1,0 +1,73 @@
+package godmode.templates;
+
+import godmode.core.design.Design;
+import godmode.core.evidence.Environment;
+import godmode.core.report.ReviewSection;
+import godmode.core.review.ChecklistRow;
+import godmode.core.review.Finding;
+import godmode.core.review.OpenDecision;
+import godmode.core.review.Review;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The facts, results and open decisions of one part of the design.
+ *
+ * @param facts in the order in which they are read
+ */
+public record SectionView(
+    ReviewSection part,
+    List<Row> facts,
+    List<ChecklistRow> checklist,
+    List<Finding> findings,
+    List<OpenDecision> open) {
+  public SectionView {
+    facts = List.copyOf(facts);
+    checklist = List.copyOf(checklist);
+    findings = List.copyOf(findings);
+    open = List.copyOf(open);
+  }
+
+  /** A fact and the environments in which it holds. */
+  public record Row(FactRow fact, List<Environment> environments) {
+    public Row {
+      environments = List.copyOf(environments);
+    }
+  }
+
+  /** The view of one part. */
+  public static SectionView of(ReviewSection part, Review review) {
+    return new SectionView(
+        part,
+        facts(part, review),
+        review.checklist().stream().filter(row -> part.items().contains(row.item())).toList(),
+        review.findings().stream().filter(f -> part.items().contains(f.item())).toList(),
+        review.open().stream().filter(decision -> waits(part, decision)).toList());
+  }
+
+  private static List<Row> facts(ReviewSection part, Review review) {
+    Map<FactRow, List<Environment>> byFact = new LinkedHashMap<>();
+    for (Design design : review.designs()) {
+      for (FactRow row : SectionFacts.of(part, review, design)) {
+        List<Environment> holds = byFact.computeIfAbsent(row, fact -> new ArrayList<>());
+        if (!holds.contains(design.environment())) {
+          holds.add(design.environment());
+        }
+      }
+    }
+    List<Row> rows = new ArrayList<>();
+    byFact.forEach((fact, environments) -> rows.add(new Row(fact, environments)));
+    return rows;
+  }
+
+  private static boolean waits(ReviewSection part, OpenDecision decision) {
+    boolean ofLock = decision.path().startsWith("locks.");
+    boolean ofLeader =
+        decision.path().startsWith("leaders.") || decision.path().startsWith("schedules.");
+    return decision.items().stream().anyMatch(part.items()::contains)
+        && !(part == ReviewSection.LOCK && ofLeader)
+        && !(part == ReviewSection.LEADER && ofLock);
+  }
+}

@@ -1,0 +1,82 @@
+package godmode.templates.document;
+
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.OpenDecision;
+import godmode.core.review.Review;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What people still have to answer or to confirm. */
+final class OpenQuestionRows {
+  private final Review review;
+  private final List<ChecklistItem> items;
+
+  /**
+   * @param items the checklist items whose questions are listed
+   */
+  OpenQuestionRows(Review review, List<ChecklistItem> items) {
+    this.review = review;
+    this.items = items;
+  }
+
+  /**
+   * One point.
+   *
+   * @param path where the design record holds the answer
+   */
+  public record Point(String question, String path) {}
+
+  /** Each question once. */
+  List<Point> points() {
+    List<Point> points = new ArrayList<>();
+    if (items.contains(ChecklistItem.REPLICATION_TOPOLOGY)
+        && review.declared().text("system.purpose").isEmpty()) {
+      points.add(new Point("What does " + review.system() + " do?", "system.purpose"));
+    }
+    review.open().stream()
+        .filter(decision -> decision.items().stream().anyMatch(items::contains))
+        .map(OpenQuestionRows::point)
+        .forEach(points::add);
+    marked(points);
+    return points.stream().distinct().toList();
+  }
+
+  private static Point point(OpenDecision decision) {
+    return new Point(decision.question(), decision.path());
+  }
+
+  /** What was assumed because nobody knew, and what rests on an answer that has changed since. */
+  private void marked(List<Point> points) {
+    DeclaredValues declared = review.declared();
+    for (String field : declared.keys("decided")) {
+      String mark = "decided." + DesignRecordKey.key(field) + ".";
+      String path = declared.at(field).isPresent() ? field : "data." + field;
+      Optional<String> value = declared.text(path);
+      if (value.isEmpty() || !isAbout(path)) {
+        continue;
+      }
+      declared
+          .text(mark + "stale")
+          .ifPresent(
+              why ->
+                  points.add(
+                      new Point("Is \"" + value.get() + "\" still right? (" + why + ")", path)));
+      if (declared.text(mark + "from").filter("assumed"::equals).isPresent()) {
+        points.add(new Point("Is the assumed value \"" + value.get() + "\" right?", path));
+      }
+    }
+  }
+
+  /** Whether a document that is about a part of the checklist is about what is at that path. */
+  private boolean isAbout(String path) {
+    return items.size() == ChecklistItem.values().length
+        || (items.contains(ChecklistItem.CAP_TRADE_OFF)
+            && (path.startsWith("data.") || path.startsWith("operations.")))
+        || (items.contains(ChecklistItem.PARTITION_HANDLING) && path.startsWith("partition-plan."))
+        || (items.contains(ChecklistItem.SHARDING_KEY)
+            && (path.startsWith("sharding.") || path.startsWith("load.")));
+  }
+}

@@ -1,0 +1,87 @@
+package godmode.templates.document;
+
+import godmode.core.fact.Attributes;
+import godmode.core.failure.Cause;
+import godmode.core.failure.FailureOutcome;
+import godmode.core.failure.Fault;
+import godmode.core.failure.Loss;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.failure.Writes;
+import godmode.core.requirement.FaultDescription;
+import godmode.core.requirement.ReviewedStore;
+import java.util.Set;
+
+/** Whether a store recovers from a fault by itself, and how long that takes. */
+final class RecoveryDescription {
+  private RecoveryDescription() {}
+
+  /** A short sentence; empty where the outcome is unknown. */
+  static String of(ReviewedStore store, FailureOutcome outcome) {
+    if (outcome.loss() == Loss.ALL) {
+      String start = outcome.writes() == Writes.CONTINUE ? "It starts empty." : "";
+      return store.analysis().isCache()
+          ? "It comes back empty."
+          : (start + " Lost data has to be restored or rebuilt.").strip();
+    }
+    return switch (outcome.writes()) {
+      case UNKNOWN -> "";
+      case SPLIT -> "When the network heals. Check for conflicting writes.";
+      case CONTINUE -> continuing(store.analysis(), outcome);
+      case STOP -> stopped(store.analysis(), outcome);
+    };
+  }
+
+  private static String continuing(StoreAnalysis store, FailureOutcome outcome) {
+    if (outcome.pauseSeconds().isPresent()) {
+      return "Automatic, in about " + outcome.pauseSeconds().getAsLong() + " s.";
+    }
+    if (outcome.fault() == Fault.RESTART) {
+      return "Automatic. It is down until it has started.";
+    }
+    if (outcome.fault() == Fault.PARTITION && !store.replication().automaticFailover().is(true)) {
+      return "When the network heals.";
+    }
+    return "Automatic; the time was not determined.";
+  }
+
+  private static String stopped(StoreAnalysis store, FailureOutcome outcome) {
+    Set<Cause> causes = outcome.causes();
+    if (causes.contains(Cause.CLIENT_DOES_NOT_FOLLOW)) {
+      return "When its clients reach the new primary.";
+    }
+    return switch (outcome.fault()) {
+      case PARTITION -> "When the network heals.";
+      case RESTART -> "A person may have to act.";
+      case MAINTENANCE ->
+          causes.contains(Cause.UPDATE_OVERLAP)
+              ? "A person may have to stop the old instance."
+              : "Automatic, when the new instances are ready.";
+      case NODE, ZONE ->
+          store.members().is(1)
+              ? "When it runs again. If its disk is gone, all data that no backup holds is lost."
+              : "When the lost members run again.";
+      case MEMBER ->
+          causes.contains(Cause.COORDINATOR)
+              ? "When its coordinator is back."
+              : causes.contains(Cause.NO_FAILOVER)
+                  ? "When the primary is back, or a person promotes a replica."
+                  : restart(store);
+    };
+  }
+
+  private static String restart(StoreAnalysis store) {
+    if (FaultDescription.isOnKubernetes(store)) {
+      return "Kubernetes restarts a crashed member. Writes resume when it is ready.";
+    }
+    return store
+        .subject()
+        .fact(Attributes.RESTARTS)
+        .value()
+        .map(
+            restarts ->
+                restarts
+                    ? "Its restart policy starts it again after a crash. Writes resume when it is ready."
+                    : "No restart policy starts it again, so a person has to.")
+        .orElse("When the member runs again.");
+  }
+}

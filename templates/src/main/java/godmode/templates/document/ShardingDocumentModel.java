@@ -1,0 +1,54 @@
+package godmode.templates.document;
+
+import godmode.core.design.DeclaredValues;
+import godmode.core.review.Review;
+import java.util.Map;
+
+/**
+ * What the sharding document prints.
+ *
+ * @param decision the strategy with its key; empty while undecided
+ * @param criteria how good the key is
+ * @param load what the system has to carry
+ * @param outgrown what to do with each store before it is sharded
+ * @param hotSpots where load gathers
+ * @param map which share of the keys or of a topic is where
+ * @param moves what changes with one more shard or partition
+ * @param strategies the alternatives, where one of them was chosen
+ */
+public record ShardingDocumentModel(
+    DocumentInputs.Heading head,
+    String decision,
+    String because,
+    Table criteria,
+    Table load,
+    Table outgrown,
+    Table hotSpots,
+    Table map,
+    Table moves,
+    Table strategies,
+    DocumentInputs.Concerns concerns) {
+
+  static ShardingDocumentModel of(DocumentInputs from) {
+    Review review = from.review();
+    DeclaredValues declared = review.declared();
+    String strategy = declared.text("sharding.strategy").orElse("");
+    boolean sharded = !strategy.isEmpty() && !strategy.equals("none");
+    ShardKeyAssessment key = new ShardKeyAssessment(review, from.up());
+    ShardMap map = new ShardMap(review, from.up());
+    return new ShardingDocumentModel(
+        from.heading(),
+        new DecisionPhrases(declared).sharding(),
+        declared.text("sharding.because").orElse(""),
+        key.criteria(),
+        from.declared().load(),
+        ScalingLimitRows.table(review, from.up()),
+        key.hotSpots(),
+        map.shares(),
+        map.moves(),
+        sharded
+            ? AlternativesTable.of("sharding", Map.of(review.system(), strategy))
+            : Table.of("strategy"),
+        from.concerns());
+  }
+}

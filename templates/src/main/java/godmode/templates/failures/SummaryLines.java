@@ -1,0 +1,135 @@
+package godmode.templates.failures;
+
+import godmode.core.failure.ChangeDirection;
+import godmode.core.failure.FailureOutcome;
+import godmode.core.failure.Fault;
+import godmode.core.failure.Loss;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.failure.Writes;
+import godmode.core.report.ReportRequest;
+import godmode.core.review.Review;
+import godmode.core.review.Verdict;
+import godmode.templates.ValueFormat;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The one-line results that all report formats share. */
+public final class SummaryLines {
+  /** More stores than this are counted instead of named. */
+  private static final int NAMED_MAX = 2;
+
+  private SummaryLines() {}
+
+  /**
+   * What the review established: {@code 3 stores checked: 2 survive the loss of a member}. A store
+   * counts as surviving if it does in every environment outside of development.
+   */
+  public static String established(Review review) {
+    Collection<List<StoreAnalysis>> stores =
+        FailureTable.deployed(review.failures()).stream()
+            .collect(Collectors.groupingBy(StoreAnalysis::component))
+            .values();
+    if (stores.isEmpty()) {
+      return ValueFormat.count(review.topology().components().size(), "component")
+          + " checked, no stores found";
+    }
+    long failing =
+        stores.stream().filter(its -> its.stream().anyMatch(SummaryLines::fails)).count();
+    long surviving =
+        stores.stream().filter(its -> its.stream().allMatch(SummaryLines::survives)).count();
+    long unknown = stores.size() - failing - surviving;
+    String checked = ValueFormat.count(stores.size(), "store") + " checked: ";
+    if (unknown == stores.size()) {
+      return checked + "the effect of losing a member is unknown";
+    }
+    String subject;
+    if (stores.size() == 1) {
+      subject = surviving == 1 ? "it survives" : "it does not survive";
+    } else if (surviving == 0) {
+      subject =
+          unknown == 0
+              ? "none survives"
+              : failing + (failing == 1 ? " does" : " do") + " not survive";
+    } else {
+      subject =
+          surviving == stores.size()
+              ? "all survive"
+              : surviving + (surviving == 1 ? " survives" : " survive");
+    }
+    return checked
+        + subject
+        + " the loss of a member"
+        + (unknown == 0 ? "" : ", " + unknown + " unknown");
+  }
+
+  private static boolean survives(StoreAnalysis store) {
+    return store
+        .outcome(Fault.MEMBER)
+        .filter(it -> store.isCache() ? it.writes() == Writes.CONTINUE : it.survives())
+        .isPresent();
+  }
+
+  private static boolean fails(StoreAnalysis store) {
+    Optional<FailureOutcome> outcome = store.outcome(Fault.MEMBER);
+    return !survives(store)
+        && outcome
+            .filter(it -> it.writes().compareTo(Writes.STOP) >= 0 || it.loss() == Loss.ALL)
+            .isPresent();
+  }
+
+  /**
+   * Whether the verdict tells the reader something. It does not if it rests on questions that
+   * nobody has started to answer, or on findings that are hidden.
+   */
+  public static boolean showsVerdict(Review review, ReportRequest request) {
+    boolean allHidden =
+        !review.findings().isEmpty() && request.gate().shown(review.findings()).isEmpty();
+    return review.isDefective()
+        || !review.declared().isEmpty()
+        || !(review.verdict() == Verdict.OPEN_QUESTIONS
+            || (review.verdict() == Verdict.NEEDS_REVISION && allHidden));
+  }
+
+  /** What a change does to the stores: {@code kafka gets worse, 3 stores get better}. */
+  public static String ofChanges(List<ChangeRow> rows) {
+    String effects =
+        Stream.of(ChangeDirection.WORSE, ChangeDirection.BETTER)
+            .flatMap(direction -> effect(rows, direction).stream())
+            .collect(Collectors.joining(", "));
+    return effects.isEmpty() ? "no store gets worse" : effects;
+  }
+
+  private static Optional<String> effect(List<ChangeRow> rows, ChangeDirection direction) {
+    List<String> stores =
+        rows.stream()
+            .filter(it -> it.direction() == direction)
+            .map(ChangeRow::component)
+            .distinct()
+            .toList();
+    String subject =
+        stores.size() > NAMED_MAX ? stores.size() + " stores" : String.join(" and ", stores);
+    return stores.isEmpty()
+        ? Optional.empty()
+        : Optional.of(subject + (stores.size() == 1 ? " gets " : " get ") + direction);
+  }
+
+  /** How many findings are hidden and how to see them, as a sentence; empty if none is. */
+  public static Optional<String> hidden(Review review, ReportRequest request) {
+    long hidden =
+        request
+            .gate()
+            .countHidden(
+                review.findings().stream()
+                    .filter(it -> request.items().contains(it.item()))
+                    .toList());
+    return hidden == 0
+        ? Optional.empty()
+        : Optional.of(
+            hidden == 1
+                ? "1 finding of a preview rule is hidden; show it with --preview."
+                : hidden + " findings of preview rules are hidden; show them with --preview.");
+  }
+}

@@ -1,0 +1,98 @@
+package godmode.templates.html;
+
+import godmode.core.fact.SourceLocation;
+import godmode.core.report.ReportRequest;
+import godmode.core.review.Review;
+import godmode.templates.failures.ChangeRow;
+import godmode.templates.failures.FailureTable;
+import godmode.templates.failures.FaultColumn;
+import godmode.templates.failures.OutcomeLabel;
+import godmode.templates.failures.OutcomeReasons;
+import godmode.templates.failures.SummaryLines;
+import java.util.List;
+
+/**
+ * The failure analysis as the page prints it. Text is escaped by the template.
+ *
+ * @param since the heading of the changes; empty without {@code --since}
+ */
+public record HtmlFailureModel(
+    String established,
+    String since,
+    List<Change> changes,
+    List<String> columns,
+    List<Section> sections,
+    List<String> notes,
+    List<Reason> reasons) {
+
+  /** One consequence of a change. */
+  public record Change(String label, String mood, String text, String at) {}
+
+  /** The rows of some environments. */
+  public record Section(String title, List<Row> rows, int repeated) {}
+
+  /** Stores with the same outcomes. */
+  public record Row(String names, String members, List<Cell> cells) {}
+
+  /** One outcome. */
+  public record Cell(String text, String mood, String meaning) {}
+
+  /** Why an outcome is harmful or unknown. */
+  public record Reason(String store, String faults, String because, String at, String affects) {}
+
+  static HtmlFailureModel of(Review review, ReportRequest request) {
+    FailureTable table = FailureTable.of(review.failures(), true);
+    List<ChangeRow> changes = ChangeRow.of(review, request);
+    return new HtmlFailureModel(
+        SummaryLines.established(review),
+        request
+            .changes()
+            .map(it -> "Since " + it.revision() + ": " + SummaryLines.ofChanges(changes))
+            .orElse(""),
+        changes.stream().map(HtmlFailureModel::change).toList(),
+        table.columns().stream().map(FaultColumn::title).toList(),
+        table.sections().stream()
+            .map(
+                it ->
+                    new Section(
+                        table.namesEnvironments() ? it.title() : "",
+                        it.rows().stream().map(HtmlFailureModel::row).toList(),
+                        it.repeated()))
+            .toList(),
+        table.notes(),
+        OutcomeReasons.of(table, true).stream()
+            .flatMap(store -> store.reasons().stream().map(it -> reason(store, it)))
+            .toList());
+  }
+
+  private static Change change(ChangeRow row) {
+    String mood =
+        switch (row.direction()) {
+          case WORSE -> row.finding().isPresent() ? "bad" : "warning";
+          case BETTER -> "good";
+          case NEUTRAL -> "none";
+        };
+    return new Change(
+        row.label(), mood, row.text(), row.at().map(SourceLocation::toString).orElse(""));
+  }
+
+  private static Row row(FailureTable.Row row) {
+    return new Row(
+        String.join(", ", row.names()),
+        row.members().map(String::valueOf).orElse(""),
+        row.cells().stream().map(HtmlFailureModel::cell).toList());
+  }
+
+  private static Cell cell(OutcomeLabel label) {
+    return new Cell(label.text(), label.mood(), label.meaning());
+  }
+
+  private static Reason reason(OutcomeReasons store, OutcomeReasons.Reason reason) {
+    return new Reason(
+        store.store() + (store.environments().isEmpty() ? "" : " in " + store.environments()),
+        String.join(", ", reason.faults()),
+        reason.because(),
+        reason.at().map(SourceLocation::toString).orElse(""),
+        String.join(", ", store.affects()));
+  }
+}

@@ -1,0 +1,59 @@
+package godmode.templates.json;
+
+import godmode.core.review.CounterexampleSearchResult;
+import godmode.core.review.ModelCheckRun;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+
+/** Writes the result of one model check, {@code godmode/simulation/1}. */
+public final class ModelCheckJson {
+  /** The name of the schema. */
+  public static final String SCHEMA = "godmode/simulation/1";
+
+  private ModelCheckJson() {}
+
+  /** The document. */
+  public static String of(ModelCheckRun simulation) throws IOException {
+    return JsonWriter.document(
+        json -> {
+          json.text("schema", SCHEMA);
+          json.text("system", simulation.system());
+          json.text("rule", simulation.rule());
+          json.text("subject", simulation.subject());
+          json.text("environment", simulation.environment().name());
+          json.text("result", result(simulation.end()));
+          end(json, simulation.end());
+        });
+  }
+
+  private static String result(CounterexampleSearchResult end) {
+    return end.match(
+        found -> found.counterexample().endsInViolation() ? "counterexample" : "nothing-wrong",
+        all -> "exhausted",
+        some -> "budget-spent",
+        none -> "not-modelled");
+  }
+
+  private static void end(JsonWriter json, CounterexampleSearchResult end) throws IOException {
+    if (end instanceof CounterexampleSearchResult.Found found) {
+      json.object("counterexample", () -> CounterexampleJson.fields(json, found.counterexample()));
+    } else if (end instanceof CounterexampleSearchResult.Exhausted all) {
+      tried(json, all.claim(), all.bounds(), all.states());
+      json.texts("reached", all.reached());
+    } else if (end instanceof CounterexampleSearchResult.BudgetSpent some) {
+      tried(json, some.claim(), some.bounds(), some.states());
+      json.number("depth", some.depth());
+      json.text("limit", some.limit().name().toLowerCase(Locale.ROOT));
+    } else if (end instanceof CounterexampleSearchResult.NotModelled none) {
+      json.text("why", none.why());
+    }
+  }
+
+  private static void tried(JsonWriter json, String claim, List<String> bounds, int states)
+      throws IOException {
+    json.text("claim", claim);
+    json.texts("bounds", bounds);
+    json.number("states", states);
+  }
+}

@@ -1,0 +1,55 @@
+package godmode.templates.json;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The {@code primaryLocationLineHash} by which GitHub code scanning recognizes an alert after lines
+ * have moved. It covers the first 100 characters from the start of a line on, without spaces and
+ * tabs, and counts equal hashes from the top of the file.
+ *
+ * @see <a
+ *     href="https://docs.github.com/en/code-security/reference/code-scanning/sarif-files/sarif-support">the
+ *     fingerprints of code scanning</a>
+ */
+final class SarifLineHash {
+  private static final int CHARACTERS = 100;
+  private static final long BASE = 37;
+
+  private SarifLineHash() {}
+
+  /**
+   * The hash of a line; empty near the end of a file, where it depends on how the file ends.
+   *
+   * @param line counted from 1
+   */
+  static Optional<String> of(List<String> lines, int line) {
+    StringBuilder text = new StringBuilder();
+    int[] starts = new int[lines.size()];
+    for (int i = 0; i < lines.size(); i++) {
+      starts[i] = text.length();
+      lines.get(i).chars().filter(c -> c != ' ' && c != '\t').forEach(c -> text.append((char) c));
+      text.append('\n');
+    }
+    if (line < 1 || line > lines.size() || starts[line - 1] + CHARACTERS >= text.length()) {
+      return Optional.empty();
+    }
+    long highest = 1;
+    for (int i = 0; i < CHARACTERS; i++) {
+      highest *= BASE;
+    }
+    long[] prefix = new long[text.length() + 1];
+    for (int i = 0; i < text.length(); i++) {
+      prefix[i + 1] = prefix[i] * BASE + text.charAt(i);
+    }
+    Map<Long, Integer> seen = new HashMap<>();
+    long hash = 0;
+    for (int i = 0; i < line; i++) {
+      hash = prefix[starts[i] + CHARACTERS] - prefix[starts[i]] * highest;
+      seen.merge(hash, 1, Integer::sum);
+    }
+    return Optional.of(Long.toHexString(hash) + ":" + seen.get(hash));
+  }
+}

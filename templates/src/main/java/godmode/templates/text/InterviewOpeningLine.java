@@ -1,0 +1,30 @@
+package godmode.templates.text;
+
+import godmode.core.evidence.Component;
+import godmode.core.report.ReportRequest;
+import godmode.core.requirement.ReviewedStore;
+import godmode.core.review.Review;
+import godmode.templates.ValueFormat;
+import java.util.List;
+
+/** The line that opens an interview. */
+public final class InterviewOpeningLine {
+  private InterviewOpeningLine() {}
+
+  /** The system and how much of it was found. */
+  public static String brief(Review review, ReportRequest request) {
+    List<Component> components = review.topology().components();
+    long services = components.stream().filter(it -> it.type().answersRequests()).count();
+    int stores = ReviewedStore.all(review.designs()).size();
+    int files = request.filesRead().orElse(0);
+    return WrappingTextBuilder.of(request)
+        .heading(
+            review.system()
+                + ": "
+                + ValueFormat.count(services, "service")
+                + " and "
+                + ValueFormat.count(stores, "store")
+                + (files == 0 ? "" : ", found in " + ValueFormat.count(files, "file")))
+        .toString();
+  }
+}

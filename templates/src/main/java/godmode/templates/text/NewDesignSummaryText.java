@@ -1,0 +1,38 @@
+package godmode.templates.text;
+
+import godmode.core.report.ReportRequest;
+import godmode.core.review.Review;
+import godmode.templates.PlannedStoreSettings;
+import java.util.List;
+import java.util.Map;
+
+/** How a new design ends: the settings that it needs, and the commands that write manifests. */
+public final class NewDesignSummaryText {
+  private NewDesignSummaryText() {}
+
+  /** Empty for a system that files deploy. */
+  public static String of(Review review, List<String> commands, ReportRequest request) {
+    Map<String, String> settings = PlannedStoreSettings.of(review);
+    if (settings.isEmpty()) {
+      return "";
+    }
+    WrappingTextBuilder page =
+        WrappingTextBuilder.of(request).blank().heading("Settings that the plan needs");
+    int column =
+        Math.min(
+                20, settings.keySet().stream().mapToInt(WrappingTextBuilder::width).max().orElse(0))
+            + 4;
+    settings.forEach((store, needed) -> page.item("  " + store, column, needed));
+    page.blank();
+    if (commands.isEmpty()) {
+      return page.paragraph(
+              0,
+              "'godmode generate --list deployment' shows the manifests for clusters of 3, 5 or 7 members.")
+          .toString();
+    }
+    page.paragraph(
+        0, "Write Kubernetes manifests for one region, then compare them with the plan:");
+    commands.forEach(command -> page.line("  " + command));
+    return page.line("  godmode distributed --validate").toString();
+  }
+}
