@@ -21,6 +21,7 @@ import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
 import godmode.core.review.RequirementEnvironments;
 import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.SpreadConstraint;
 import godmode.core.vocabulary.Storage;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -137,10 +138,10 @@ final class PlannedSystem {
     }
     state(name, Attributes.JOINED, true);
     if (spread.isPresent()) {
-      state(name, Attributes.NODE_SPREAD, "one-each");
+      state(name, Attributes.NODE_SPREAD, SpreadConstraint.ONE_EACH);
     }
     if (spread.filter(it -> !it.equals("node")).isPresent()) {
-      state(name, Attributes.ZONE_SPREAD, "even");
+      state(name, Attributes.ZONE_SPREAD, SpreadConstraint.EVEN);
       state(name, Attributes.ZONES, ZONES);
     }
     product.ifPresent(it -> replication(name, it, members));

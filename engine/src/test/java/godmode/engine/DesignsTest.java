@@ -22,6 +22,7 @@ import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.record.DesignRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ class DesignsTest {
             .cluster("etcd")
             .orElseThrow();
 
-    assertThat(etcd.fact(Attributes.PARTITION).value()).contains("refuse");
+    assertThat(etcd.fact(Attributes.PARTITION).value()).contains(PartitionChoice.REFUSE);
     assertThat(etcd.fact(Attributes.PARTITION).origins())
         .allSatisfy(origin -> assertThat(origin).isInstanceOf(FactOrigin.VendorDefault.class));
   }
@@ -109,7 +110,7 @@ class DesignsTest {
             .cluster("etcd")
             .orElseThrow();
 
-    assertThat(etcd.fact(Attributes.PARTITION).value()).contains("serve");
+    assertThat(etcd.fact(Attributes.PARTITION).value()).contains(PartitionChoice.SERVE);
   }
 
   @Test

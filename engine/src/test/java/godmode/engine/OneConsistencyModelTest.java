@@ -169,7 +169,10 @@ class OneConsistencyModelTest {
               it.facts()
                   .over(
                       Facts.about(it.source())
-                          .add(Attributes.ACKNOWLEDGED_BY, acknowledged, SEEN)
+                          .add(
+                              Attributes.ACKNOWLEDGED_BY,
+                              Attributes.ACKNOWLEDGED_BY.parse(acknowledged).orElseThrow(),
+                              SEEN)
                           .facts()),
               it.sightings())
           : it;

@@ -5,6 +5,7 @@ import godmode.core.design.MutualExclusionGuard;
 import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
 import godmode.core.review.SupportingFact;
+import godmode.core.vocabulary.LockPurpose;
 import godmode.interview.QuestionField.Condition;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -65,7 +66,7 @@ final class LockQuestions {
     String purpose = path(lock, "purpose");
     String resource = path(lock, "resource");
     boolean correct =
-        lock.fact(Attributes.PURPOSE).value().filter("correctness"::equals).isPresent();
+        lock.fact(Attributes.PURPOSE).value().filter(LockPurpose.CORRECTNESS::equals).isPresent();
     boolean asksPurpose = sheet.isWanted(purpose);
     boolean asksResource = sheet.isMissing(resource) && (correct || asksPurpose);
     if (asksPurpose) {

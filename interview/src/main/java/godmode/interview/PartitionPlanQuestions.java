@@ -3,6 +3,7 @@ package godmode.interview;
 import godmode.core.design.Cluster;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField.Role;
 import godmode.interview.advice.DecisionTable;
@@ -59,7 +60,11 @@ final class PartitionPlanQuestions {
         Attributes.PLAN_AFTER.record(),
         "after a partition",
         draft.after(
-            store -> store.fact(Attributes.PARTITION).value().equals(Optional.of("serve"))));
+            store ->
+                store
+                    .fact(Attributes.PARTITION)
+                    .value()
+                    .equals(Optional.of(PartitionChoice.SERVE))));
     if (fields.isEmpty()) {
       return List.of();
     }

@@ -15,6 +15,7 @@ import godmode.core.failure.StoreAnalysis;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.ReplicationFamily;
 import godmode.core.vocabulary.Storage;
+import godmode.core.vocabulary.WriteAcknowledgment;
 import godmode.reproduce.sandbox.Inconclusive;
 import godmode.reproduce.scenario.Product;
 import godmode.reproduce.scenario.Setting;
@@ -162,7 +163,8 @@ final class Store {
   private Optional<String> weakestClient() {
     return design.linksTo(id()).stream()
         .flatMap(link -> link.fact(Attributes.ACKNOWLEDGED_BY).value().stream())
-        .filter(List.of("none", "leader")::contains)
+        .filter(List.of(WriteAcknowledgment.NONE, WriteAcknowledgment.LEADER)::contains)
+        .map(Object::toString)
         .findFirst();
   }
 

@@ -3,6 +3,7 @@ package godmode.rules;
 import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.review.ConsultedFacts;
+import godmode.core.vocabulary.PartitionChoice;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -29,7 +30,7 @@ public final class DeclaredGuarantees {
   public static boolean singleCopy(RuleSubject store, ConsultedFacts given) {
     return given
         .optional(store.fact(Attributes.PARTITION))
-        .filter("single-copy"::equals)
+        .filter(PartitionChoice.SINGLE_COPY::equals)
         .isPresent();
   }
 }

@@ -15,6 +15,10 @@ import godmode.core.review.CounterexampleSearchResult;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Rules;
+import godmode.core.vocabulary.FailoverMode;
+import godmode.core.vocabulary.LockPurpose;
+import godmode.core.vocabulary.PartitionChoice;
+import godmode.core.vocabulary.SpreadConstraint;
 import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,7 +161,7 @@ class RuleMeetsSimulatorTest {
             meet(
                 rule,
                 Designs.of("stock-lock")
-                    .with(Attributes.PURPOSE, "correctness")
+                    .with(Attributes.PURPOSE, LockPurpose.CORRECTNESS)
                     .with(Attributes.FENCING_TOKEN, token)
                     .with(Attributes.TOKEN_CHECKED_BY, checkedBy)
                     .guard(kind, mechanism));
@@ -165,7 +169,9 @@ class RuleMeetsSimulatorTest {
         }
       }
     }
-    meet(rule, Designs.of("l").with(Attributes.PURPOSE, "correctness").guard(kind, "redis"));
+    meet(
+        rule,
+        Designs.of("l").with(Attributes.PURPOSE, LockPurpose.CORRECTNESS).guard(kind, "redis"));
   }
 
   @Test
@@ -176,7 +182,7 @@ class RuleMeetsSimulatorTest {
           "unresolved-conflicts",
           Designs.of("carts-db")
               .with(Attributes.MEMBERS, 3)
-              .with(Attributes.PARTITION, "serve")
+              .with(Attributes.PARTITION, PartitionChoice.SERVE)
               .with(Attributes.CONFLICTS, strategy)
               .store());
     }
@@ -190,14 +196,14 @@ class RuleMeetsSimulatorTest {
           "single-copy",
           Designs.of("orders-db")
               .with(Attributes.MEMBERS, members)
-              .with(Attributes.PARTITION, "refuse")
+              .with(Attributes.PARTITION, PartitionChoice.REFUSE)
               .store());
       meet(
           "single-copy",
           Designs.of("orders-db")
               .with(Attributes.MEMBERS, members)
               .with(Attributes.REPLICATION_FACTOR, 1)
-              .with(Attributes.PARTITION, "refuse")
+              .with(Attributes.PARTITION, PartitionChoice.REFUSE)
               .store());
     }
     agree(5, 3);
@@ -240,7 +246,9 @@ class RuleMeetsSimulatorTest {
             "lossy-failover",
             Designs.of("orders-db")
                 .with(Attributes.MEMBERS, members)
-                .with(Attributes.REPLICATION_MODE, mode)
+                .with(
+                    Attributes.REPLICATION_MODE,
+                    Attributes.REPLICATION_MODE.parse(mode).orElseThrow())
                 .with(Attributes.RPO, Duration.ZERO)
                 .cluster("postgresql"));
       }
@@ -258,14 +266,14 @@ class RuleMeetsSimulatorTest {
           "unguarded-failover",
           Designs.of("orders-db")
               .with(Attributes.MEMBERS, members)
-              .with(Attributes.FAILOVER, "manual")
+              .with(Attributes.FAILOVER, FailoverMode.MANUAL)
               .cluster("postgresql"));
     }
     meet(
         "unguarded-failover",
         Designs.of("orders-db")
             .with(Attributes.MEMBERS, 2)
-            .with(Attributes.FAILOVER, "automatic")
+            .with(Attributes.FAILOVER, FailoverMode.AUTOMATIC)
             .cluster("postgresql"));
     agree(1, 8);
   }
@@ -336,12 +344,16 @@ class RuleMeetsSimulatorTest {
       meet(
           "unsynced-writes",
           Designs.of("orders-db")
-              .with(Attributes.FLUSH, flush)
+              .with(Attributes.FLUSH, Attributes.FLUSH.parse(flush).orElseThrow())
               .with(Attributes.RPO, Duration.ZERO)
               .store());
     }
     for (String flush : List.of("each-write", "never")) {
-      meet("unsynced-writes", Designs.of("orders-db").with(Attributes.FLUSH, flush).store());
+      meet(
+          "unsynced-writes",
+          Designs.of("orders-db")
+              .with(Attributes.FLUSH, Attributes.FLUSH.parse(flush).orElseThrow())
+              .store());
     }
     agree(3, 2);
   }
@@ -352,14 +364,16 @@ class RuleMeetsSimulatorTest {
       for (String nodes : List.of("one-each", "preferred", "none")) {
         meet(
             "node-quorum-loss",
-            spread(members).with(Attributes.NODE_SPREAD, nodes).cluster("etcd"));
+            spread(members)
+                .with(Attributes.NODE_SPREAD, Attributes.NODE_SPREAD.parse(nodes).orElseThrow())
+                .cluster("etcd"));
       }
       for (int zones = 1; zones <= 4; zones++) {
         meet(
             "node-quorum-loss",
             spread(members)
-                .with(Attributes.NODE_SPREAD, "none")
-                .with(Attributes.ZONE_SPREAD, "even")
+                .with(Attributes.NODE_SPREAD, SpreadConstraint.NONE)
+                .with(Attributes.ZONE_SPREAD, SpreadConstraint.EVEN)
                 .with(Attributes.ZONES, zones)
                 .cluster("etcd"));
       }
@@ -373,13 +387,15 @@ class RuleMeetsSimulatorTest {
       for (String zones : List.of("one-each", "preferred", "none")) {
         meet(
             "zone-quorum-loss",
-            spread(members).with(Attributes.ZONE_SPREAD, zones).cluster("etcd"));
+            spread(members)
+                .with(Attributes.ZONE_SPREAD, Attributes.ZONE_SPREAD.parse(zones).orElseThrow())
+                .cluster("etcd"));
       }
       for (int zones = 1; zones <= 4; zones++) {
         meet(
             "zone-quorum-loss",
             spread(members)
-                .with(Attributes.ZONE_SPREAD, "even")
+                .with(Attributes.ZONE_SPREAD, SpreadConstraint.EVEN)
                 .with(Attributes.ZONES, zones)
                 .cluster("etcd"));
       }
@@ -436,7 +452,9 @@ class RuleMeetsSimulatorTest {
 
   private void waitsFor(String by, Cluster target) {
     DependencyLink link =
-        Designs.of("order-service").with(Attributes.ACKNOWLEDGED_BY, by).link(target);
+        Designs.of("order-service")
+            .with(Attributes.ACKNOWLEDGED_BY, Attributes.ACKNOWLEDGED_BY.parse(by).orElseThrow())
+            .link(target);
     meet("unacknowledged-writes", link, Designs.around(link, target));
   }
 

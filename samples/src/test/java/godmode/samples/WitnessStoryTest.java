@@ -11,6 +11,8 @@ import godmode.core.fact.Attributes;
 import godmode.core.review.Counterexample;
 import godmode.core.review.CounterexampleFinder.Budget;
 import godmode.core.review.CounterexampleSearchResult;
+import godmode.core.vocabulary.LockPurpose;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
 import org.junit.jupiter.api.Test;
 
@@ -142,7 +144,7 @@ class WitnessStoryTest {
             story(
                 "unfenced-lock",
                 Designs.of("stock-lock")
-                    .with(Attributes.PURPOSE, "correctness")
+                    .with(Attributes.PURPOSE, LockPurpose.CORRECTNESS)
                     .guard(MutualExclusionKind.LOCK, "redis")))
         .isEqualTo(
             """
@@ -248,7 +250,7 @@ class WitnessStoryTest {
             story(
                 "unresolved-conflicts",
                 Designs.of("carts-db")
-                    .with(Attributes.PARTITION, "serve")
+                    .with(Attributes.PARTITION, PartitionChoice.SERVE)
                     .with(Attributes.CONFLICTS, "none")
                     .store()))
         .isEqualTo(
@@ -344,7 +346,9 @@ class WitnessStoryTest {
 
   private static String waiting(String by, Cluster target) {
     DependencyLink link =
-        Designs.of("order-service").with(Attributes.ACKNOWLEDGED_BY, by).link(target);
+        Designs.of("order-service")
+            .with(Attributes.ACKNOWLEDGED_BY, Attributes.ACKNOWLEDGED_BY.parse(by).orElseThrow())
+            .link(target);
     return found("unacknowledged-writes", link, Designs.around(link, target)).timeline();
   }
 

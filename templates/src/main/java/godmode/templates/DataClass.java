@@ -10,6 +10,7 @@ import godmode.core.design.Pacelc;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
 import godmode.core.review.Review;
 import java.util.List;
@@ -58,7 +59,7 @@ public record DataClass(
 
   private static Facts declaredFacts(String name, DeclaredValues declared) {
     Facts.Collector facts = Facts.about(name);
-    for (Attribute<String> attribute :
+    for (Attribute<?> attribute :
         List.of(
             Attributes.READS,
             Attributes.PARTITION,
@@ -66,9 +67,14 @@ public record DataClass(
             Attributes.CONFLICTS)) {
       declared
           .at(DesignRecordKey.of(attribute.record(), name))
-          .ifPresent(said -> facts.add(attribute, said.text(), said.origin()));
+          .ifPresent(said -> add(facts, attribute, said.text(), said.origin()));
     }
     return facts.facts();
+  }
+
+  private static <T> void add(
+      Facts.Collector facts, Attribute<T> attribute, String text, FactOrigin origin) {
+    attribute.parse(text).ifPresent(value -> facts.add(attribute, value, origin));
   }
 
   /** What is decided about one attribute. */

@@ -4,6 +4,7 @@ import godmode.core.design.Cluster;
 import godmode.core.fact.Attributes;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.review.Review;
+import godmode.core.vocabulary.FailoverMode;
 import godmode.core.vocabulary.Storage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,7 +56,7 @@ public final class PlannedStoreSettings {
         .declared()
         .get(Attributes.FAILOVER)
         .value()
-        .filter("automatic"::equals)
+        .filter(FailoverMode.AUTOMATIC::equals)
         .ifPresent(
             unused ->
                 settings.add(

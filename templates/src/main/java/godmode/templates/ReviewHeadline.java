@@ -10,6 +10,7 @@ import godmode.core.fact.Fact;
 import godmode.core.quorum.Majority;
 import godmode.core.requirement.ConsistencyRequirement;
 import godmode.core.review.Review;
+import godmode.core.vocabulary.LockPurpose;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -178,7 +179,11 @@ public record ReviewHeadline(
 
   private static boolean needsFencing(MutualExclusionGuard guard) {
     return guard.kind() == MutualExclusionKind.LEADER
-        || guard.fact(Attributes.PURPOSE).value().filter("correctness"::equals).isPresent();
+        || guard
+            .fact(Attributes.PURPOSE)
+            .value()
+            .filter(LockPurpose.CORRECTNESS::equals)
+            .isPresent();
   }
 
   /** The guards of one kind, in the order of the design. */

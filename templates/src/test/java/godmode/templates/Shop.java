@@ -43,6 +43,8 @@ import godmode.core.review.Severity;
 import godmode.core.review.SupportingFact;
 import godmode.core.review.UndecidedRuleResult;
 import godmode.core.review.Verdict;
+import godmode.core.vocabulary.PartitionChoice;
+import godmode.core.vocabulary.ReplicationStyle;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -186,9 +188,9 @@ public record Shop(String system, String store) {
         Facts.about(store)
             .add(Attributes.MEMBERS, 3, detected(51))
             .add(Attributes.REPLICATION_FACTOR, 3, declaredAt(12))
-            .add(Attributes.REPLICATION_STYLE, "single-leader", declaredAt(11))
+            .add(Attributes.REPLICATION_STYLE, ReplicationStyle.SINGLE_LEADER, declaredAt(11))
             .add(Attributes.READS, "latest", declaredAt(4))
-            .add(Attributes.PARTITION, "refuse", declaredAt(5))
+            .add(Attributes.PARTITION, PartitionChoice.REFUSE, declaredAt(5))
             .add(Attributes.NORMAL_OPERATION_PRIORITY, "consistency", declaredAt(6))
             .facts();
     return new Design(

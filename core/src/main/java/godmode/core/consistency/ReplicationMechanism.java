@@ -5,6 +5,7 @@ import godmode.core.catalog.ConsensusProtocol;
 import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.ReplicationStyle;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -69,11 +70,11 @@ public enum ReplicationMechanism {
             .anyMatch(attribute -> store.fact(attribute).value().isPresent());
   }
 
-  private static ReplicationMechanism declared(String style) {
+  private static ReplicationMechanism declared(ReplicationStyle style) {
     return switch (style) {
-      case "quorum" -> CONSENSUS;
-      case "single-leader" -> ASYNCHRONOUS;
-      case "leaderless", "multi-leader" -> LEADERLESS;
+      case QUORUM -> CONSENSUS;
+      case SINGLE_LEADER -> ASYNCHRONOUS;
+      case LEADERLESS, MULTI_LEADER -> LEADERLESS;
       default -> UNKNOWN;
     };
   }

@@ -117,7 +117,7 @@ public final class SystemConsistency {
       List<Design> designs,
       List<Cluster> stores,
       String data,
-      Attribute<String> attribute) {
+      Attribute<?> attribute) {
     return declared
         .text(DesignRecordKey.of(attribute.record(), data))
         .or(
@@ -125,6 +125,7 @@ public final class SystemConsistency {
                 stores.stream()
                     .flatMap(store -> designs.stream().flatMap(d -> d.cluster(store.id()).stream()))
                     .flatMap(store -> store.fact(attribute).value().stream())
+                    .map(Object::toString)
                     .findFirst())
         .orElse("");
   }

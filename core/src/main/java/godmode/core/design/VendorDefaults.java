@@ -10,6 +10,8 @@ import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
+import godmode.core.vocabulary.PartitionChoice;
+import godmode.core.vocabulary.ReplicationStyle;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -72,11 +74,12 @@ final class VendorDefaults {
         new FactOrigin.VendorDefault(
             technology.id(), source(cap.provenance().sources()), !cap.provenance().unverified());
     facts.add(Attributes.READS, "latest", origin);
-    facts.add(Attributes.PARTITION, "refuse", origin);
+    facts.add(Attributes.PARTITION, PartitionChoice.REFUSE, origin);
     facts.add(Attributes.NORMAL_OPERATION_PRIORITY, "consistency", origin);
     technology
         .consensus()
-        .ifPresent(protocol -> facts.add(Attributes.REPLICATION_STYLE, "quorum", origin));
+        .ifPresent(
+            protocol -> facts.add(Attributes.REPLICATION_STYLE, ReplicationStyle.QUORUM, origin));
   }
 
   private static FactOrigin origin(Technology technology, DocumentedSetting setting) {

@@ -5,6 +5,7 @@ import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.SpreadConstraint;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,9 +31,6 @@ final class ClusterFactMerger {
           Attributes.STOPPED_PER_UPDATE,
           Attributes.MEMBERS_PER_NODE,
           Attributes.ZONES);
-
-  private static final List<String> WEAKEST_FIRST =
-      List.of("pinned", "none", "preferred", "existing", "even", "one-each");
 
   private final FactCollector facts = new FactCollector();
 
@@ -63,9 +61,10 @@ final class ClusterFactMerger {
   }
 
   private void combine() {
-    for (Attribute<String> spread : List.of(Attributes.NODE_SPREAD, Attributes.ZONE_SPREAD)) {
-      weakest(spread, Comparator.comparingInt(WEAKEST_FIRST::indexOf));
-      weakest(spread.ofVoters(), Comparator.comparingInt(WEAKEST_FIRST::indexOf));
+    for (Attribute<SpreadConstraint> spread :
+        List.of(Attributes.NODE_SPREAD, Attributes.ZONE_SPREAD)) {
+      weakest(spread, Comparator.naturalOrder());
+      weakest(spread.ofVoters(), Comparator.naturalOrder());
     }
     for (Attribute<Integer> budget :
         List.of(Attributes.MIN_AVAILABLE, Attributes.MAX_UNAVAILABLE)) {

@@ -1,9 +1,24 @@
 package godmode.core.fact;
 
+import godmode.core.vocabulary.FailoverMode;
 import godmode.core.vocabulary.FailureDomain;
+import godmode.core.vocabulary.FlushPolicy;
+import godmode.core.vocabulary.LockPurpose;
+import godmode.core.vocabulary.LockRelease;
+import godmode.core.vocabulary.MessageAckTiming;
 import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.PartitionChoice;
+import godmode.core.vocabulary.ReadinessDependency;
 import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.ReplicationMode;
+import godmode.core.vocabulary.ReplicationStyle;
+import godmode.core.vocabulary.SpreadConstraint;
+import godmode.core.vocabulary.StartOrder;
 import godmode.core.vocabulary.Storage;
+import godmode.core.vocabulary.UpdateOrder;
+import godmode.core.vocabulary.VolumeAccess;
+import godmode.core.vocabulary.WriteAcknowledgment;
+import godmode.core.vocabulary.WriteRouting;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Comparator;
@@ -86,16 +101,13 @@ public final class Attributes {
   public static final Attribute<Boolean> PERSISTENT =
       Attribute.observable("persistent", Boolean.class);
 
-  /**
-   * How members are kept on different nodes: {@code one-each}, {@code even}, {@code existing},
-   * {@code preferred} or {@code none}; {@code pinned} where constraints put too many on one.
-   */
-  public static final Attribute<String> NODE_SPREAD =
-      Attribute.observable("node-spread", String.class);
+  /** How members are kept on different nodes. */
+  public static final Attribute<SpreadConstraint> NODE_SPREAD =
+      Attribute.observable("node-spread", SpreadConstraint.class);
 
-  /** How members are kept in different zones, in the words of {@link #NODE_SPREAD}. */
-  public static final Attribute<String> ZONE_SPREAD =
-      Attribute.observable("zone-spread", String.class);
+  /** How members are kept in different zones. */
+  public static final Attribute<SpreadConstraint> ZONE_SPREAD =
+      Attribute.observable("zone-spread", SpreadConstraint.class);
 
   /** In how many zones members may be. */
   public static final Attribute<Integer> ZONES =
@@ -109,11 +121,9 @@ public final class Attributes {
   public static final Attribute<Integer> MAX_UNAVAILABLE =
       Attribute.observable("max-unavailable", Integer.class);
 
-  /**
-   * When an acknowledged write reaches the disk: {@code each-write}, {@code each-second} or {@code
-   * never}, which leaves it to the operating system.
-   */
-  public static final Attribute<String> FLUSH = Attribute.observable("flush", String.class);
+  /** When an acknowledged write reaches the disk. */
+  public static final Attribute<FlushPolicy> FLUSH =
+      Attribute.observable("flush", FlushPolicy.class);
 
   /** Whether acknowledged commits wait in the server's memory, where a crash loses them. */
   public static final Attribute<Boolean> BUFFERED_COMMITS =
@@ -246,11 +256,11 @@ public final class Attributes {
       Attribute.decision(
           "reads", String.class, "data.*.reads", "Must every read of %s see the latest write?");
 
-  /** {@code refuse}, {@code serve} or {@code single-copy}. */
-  public static final Attribute<String> PARTITION =
+  /** What a store must do when the network splits. */
+  public static final Attribute<PartitionChoice> PARTITION =
       Attribute.decision(
           "partition",
-          String.class,
+          PartitionChoice.class,
           "data.*.partition",
           "If the network splits between the copies of %s, what must happen?");
 
@@ -284,21 +294,21 @@ public final class Attributes {
 
   // ---- decided per store
 
-  /**
-   * {@code single-copy}, {@code single-leader}, {@code multi-leader}, {@code leaderless} or {@code
-   * quorum}.
-   */
-  public static final Attribute<String> REPLICATION_STYLE =
+  /** How the design record says that a store is replicated. */
+  public static final Attribute<ReplicationStyle> REPLICATION_STYLE =
       Attribute.decision(
-          "replication-style", String.class, "stores.*.replication.style", "How is %s replicated?");
+          "replication-style",
+          ReplicationStyle.class,
+          "stores.*.replication.style",
+          "How is %s replicated?");
 
-  /** {@code synchronous} or {@code asynchronous}. */
-  public static final Attribute<String> REPLICATION_MODE =
-      Attribute.declarable("replication-mode", String.class, "stores.*.replication.mode");
+  /** Whether a write waits for a replica. */
+  public static final Attribute<ReplicationMode> REPLICATION_MODE =
+      Attribute.declarable("replication-mode", ReplicationMode.class, "stores.*.replication.mode");
 
-  /** {@code automatic}, {@code manual} or {@code none}. */
-  public static final Attribute<String> FAILOVER =
-      Attribute.declarable("failover", String.class, "stores.*.failover");
+  /** Who promotes a standby when the primary fails. */
+  public static final Attribute<FailoverMode> FAILOVER =
+      Attribute.declarable("failover", FailoverMode.class, "stores.*.failover");
 
   // ---- a service
 
@@ -355,9 +365,9 @@ public final class Attributes {
   public static final Attribute<Integer> INTERNAL_TOPIC_REPLICAS =
       Attribute.observable("internal-topics-replication-factor", Integer.class);
 
-  /** How a proxy selects the target of writes: by {@code role} or {@code liveness}. */
-  public static final Attribute<String> WRITES_ROUTED_BY =
-      Attribute.observable("writes-routed-by", String.class);
+  /** The health check by which a proxy selects the target of writes. */
+  public static final Attribute<WriteRouting> WRITES_ROUTED_BY =
+      Attribute.observable("writes-routed-by", WriteRouting.class);
 
   // ---- how a workload is deployed, changed and stopped
 
@@ -365,29 +375,21 @@ public final class Attributes {
   public static final Attribute<String> SHARED_CLAIM =
       Attribute.observable("shared-claim", String.class);
 
-  /** From where the volume of that claim can be used: {@code one-node} or {@code any-node}. */
-  public static final Attribute<String> CLAIM_ACCESS =
-      Attribute.observable("claim-access", String.class);
+  /** From where the volume of a claim can be mounted. */
+  public static final Attribute<VolumeAccess> CLAIM_ACCESS =
+      Attribute.observable("claim-access", VolumeAccess.class);
 
-  /**
-   * What an update does with the old instance: {@code overlap} keeps it until the new one is ready,
-   * {@code swap} replaces both at once, {@code stop-first} waits until it has ended.
-   */
-  public static final Attribute<String> UPDATE_ORDER =
-      Attribute.observable("update-order", String.class);
+  /** What an update does with the old instance. */
+  public static final Attribute<UpdateOrder> UPDATE_ORDER =
+      Attribute.observable("update-order", UpdateOrder.class);
 
-  /**
-   * How members are started: {@code one-by-one}, each when the last is ready, or {@code parallel}.
-   */
-  public static final Attribute<String> START_ORDER =
-      Attribute.observable("start-order", String.class);
+  /** How the members of a StatefulSet start. */
+  public static final Attribute<StartOrder> START_ORDER =
+      Attribute.observable("start-order", StartOrder.class);
 
-  /**
-   * What a member needs to pass its readiness probe: {@code majority}, {@code peers} or {@code
-   * itself}.
-   */
-  public static final Attribute<String> READINESS_NEEDS =
-      Attribute.observable("readiness-needs", String.class);
+  /** What a member needs to pass its readiness probe. */
+  public static final Attribute<ReadinessDependency> READINESS_NEEDS =
+      Attribute.observable("readiness-needs", ReadinessDependency.class);
 
   /** Whether members find each other by name before they are ready. */
   public static final Attribute<Boolean> UNREADY_ADDRESSES =
@@ -507,12 +509,9 @@ public final class Attributes {
 
   // ---- a link: a dependency between components
 
-  /**
-   * Which members have a write when the client considers it complete: {@code none}, {@code leader},
-   * {@code majority} or {@code all}.
-   */
-  public static final Attribute<String> ACKNOWLEDGED_BY =
-      Attribute.observable("acknowledged-by", String.class);
+  /** Which members have a write when the client considers it complete. */
+  public static final Attribute<WriteAcknowledgment> ACKNOWLEDGED_BY =
+      Attribute.observable("acknowledged-by", WriteAcknowledgment.class);
 
   /** How many members are in the client's configuration. */
   public static final Attribute<Integer> KNOWN_MEMBERS =
@@ -527,11 +526,11 @@ public final class Attributes {
   public static final Attribute<String> MECHANISM =
       Attribute.declarable("mechanism", String.class, "guard.*.mechanism");
 
-  /** {@code efficiency} or {@code correctness}. */
-  public static final Attribute<String> PURPOSE =
+  /** What is at stake when a lock has two holders. */
+  public static final Attribute<LockPurpose> PURPOSE =
       Attribute.decision(
           "purpose",
-          String.class,
+          LockPurpose.class,
           "guard.*.purpose",
           "What does %s protect: efficiency (a violation wastes work) or correctness (it corrupts"
               + " data)?");
@@ -724,12 +723,9 @@ public final class Attributes {
   public static final Attribute<String> IDEMPOTENT_BY =
       Attribute.observable("idempotent-by", String.class);
 
-  /**
-   * When a message is acknowledged: {@code after} or {@code before} its effect, {@code always},
-   * {@code at a failure} of another, or {@code by its error handler}.
-   */
-  public static final Attribute<String> ACKNOWLEDGED =
-      Attribute.observable("acknowledged", String.class);
+  /** When a consumer acknowledges a message. */
+  public static final Attribute<MessageAckTiming> ACKNOWLEDGED =
+      Attribute.observable("acknowledged", MessageAckTiming.class);
 
   /** The compensation of a step when a later one fails, or {@code nothing}. */
   public static final Attribute<String> COMPENSATED_BY =
@@ -765,15 +761,15 @@ public final class Attributes {
   /** The lock that is acquired. */
   public static final Attribute<String> LOCK = Attribute.observable("lock", String.class);
 
-  /** How the lock expires: {@code fixed}, {@code renewed} or {@code none}. */
+  /** How the lock expires, as a phrase: {@code after a fixed time}. */
   public static final Attribute<String> LEASE = Attribute.observable("lease", String.class);
 
   /** The fencing token that identifies a stale holder, or {@code none}. */
   public static final Attribute<String> TOKEN = Attribute.observable("token", String.class);
 
-  /** How a lock is released: {@code by owner}, {@code by anybody} or {@code before commit}. */
-  public static final Attribute<String> LOCK_RELEASE =
-      Attribute.observable("released", String.class);
+  /** How code releases a lock. */
+  public static final Attribute<LockRelease> LOCK_RELEASE =
+      Attribute.observable("released", LockRelease.class);
 
   /** What happens when leadership may be lost; {@code nothing} if nothing does. */
   public static final Attribute<String> ON_LEADERSHIP_LOSS =

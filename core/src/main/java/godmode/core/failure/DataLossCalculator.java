@@ -6,15 +6,12 @@ import static godmode.core.vocabulary.ReplicationFamily.PRIMARY_REPLICA;
 import godmode.core.catalog.ReplicationProfile.Trait;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.vocabulary.FlushPolicy;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.Storage;
-import java.util.Comparator;
-import java.util.List;
 
 /** Which acknowledged writes a store loses when members stop, or lose their disks. */
 final class DataLossCalculator {
-  /** The values of {@link Attributes#FLUSH}, the weakest first. */
-  static final List<String> FLUSHES = List.of("never", "each-second", "each-write");
 
   private final EffectiveFacts facts;
   private final Replication store;
@@ -31,10 +28,11 @@ final class DataLossCalculator {
             : weakest;
   }
 
-  static DerivedValue<String> flush(EffectiveFacts facts) {
-    DerivedValue<String> flush =
-        facts.least(Attributes.FLUSH, Comparator.comparing(FLUSHES::indexOf));
-    return facts.orchestrator().is(Orchestrator.MANAGED) ? flush.orElse("each-write") : flush;
+  static DerivedValue<FlushPolicy> flush(EffectiveFacts facts) {
+    DerivedValue<FlushPolicy> flush = facts.least(Attributes.FLUSH);
+    return facts.orchestrator().is(Orchestrator.MANAGED)
+        ? flush.orElse(FlushPolicy.EACH_WRITE)
+        : flush;
   }
 
   /** Whether so many members may hold every copy of some item. */
@@ -130,11 +128,11 @@ final class DataLossCalculator {
   }
 
   private void unflushed(PartialOutcome effect) {
-    DerivedValue<String> flush = flush(facts);
+    DerivedValue<FlushPolicy> flush = flush(facts);
     effect.consider(flush);
     if (!flush.isKnown()) {
       effect.lossUnknown(flush, "");
-    } else if (!flush.is("each-write")) {
+    } else if (!flush.is(FlushPolicy.EACH_WRITE)) {
       effect.loses(
           Loss.RECENT, Cause.UNFLUSHED, "it acknowledges writes before they are on disk", flush);
     }

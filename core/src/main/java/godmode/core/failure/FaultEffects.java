@@ -11,7 +11,11 @@ import godmode.core.design.Cluster;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.Placement.Share;
 import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.ReadinessDependency;
+import godmode.core.vocabulary.StartOrder;
 import godmode.core.vocabulary.Storage;
+import godmode.core.vocabulary.UpdateOrder;
+import godmode.core.vocabulary.VolumeAccess;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -213,14 +217,14 @@ final class FaultEffects {
     if (!store.members().matches(n -> n > 1)) {
       return;
     }
-    DerivedValue<String> needs = facts.get(Attributes.READINESS_NEEDS);
-    DerivedValue<String> order = facts.get(Attributes.START_ORDER);
+    DerivedValue<ReadinessDependency> needs = facts.get(Attributes.READINESS_NEEDS);
+    DerivedValue<StartOrder> order = facts.get(Attributes.START_ORDER);
     DerivedValue<Boolean> addresses = facts.least(Attributes.UNREADY_ADDRESSES);
     effect.consider(order, addresses);
-    if (needs.is("majority") && order.is("one-by-one")) {
+    if (needs.is(ReadinessDependency.MAJORITY) && order.is(StartOrder.ONE_BY_ONE)) {
       String reason = "pods start one by one, and the first is ready only with a majority";
       effect.stops(Cause.START_DEADLOCK, reason, order, needs);
-    } else if (needs.is("majority") && addresses.is(false)) {
+    } else if (needs.is(ReadinessDependency.MAJORITY) && addresses.is(false)) {
       String reason = "members find each other only when ready, and are ready only with a majority";
       effect.stops(Cause.START_DEADLOCK, reason, addresses, needs);
     }
@@ -245,9 +249,10 @@ final class FaultEffects {
   static DerivedValue<Boolean> updateOverlaps(EffectiveFacts facts) {
     DerivedValue<String> claim = facts.least(Attributes.SHARED_CLAIM);
     boolean isStore = facts.store() instanceof Cluster;
-    if (claim.isAbsent() || (!isStore && facts.get(Attributes.CLAIM_ACCESS).is("any-node"))) {
+    if (claim.isAbsent()
+        || (!isStore && facts.get(Attributes.CLAIM_ACCESS).is(VolumeAccess.ANY_NODE))) {
       return DerivedValue.constant(false);
     }
-    return facts.get(Attributes.UPDATE_ORDER).map("overlap"::equals).given(claim);
+    return facts.get(Attributes.UPDATE_ORDER).map(UpdateOrder.OVERLAP::equals).given(claim);
   }
 }

@@ -3,6 +3,7 @@ package godmode.core.failure;
 import godmode.core.design.Cluster;
 import godmode.core.evidence.ComponentType;
 import godmode.core.failure.StoreDifference.Stake;
+import godmode.core.vocabulary.SpreadConstraint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +111,7 @@ final class OutcomeDifferences {
   private static boolean isPreferred(FailureOutcome outcome) {
     return !outcome.certain()
         && outcome.facts().stream()
-            .anyMatch(it -> it.value().filter("preferred"::equals).isPresent());
+            .anyMatch(it -> it.value().filter(SpreadConstraint.PREFERRED::equals).isPresent());
   }
 
   private static String were(Writes before) {

@@ -7,18 +7,13 @@ import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.vocabulary.FailureDomain;
 import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.SpreadConstraint;
 import godmode.core.vocabulary.Storage;
-import java.util.Comparator;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What the platform does to one group of processes: the members, or their dedicated voters. */
 final class Placement {
-  /** The values of the spread attributes, the weakest first. */
-  private static final List<String> SPREADS =
-      List.of("pinned", "none", "preferred", "existing", "even", "one-each");
-
   /** An even spread over nodes is only stated with at least this {@code minDomains}. */
   private static final int EVEN_NODES = 3;
 
@@ -81,36 +76,37 @@ final class Placement {
         .or(() -> runsOn(Orchestrator.MACHINES) ? constant(Storage.NODE) : DerivedValue.unknown());
   }
 
-  private DerivedValue<String> spreadWord(Attribute<String> attribute) {
-    return facts.least(own(attribute), Comparator.comparing(SPREADS::indexOf));
+  private DerivedValue<SpreadConstraint> constraint(Attribute<SpreadConstraint> attribute) {
+    return facts.least(own(attribute));
   }
 
-  private DerivedValue<String> nodeSpreadWord() {
+  private DerivedValue<SpreadConstraint> nodeConstraint() {
     if (runsOn(Orchestrator.COMPOSE)) {
-      return constant("pinned");
+      return constant(SpreadConstraint.PINNED);
     }
-    DerivedValue<String> stated = spreadWord(Attributes.NODE_SPREAD);
+    DerivedValue<SpreadConstraint> stated = constraint(Attributes.NODE_SPREAD);
     return runsOn(Orchestrator.MANAGED) || runsOn(Orchestrator.MACHINES)
-        ? stated.orElse("one-each")
+        ? stated.orElse(SpreadConstraint.ONE_EACH)
         : stated;
   }
 
-  private static SpreadStrictness strictness(String word) {
+  private static SpreadStrictness strictness(SpreadConstraint word) {
     return switch (word) {
-      case "one-each", "even", "existing" -> SpreadStrictness.REQUIRED;
-      case "preferred" -> SpreadStrictness.PREFERRED;
+      case ONE_EACH, EVEN, EXISTING -> SpreadStrictness.REQUIRED;
+      case PREFERRED -> SpreadStrictness.PREFERRED;
       default -> SpreadStrictness.NONE;
     };
   }
 
   /** Members in different zones are on different nodes, too. */
   DerivedValue<SpreadStrictness> nodeSpread() {
-    DerivedValue<String> zones = spreadWord(Attributes.ZONE_SPREAD);
-    return (zones.is("one-each") ? zones : nodeSpreadWord()).map(Placement::strictness);
+    DerivedValue<SpreadConstraint> zones = constraint(Attributes.ZONE_SPREAD);
+    return (zones.is(SpreadConstraint.ONE_EACH) ? zones : nodeConstraint())
+        .map(Placement::strictness);
   }
 
   DerivedValue<SpreadStrictness> zoneSpread() {
-    return spreadWord(Attributes.ZONE_SPREAD).map(Placement::strictness);
+    return constraint(Attributes.ZONE_SPREAD).map(Placement::strictness);
   }
 
   DerivedValue<Integer> zones() {
@@ -162,14 +158,14 @@ final class Placement {
     int n = size.get();
     Share byNode = exact(Attributes.MEMBERS_PER_NODE, "node");
     if (!byNode.reason().isKnown()) {
-      DerivedValue<String> word = nodeSpreadWord();
+      DerivedValue<SpreadConstraint> word = nodeConstraint();
       byNode =
-          switch (word.value().orElse("")) {
-            case "one-each" ->
+          switch (word.value().orElse(SpreadConstraint.NONE)) {
+            case ONE_EACH ->
                 Share.exactly(1, word.map(it -> "each node has at most one of the " + noun()));
-            case "even" -> spread(word, ceil(n, EVEN_NODES), "node");
-            case "existing" -> spread(word, ceil(n, 2), "of two nodes");
-            case "pinned" -> Share.exactly(n, word.map(it -> all(n) + " run on one host"));
+            case EVEN -> spread(word, ceil(n, EVEN_NODES), "node");
+            case EXISTING -> spread(word, ceil(n, 2), "of two nodes");
+            case PINNED -> Share.exactly(n, word.map(it -> all(n) + " run on one host"));
             default -> unconstrained(word, "node");
           };
     }
@@ -184,15 +180,15 @@ final class Placement {
     if (exact.reason().isKnown()) {
       return exact;
     }
-    DerivedValue<String> word = spreadWord(Attributes.ZONE_SPREAD);
+    DerivedValue<SpreadConstraint> word = constraint(Attributes.ZONE_SPREAD);
     DerivedValue<Integer> zones = zones().map(count -> Math.max(1, count));
     if (runsOn(Orchestrator.COMPOSE) || zones.is(1)) {
       return Share.exactly(n, zones.orElse(1).map(it -> all(n) + " run in one zone"));
     }
-    if (word.is("one-each")) {
+    if (word.is(SpreadConstraint.ONE_EACH)) {
       return Share.exactly(1, word.map(it -> "each zone has at most one of the " + noun()));
     }
-    if (word.is("even") || (word.isAbsent() && runsOn(Orchestrator.MANAGED))) {
+    if (word.is(SpreadConstraint.EVEN) || (word.isAbsent() && runsOn(Orchestrator.MANAGED))) {
       if (!zones.isKnown()) {
         return new Share(1, word.isKnown() ? ceil(n, 2) : n, zones.withoutValue());
       }
@@ -204,7 +200,7 @@ final class Placement {
           fullest,
           zones
               .map(z -> "one of " + z + " zones holds " + fullest + " of " + whole)
-              .given(word.orElse("even")));
+              .given(word.orElse(SpreadConstraint.EVEN)));
     }
     return unconstrained(word, "zone");
   }
@@ -220,19 +216,20 @@ final class Placement {
         most.map(it -> "one " + place + " holds " + it + " of " + n + " " + noun()));
   }
 
-  private Share spread(DerivedValue<String> word, int fullest, String place) {
+  private Share spread(DerivedValue<SpreadConstraint> word, int fullest, String place) {
     String clause = "one " + place + " may hold " + fullest + " of " + size.get() + " " + noun();
     return new Share(1, fullest, word.map(it -> clause));
   }
 
-  private Share unconstrained(DerivedValue<String> word, String place) {
+  private Share unconstrained(DerivedValue<SpreadConstraint> word, String place) {
     int n = size.get();
     String share = all(n) + " may share a " + place;
     String preference =
         runsOn(Orchestrator.MANAGED)
             ? " (the provider does not guarantee to spread them)"
             : " (the scheduler prefers to spread them)";
-    return new Share(1, n, word.map(it -> it.equals("preferred") ? share + preference : share));
+    return new Share(
+        1, n, word.map(it -> it == SpreadConstraint.PREFERRED ? share + preference : share));
   }
 
   private String all(int n) {

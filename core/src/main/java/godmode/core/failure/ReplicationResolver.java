@@ -17,8 +17,12 @@ import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.quorum.Majority;
+import godmode.core.vocabulary.FailoverMode;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.ReplicationMode;
+import godmode.core.vocabulary.ReplicationStyle;
+import godmode.core.vocabulary.WriteAcknowledgment;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +33,13 @@ import java.util.stream.Stream;
 
 /** Derives the numbers of a store's replication from its facts and its family. */
 final class ReplicationResolver {
-  private static final Map<String, ReplicationFamily> DECLARED_STYLES =
+  private static final Map<ReplicationStyle, ReplicationFamily> DECLARED_STYLES =
       Map.of(
-          "single-copy", SINGLE_NODE,
-          "single-leader", PRIMARY_REPLICA,
-          "multi-leader", LEADERLESS,
-          "leaderless", LEADERLESS,
-          "quorum", CONSENSUS);
+          ReplicationStyle.SINGLE_COPY, SINGLE_NODE,
+          ReplicationStyle.SINGLE_LEADER, PRIMARY_REPLICA,
+          ReplicationStyle.MULTI_LEADER, LEADERLESS,
+          ReplicationStyle.LEADERLESS, LEADERLESS,
+          ReplicationStyle.QUORUM, CONSENSUS);
 
   /** Only a cluster has these. */
   private static final List<Attribute<?>> SIGNS_OF_A_CLUSTER =
@@ -91,7 +95,7 @@ final class ReplicationResolver {
 
   private DerivedValue<ReplicationFamily> family() {
     DerivedValue<ReplicationFamily> product = facts.get(Attributes.REPLICATION_FAMILY);
-    DerivedValue<String> style = facts.get(Attributes.REPLICATION_STYLE);
+    DerivedValue<ReplicationStyle> style = facts.get(Attributes.REPLICATION_STYLE);
     if ((product.isAbsent() || product.is(SINGLE_NODE))
         && style.matches(DECLARED_STYLES::containsKey)) {
       return style.map(DECLARED_STYLES::get);
@@ -230,12 +234,14 @@ final class ReplicationResolver {
     DerivedValue<Boolean> server =
         facts
             .least(Attributes.REPLICATION_MODE)
-            .map("synchronous"::equals)
+            .map(ReplicationMode.SYNCHRONOUS::equals)
             .or(() -> byFamily(it -> constant(it != PRIMARY_REPLICA)));
     if (!family.is(CONSENSUS) && !family.is(IN_SYNC_REPLICAS)) {
       return server;
     }
-    return ofClients(Attributes.ACKNOWLEDGED_BY, Set.of("none", "leader")::contains)
+    return ofClients(
+            Attributes.ACKNOWLEDGED_BY,
+            Set.of(WriteAcknowledgment.NONE, WriteAcknowledgment.LEADER)::contains)
         .map(by -> false)
         .or(() -> ofClients(Attributes.ACKNOWLEDGED_BY, by -> true).map(by -> true))
         .or(() -> server);
@@ -306,8 +312,8 @@ final class ReplicationResolver {
           .withoutValue();
     }
     return facts
-        .least(Attributes.FAILOVER, Comparator.comparing("automatic"::equals))
-        .map("automatic"::equals)
+        .least(Attributes.FAILOVER, Comparator.comparing(FailoverMode.AUTOMATIC::equals))
+        .map(FailoverMode.AUTOMATIC::equals)
         .or(
             () ->
                 byFamily(

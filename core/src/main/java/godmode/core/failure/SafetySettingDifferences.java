@@ -5,7 +5,9 @@ import static godmode.core.failure.SafetyMarginDifferences.count;
 
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.FlushPolicy;
 import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.StartOrder;
 import godmode.core.vocabulary.Storage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,7 +99,7 @@ final class SafetySettingDifferences {
             store,
             "flush",
             it -> DataLossCalculator.flush(it.facts()),
-            Comparator.comparing(DataLossCalculator.FLUSHES::indexOf),
+            Comparator.<FlushPolicy>naturalOrder(),
             (was, now) -> "flushes writes to disk " + when(now) + "; it did so " + when(was)),
         compare(
                 store,
@@ -112,11 +114,11 @@ final class SafetySettingDifferences {
                         && store.after().storage().matches(Storage::survivesRestart)));
   }
 
-  private static String when(String flush) {
+  private static String when(FlushPolicy flush) {
     return switch (flush) {
-      case "each-write" -> "before it acknowledges them";
-      case "each-second" -> "periodically";
-      default -> "when the operating system or a snapshot does";
+      case EACH_WRITE -> "before it acknowledges them";
+      case EACH_SECOND -> "periodically";
+      case NEVER -> "when the operating system or a snapshot does";
     };
   }
 
@@ -127,7 +129,7 @@ final class SafetySettingDifferences {
     return List.of(
         toggle(
                 "start-order",
-                it -> it.facts().least(Attributes.START_ORDER).map("parallel"::equals),
+                it -> it.facts().least(Attributes.START_ORDER).map(StartOrder.PARALLEL::equals),
                 "starts its members together",
                 "starts its members one by one, so one that waits for its peers blocks the others")
             .filter(it -> meet),

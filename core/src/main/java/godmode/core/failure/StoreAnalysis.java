@@ -9,6 +9,7 @@ import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.fact.FactOrigin;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.FlushPolicy;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.Storage;
 import java.time.Duration;
@@ -71,7 +72,7 @@ public final class StoreAnalysis {
 
   /** Whether each write is on disk before it is acknowledged. */
   public DerivedValue<Boolean> flushesEachWrite() {
-    return DataLossCalculator.flush(facts).map("each-write"::equals);
+    return DataLossCalculator.flush(facts).map(FlushPolicy.EACH_WRITE::equals);
   }
 
   /** Whether backups are configured. */

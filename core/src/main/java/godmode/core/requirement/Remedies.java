@@ -17,6 +17,7 @@ import godmode.core.review.RequirementEnvironments;
 import godmode.core.vocabulary.FailureDomain;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.Storage;
+import godmode.core.vocabulary.WriteAcknowledgment;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -159,7 +160,8 @@ final class Remedies {
             link ->
                 link.fact(Attributes.ACKNOWLEDGED_BY)
                     .value()
-                    .filter(by -> by.equals("none") || by.equals("leader"))
+                    .filter(
+                        by -> by == WriteAcknowledgment.NONE || by == WriteAcknowledgment.LEADER)
                     .isPresent())
         .map(DependencyLink::source)
         .distinct()

@@ -16,6 +16,7 @@ import godmode.core.requirement.Requirement.Kind;
 import godmode.core.requirement.Requirement.Status;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.FailureDomain;
+import godmode.core.vocabulary.PartitionChoice;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -79,7 +80,7 @@ public final class StoreRequirements {
     boolean exempt =
         analysis.isCache()
             || design.internalStoreReason(store).isPresent()
-            || promised(Attributes.PARTITION).equals(Optional.of("single-copy"));
+            || promised(Attributes.PARTITION).equals(Optional.of(PartitionChoice.SINGLE_COPY));
     return Optional.of(design.fact(Attributes.SURVIVES_FAILURES)).filter(unused -> !exempt);
   }
 
@@ -182,13 +183,13 @@ public final class StoreRequirements {
   }
 
   public Optional<Requirement> partition() {
-    Optional<String> choice =
-        promised(Attributes.PARTITION).filter(it -> !it.equals("single-copy"));
+    Optional<PartitionChoice> choice =
+        promised(Attributes.PARTITION).filter(it -> it != PartitionChoice.SINGLE_COPY);
     return choice
         .flatMap(unused -> FaultDescription.of(analysis, Fault.PARTITION))
         .map(
             split ->
-                choice.get().equals("refuse")
+                choice.get() == PartitionChoice.REFUSE
                     ? row(
                         Kind.PARTITION,
                         store.fact(Attributes.PARTITION),

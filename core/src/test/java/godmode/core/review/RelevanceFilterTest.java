@@ -15,6 +15,7 @@ import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.UpdateOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,11 +41,11 @@ class RelevanceFilterTest {
   }
 
   private static RuleOutcome found(Severity severity) {
-    Fact<String> order =
+    Fact<UpdateOrder> order =
         Facts.about("web")
             .add(
                 Attributes.UPDATE_ORDER,
-                "overlap",
+                UpdateOrder.OVERLAP,
                 new FactOrigin.Detected(
                     new SourceLocation(TEMPLATE, 7, 1), "test", InferenceLevel.STATED))
             .facts()

@@ -14,6 +14,7 @@ import godmode.core.evidence.ObservedValue;
 import godmode.core.evidence.SourceFileKind;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.WriteAcknowledgment;
 import godmode.detectors.Detector;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.app.modules.Modules;
@@ -28,8 +29,14 @@ import java.util.Set;
 @AutoService(Detector.class)
 public final class WriteConcernDetector implements Detector {
   private static final String CONFIGURING = "mongoClient|configureClientSettings";
-  private static final Map<String, String> COPIES =
-      Map.of("UNACKNOWLEDGED", "none", "W1", "leader", "MAJORITY", "majority");
+  private static final Map<String, WriteAcknowledgment> COPIES =
+      Map.of(
+          "UNACKNOWLEDGED",
+          WriteAcknowledgment.NONE,
+          "W1",
+          WriteAcknowledgment.LEADER,
+          "MAJORITY",
+          WriteAcknowledgment.MAJORITY);
 
   @Override
   public String id() {
@@ -40,7 +47,7 @@ public final class WriteConcernDetector implements Detector {
   public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
     for (Module module : Modules.of(units).startable()) {
       Optional<AstNode> set = setForAll(Program.of(units).inModule(module.folder()));
-      String copies = COPIES.get(set.map(call -> call.last().text()).orElse(""));
+      WriteAcknowledgment copies = COPIES.get(set.map(call -> call.last().text()).orElse(""));
       if (copies != null) {
         SourceLocation at = set.orElseThrow().at();
         List<ObservedValue<?>> facts =

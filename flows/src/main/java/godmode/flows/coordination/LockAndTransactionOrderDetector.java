@@ -3,6 +3,7 @@ package godmode.flows.coordination;
 import com.google.auto.service.AutoService;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.LockRelease;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.JavaCodeDetector;
@@ -55,6 +56,8 @@ public final class LockAndTransactionOrderDetector extends JavaCodeDetector {
             .fact(Attributes.LOCK, lock.name())
             .steps(write.get().steps())
             .step("{} releases the lock", released.get().call())
-            .fact(Attributes.LOCK_RELEASE, open ? "before commit" : "after commit"));
+            .fact(
+                Attributes.LOCK_RELEASE,
+                open ? LockRelease.BEFORE_COMMIT : LockRelease.AFTER_COMMIT));
   }
 }

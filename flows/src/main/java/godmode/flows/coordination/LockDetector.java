@@ -6,6 +6,7 @@ import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.LockRelease;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.JavaCodeDetector;
@@ -86,6 +87,6 @@ public final class LockDetector extends JavaCodeDetector {
     return RedisLockKeys.taking(method, delete).filter(set -> !method.anyCallSite(looks)).stream()
         .map(set -> method.flow(CodeFlowKind.LOCK_RELEASE, "{} acquires the lock", set))
         .map(flow -> flow.step("{} deletes the lock", delete.call()))
-        .map(flow -> flow.fact(Attributes.LOCK_RELEASE, "by anybody"));
+        .map(flow -> flow.fact(Attributes.LOCK_RELEASE, LockRelease.BY_ANYBODY));
   }
 }

@@ -7,6 +7,7 @@ import godmode.code.syntax.AstNode;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.MessageAckTiming;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.JavaCodeDetector;
@@ -75,7 +76,8 @@ public final class AckBeforeAsyncProcessingDetector extends JavaCodeDetector {
       }
       if (work.async() && !waits(method)) {
         flow.steps(work.steps());
-        return Optional.of(flow.fact(Attributes.ACKNOWLEDGED, "before", work.first().call().at()));
+        return Optional.of(
+            flow.fact(Attributes.ACKNOWLEDGED, MessageAckTiming.BEFORE, work.first().call().at()));
       }
       Optional<AstNode> chain = subscribed(method, work);
       if (chain.isPresent()) {
@@ -88,7 +90,7 @@ public final class AckBeforeAsyncProcessingDetector extends JavaCodeDetector {
 
   /** Ends a flow with the step by which a message is acknowledged before its work. */
   static CodeFlowMatch early(CodeFlowMatch flow, String step, SourceLocation at) {
-    return flow.step(step, at).fact(Attributes.ACKNOWLEDGED, "before");
+    return flow.step(step, at).fact(Attributes.ACKNOWLEDGED, MessageAckTiming.BEFORE);
   }
 
   /** The {@code subscribe} that starts an effect in a chain which waits for another process. */

@@ -7,6 +7,7 @@ import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.MessageAckTiming;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.JavaCodeDetector;
@@ -77,7 +78,7 @@ public final class AcknowledgementDetector extends JavaCodeDetector {
             .flatMap(first -> CatchingTryBlock.answer(first, answers::contains));
     if (anyway.isPresent()) {
       return flow.step("{} acknowledges it after a failure as well", anyway.get())
-          .fact(Attributes.ACKNOWLEDGED, "always");
+          .fact(Attributes.ACKNOWLEDGED, MessageAckTiming.ALWAYS);
     }
     // The called methods catch everything that can fail before it.
     List<Optional<AstNode>> unheard =
@@ -90,21 +91,23 @@ public final class AcknowledgementDetector extends JavaCodeDetector {
             .toList();
     if (!unheard.isEmpty() && !unheard.contains(Optional.empty())) {
       return flow.step("failures are only logged", unheard.get(0).orElseThrow())
-          .fact(Attributes.ACKNOWLEDGED, "always")
+          .fact(Attributes.ACKNOWLEDGED, MessageAckTiming.ALWAYS)
           .step("{} acknowledges it anyway", ack.call());
     }
     flow.step("{} acknowledges it", ack.call());
     if (ack.is(CallSite.Context.FINALLY)
         && (ack.call().calls("basicAck")
             || handling.any(code -> code.is(Kind.CATCH) && !code.has(Kind.THROW)))) {
-      return flow.fact(Attributes.ACKNOWLEDGED, "always");
+      return flow.fact(Attributes.ACKNOWLEDGED, MessageAckTiming.ALWAYS);
     }
     boolean certain =
         !ack.is(CallSite.Context.HANDLER)
             && handling.ancestors(ack.call()).stream().noneMatch(outer -> outer.is(Kind.IF));
     Optional<TracedSideEffect> late =
         work.stream().filter(event -> certain && method.isBefore(ack, event.first())).findFirst();
-    return flow.fact(Attributes.ACKNOWLEDGED, late.isPresent() ? "before" : "after")
+    return flow.fact(
+            Attributes.ACKNOWLEDGED,
+            late.isPresent() ? MessageAckTiming.BEFORE : MessageAckTiming.AFTER)
         .steps(late.map(TracedSideEffect::steps).orElse(List.of()));
   }
 }

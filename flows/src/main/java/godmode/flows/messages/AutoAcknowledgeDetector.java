@@ -6,6 +6,7 @@ import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.MessageAckTiming;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.JavaCodeDetector;
@@ -49,7 +50,7 @@ public final class AutoAcknowledgeDetector extends JavaCodeDetector {
     return AstNodeContext.in(method.type(), AutoAcknowledgeDetector::isAutomatic).stream()
         .limit(1)
         .map(setting -> flow.step("the consumer commits automatically", setting.code()))
-        .map(begun -> begun.fact(Attributes.ACKNOWLEDGED, "at a failure"))
+        .map(begun -> begun.fact(Attributes.ACKNOWLEDGED, MessageAckTiming.AT_A_FAILURE))
         .map(begun -> begun.step("{} polls until a record fails, and closes it", loop.get()));
   }
 

@@ -5,6 +5,7 @@ import godmode.code.program.AnnotationUse;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.evidence.CodeFlowStep;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.MessageAckTiming;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.JavaCodeDetector;
@@ -84,6 +85,6 @@ public final class MessageFailureDetector extends JavaCodeDetector {
                     .step("a message starts {}", listener.at())
                     .steps(kept.effect().steps())
                     .step("failures are only logged", kept.onlyLogged().orElseThrow())
-                    .fact(Attributes.ACKNOWLEDGED, "always"));
+                    .fact(Attributes.ACKNOWLEDGED, MessageAckTiming.ALWAYS));
   }
 }

@@ -4,6 +4,7 @@ import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.PartitionChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +23,11 @@ final class CapAdvice {
   static List<Recommendation> of(DecisionContext it) {
     List<Recommendation> rows = new ArrayList<>();
     for (String data : it.classes()) {
-      String partition = it.of(data, Attributes.PARTITION).orElse("");
+      PartitionChoice partition = it.of(data, Attributes.PARTITION).orElse(null);
       String reads = it.of(data, Attributes.READS).orElse("");
-      if (partition.equals("single-copy")) {
+      if (partition == PartitionChoice.SINGLE_COPY) {
         rows.add(oneCopy(it, data));
-      } else if (partition.equals("refuse") && hasReplicas(it, data)) {
+      } else if (partition == PartitionChoice.REFUSE && hasReplicas(it, data)) {
         refusing(it, data, reads).ifPresent(rows::add);
       }
     }

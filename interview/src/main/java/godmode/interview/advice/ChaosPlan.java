@@ -9,6 +9,7 @@ import godmode.core.evidence.SourceFileKind;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.FailureModel;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.core.vocabulary.Storage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -204,10 +205,10 @@ public final class ChaosPlan {
   }
 
   private String during(String data, String otherwise) {
-    return switch (it.of(data, Attributes.PARTITION).orElse("")) {
-      case "refuse" -> "no acknowledged write is missing afterwards";
-      case "serve" -> "both sides respond; afterwards all replicas are equal";
-      default -> otherwise;
+    return switch (it.of(data, Attributes.PARTITION).orElse(PartitionChoice.SINGLE_COPY)) {
+      case REFUSE -> "no acknowledged write is missing afterwards";
+      case SERVE -> "both sides respond; afterwards all replicas are equal";
+      case SINGLE_COPY -> otherwise;
     };
   }
 

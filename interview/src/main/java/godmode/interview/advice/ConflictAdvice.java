@@ -2,6 +2,7 @@ package godmode.interview.advice;
 
 import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.PartitionChoice;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,7 +21,7 @@ final class ConflictAdvice {
     List<Recommendation> rows = new ArrayList<>();
     boolean lastWriter = false;
     for (String data : it.classes()) {
-      if (it.of(data, Attributes.PARTITION).filter("serve"::equals).isPresent()) {
+      if (it.of(data, Attributes.PARTITION).filter(PartitionChoice.SERVE::equals).isPresent()) {
         String strategy = it.of(data, Attributes.CONFLICTS).orElse("");
         switch (strategy) {
           case "crdt", "merge", "version-vectors" -> rows.add(merge(data, strategy));

@@ -152,8 +152,9 @@ public final class DecisionContext {
   }
 
   /** What is said of a class of data, declared or the vendor's. */
-  public Optional<String> of(String dataClass, Attribute<String> attribute) {
+  public <T> Optional<T> of(String dataClass, Attribute<T> attribute) {
     return text("data", dataClass, attribute.record().substring("data.*.".length()))
+        .flatMap(attribute::parse)
         .or(
             () ->
                 storesOf(dataClass).stream()

@@ -3,6 +3,7 @@ package godmode.interview.advice;
 import godmode.core.design.MutualExclusionGuard;
 import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.LockPurpose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,15 +30,15 @@ final class LockAdvice {
   }
 
   private static Optional<Recommendation> lock(DecisionContext it, MutualExclusionGuard lock) {
-    String purpose = lock.fact(Attributes.PURPOSE).value().orElse("");
-    if (purpose.equals("efficiency")) {
+    LockPurpose purpose = lock.fact(Attributes.PURPOSE).value().orElse(null);
+    if (purpose == LockPurpose.EFFICIENCY) {
       return Optional.of(efficiency(lock));
     }
     String resource = it.text(lock.kind().section(), lock.id(), "resource").orElse("");
-    if (purpose.equals("correctness") && resource.equals("can-check")) {
+    if (purpose == LockPurpose.CORRECTNESS && resource.equals("can-check")) {
       return Optional.of(fenced(lock));
     }
-    return purpose.equals("correctness") && resource.equals("cannot-check")
+    return purpose == LockPurpose.CORRECTNESS && resource.equals("cannot-check")
         ? Optional.of(inStore(lock))
         : Optional.empty();
   }

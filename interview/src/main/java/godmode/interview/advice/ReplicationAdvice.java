@@ -4,6 +4,8 @@ import godmode.core.design.Cluster;
 import godmode.core.design.QuantityWithUnitParser;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.FailoverMode;
+import godmode.core.vocabulary.PartitionChoice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +110,8 @@ final class ReplicationAdvice {
 
   private static Optional<Recommendation> objective(DecisionContext it, String data) {
     Optional<Duration> rpo = it.duration("data", data, "rpo");
-    boolean single = it.of(data, Attributes.PARTITION).filter("single-copy"::equals).isPresent();
+    boolean single =
+        it.of(data, Attributes.PARTITION).filter(PartitionChoice.SINGLE_COPY::equals).isPresent();
     if (rpo.isEmpty() || single) {
       return Optional.empty();
     }
@@ -122,7 +125,7 @@ final class ReplicationAdvice {
 
   private static boolean isAutomatic(DecisionContext it, String data) {
     return it.storesOf(data).stream()
-        .anyMatch(store -> it.every(store, Attributes.FAILOVER).contains("automatic"));
+        .anyMatch(store -> it.every(store, Attributes.FAILOVER).contains(FailoverMode.AUTOMATIC));
   }
 
   private static Recommendation rpoZero(DecisionContext it, String data) {

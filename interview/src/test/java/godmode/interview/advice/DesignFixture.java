@@ -187,7 +187,7 @@ public final class DesignFixture {
         .get(Attributes.MEMBERS)
         .value()
         .ifPresent(n -> facts.add(Attributes.MEMBERS, n, SEEN));
-    for (Attribute<String> attribute :
+    for (Attribute<?> attribute :
         List.of(
             Attributes.READS,
             Attributes.PARTITION,
@@ -208,10 +208,10 @@ public final class DesignFixture {
         facts.facts());
   }
 
-  private void add(Facts.Collector facts, Attribute<String> attribute, String path) {
+  private <T> void add(Facts.Collector facts, Attribute<T> attribute, String path) {
     DeclaredValues.Declared value = said.get(path);
     if (value != null) {
-      facts.add(attribute, value.text(), value.origin());
+      facts.add(attribute, attribute.parse(value.text()).orElseThrow(), value.origin());
     }
   }
 

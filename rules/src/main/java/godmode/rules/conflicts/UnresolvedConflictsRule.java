@@ -17,6 +17,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.rules.FactOriginChecks;
 
 /** Flags stores that accept writes on both sides of a partition without a conflict strategy. */
@@ -52,8 +53,8 @@ public final class UnresolvedConflictsRule implements Rule.OfCluster {
     if (FactOriginChecks.isWritten(members) && given.consult(members) == 1) {
       return notApplicable("%s has 1 member, so it cannot be partitioned", store.id());
     }
-    String partition = given.require(store.fact(Attributes.PARTITION));
-    return partition.equals("serve")
+    PartitionChoice partition = given.require(store.fact(Attributes.PARTITION));
+    return partition == PartitionChoice.SERVE
         ? byStrategy(store, given.require(store.fact(Attributes.CONFLICTS)))
         : notApplicable(
             "%s does not accept writes on both sides of a partition: %s", store.id(), partition);

@@ -11,6 +11,7 @@ import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import godmode.core.review.ConsultedFacts;
 import godmode.core.review.RuleOutcome;
+import godmode.core.vocabulary.PartitionChoice;
 import java.util.Optional;
 import java.util.Set;
 
@@ -46,7 +47,7 @@ final class DistributionApplicability {
   }
 
   /** Whether the record chooses this behavior in a partition. */
-  static boolean chooses(Cluster cluster, String behavior, ConsultedFacts given) {
+  static boolean chooses(Cluster cluster, PartitionChoice behavior, ConsultedFacts given) {
     return given.optional(cluster.fact(Attributes.PARTITION)).filter(behavior::equals).isPresent();
   }
 

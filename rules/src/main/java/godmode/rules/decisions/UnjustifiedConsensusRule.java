@@ -17,6 +17,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.rules.FactOriginChecks;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +67,7 @@ public final class UnjustifiedConsensusRule implements Rule.OfDesign {
     Fact<Integer> voters = cluster.fact(Attributes.VOTERS);
     return DistributionApplicability.consensus(cluster).isPresent()
         || (FactOriginChecks.isWritten(voters) && given.consult(voters) > 1)
-        || DistributionApplicability.chooses(cluster, "refuse", given);
+        || DistributionApplicability.chooses(cluster, PartitionChoice.REFUSE, given);
   }
 
   private static RuleOutcome none(Cluster cluster, ConsultedFacts given) {
@@ -74,7 +75,7 @@ public final class UnjustifiedConsensusRule implements Rule.OfDesign {
         DistributionApplicability.consensus(cluster)
             .map(runs -> "runs " + runs)
             .orElse(
-                DistributionApplicability.chooses(cluster, "refuse", given)
+                DistributionApplicability.chooses(cluster, PartitionChoice.REFUSE, given)
                     ? "must stop on the minority side of a partition"
                     : "has members that vote");
     return violated(

@@ -16,6 +16,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.PartitionChoice;
 import java.util.List;
 
 /** Asks how replicas that diverged in a partition are reconciled. */
@@ -42,7 +43,7 @@ public final class UnreconciledDivergenceRule implements Rule.OfDesign {
     List<Cluster> stores =
         design.clusters().stream().filter(DistributionApplicability::mayHaveTwoSides).toList();
     for (Cluster store : stores) {
-      if (DistributionApplicability.chooses(store, "serve", given)) {
+      if (DistributionApplicability.chooses(store, PartitionChoice.SERVE, given)) {
         return byPlan(store, given.require(design.fact(Attributes.PLAN_AFTER)));
       }
     }

@@ -16,6 +16,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.rules.DeclaredGuarantees;
 import java.util.List;
 import java.util.Optional;
@@ -51,11 +52,11 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
       for (Cluster store : design.clusters()) {
         if (store.dataClass().equals(operation.dataClass())) {
           Fact<String> reads = store.fact(Attributes.READS);
-          Fact<String> partition = store.fact(Attributes.PARTITION);
+          Fact<PartitionChoice> partition = store.fact(Attributes.PARTITION);
           if (DeclaredGuarantees.staleReads(store, given).isPresent()) {
             return cannot(operation, level, "its reads may be stale", reads);
           }
-          if (DistributionApplicability.chooses(store, "serve", given)
+          if (DistributionApplicability.chooses(store, PartitionChoice.SERVE, given)
               && DistributionApplicability.mayHaveTwoSides(store)) {
             return cannot(operation, level, "both sides of a partition accept requests", partition);
           }

@@ -18,6 +18,7 @@ import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
 import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.ReplicationStyle;
 import java.util.Optional;
 
 /** Asks how a cluster with several members is replicated. */
@@ -43,7 +44,7 @@ public final class UnstatedReplicationRule implements Rule.OfCluster {
       return holds("one member, nothing to replicate");
     }
     Fact<Integer> members = store.fact(Attributes.MEMBERS);
-    Fact<String> style = store.fact(Attributes.REPLICATION_STYLE);
+    Fact<ReplicationStyle> style = store.fact(Attributes.REPLICATION_STYLE);
     if (style.isAbsent()) {
       Optional<String> protocol = DistributionApplicability.consensus(store);
       if (protocol.isPresent()) {
@@ -56,8 +57,8 @@ public final class UnstatedReplicationRule implements Rule.OfCluster {
       }
       given.requireAll(members, style);
     }
-    String declared = given.require(style);
-    return declared.equals("single-copy")
+    ReplicationStyle declared = given.require(style);
+    return declared == ReplicationStyle.SINGLE_COPY
         ? notSingle(store, given.require(members))
         : holds("%s", declared);
   }

@@ -18,6 +18,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.rules.FactOriginChecks;
 import java.util.Optional;
 
@@ -69,10 +70,10 @@ public final class UnstatedTradeOffRule implements Rule.OfCluster {
 
   private static RuleOutcome consistent(Cluster store, ConsultedFacts given) {
     String reads = given.require(store.fact(Attributes.READS));
-    String partition = given.require(store.fact(Attributes.PARTITION));
+    PartitionChoice partition = given.require(store.fact(Attributes.PARTITION));
     Fact<Integer> members = store.fact(Attributes.MEMBERS);
     boolean several = FactOriginChecks.isWritten(members) && given.consult(members) > 1;
-    if (several && partition.equals("single-copy")) {
+    if (several && partition == PartitionChoice.SINGLE_COPY) {
       return notSingle(store, given.require(members));
     }
     String otherwise =

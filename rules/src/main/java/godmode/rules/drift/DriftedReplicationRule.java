@@ -16,6 +16,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReplicationMode;
 import godmode.rules.fixes.FailoverFixes;
 
 /** Flags stores that replicate synchronously only in the record, or only in the repository. */
@@ -36,20 +37,20 @@ public final class DriftedReplicationRule implements Rule.OfCluster {
   }
 
   private static RuleOutcome judge(Cluster store, Design design, ConsultedFacts given) {
-    Fact<String> declared = store.declared().get(Attributes.REPLICATION_MODE);
+    Fact<ReplicationMode> declared = store.declared().get(Attributes.REPLICATION_MODE);
     if (declared.isAbsent()) {
       return notApplicable("the design record does not set the replication mode of %s", store.id());
     }
-    Fact<String> detected = store.detected().get(Attributes.REPLICATION_MODE);
+    Fact<ReplicationMode> detected = store.detected().get(Attributes.REPLICATION_MODE);
     if (detected.isAbsent()) {
       return notApplicable("the repository does not set the replication mode of %s", store.id());
     }
-    String recorded = given.require(declared);
-    String deployed = given.require(detected);
+    ReplicationMode recorded = given.require(declared);
+    ReplicationMode deployed = given.require(detected);
     if (recorded.equals(deployed)) {
       return holds("%s, as in the design record", deployed);
     }
-    boolean losesMore = deployed.equals("asynchronous");
+    boolean losesMore = deployed == ReplicationMode.ASYNCHRONOUS;
     Severity outdated = DriftComparison.outdated(store, design);
     Fix restore =
         losesMore

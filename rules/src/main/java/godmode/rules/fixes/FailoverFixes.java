@@ -6,6 +6,7 @@ import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.review.Fix;
+import godmode.core.vocabulary.WriteAcknowledgment;
 import godmode.rules.Plural;
 import godmode.rules.ProductLookup;
 
@@ -50,7 +51,7 @@ public final class FailoverFixes {
 
   /** Lets a client wait for replication. That blocks it if the store has no replica to spare. */
   public static Fix waitForReplicas(DependencyLink client, StoreAnalysis store) {
-    Fact<String> acks = client.fact(Attributes.ACKNOWLEDGED_BY);
+    Fact<WriteAcknowledgment> acks = client.fact(Attributes.ACKNOWLEDGED_BY);
     boolean kafka = ProductLookup.runs(store.subject(), "kafka");
     String action =
         kafka
@@ -70,7 +71,7 @@ public final class FailoverFixes {
             ? Fix.safe(action)
             : Fix.needsSteps(
                 action, "Add a replica first; otherwise these writes stop when one is down.");
-    return fix.changing(acks, kafka ? "all" : "majority");
+    return fix.changing(acks, kafka ? WriteAcknowledgment.ALL : WriteAcknowledgment.MAJORITY);
   }
 
   /** Adds a spare standby to a store whose commits wait for all of them. */

@@ -6,7 +6,10 @@ import godmode.core.failure.SpreadStrictness;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.SpreadConstraint;
+import godmode.core.vocabulary.StartOrder;
 import godmode.core.vocabulary.Storage;
+import godmode.core.vocabulary.UpdateOrder;
 import java.util.Optional;
 
 /** Changes to where and when Kubernetes runs the members of a store. */
@@ -29,7 +32,10 @@ public final class PlacementFixes {
     String action;
     boolean antiAffinity = false;
     if (store.fact(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.SWARM))
-        || store.fact(Attributes.NODE_SPREAD).value().equals(Optional.of("pinned"))) {
+        || store
+            .fact(Attributes.NODE_SPREAD)
+            .value()
+            .equals(Optional.of(SpreadConstraint.PINNED))) {
       action = "Give each member a placement constraint that names another node.";
     } else if (current == SpreadStrictness.REQUIRED) {
       action = "Set minDomains: " + members + " in the constraint on kubernetes.io/hostname.";
@@ -77,7 +83,7 @@ public final class PlacementFixes {
             "The field is immutable: delete the StatefulSet with --cascade=orphan, which keeps its"
                 + " pods and claims.",
             "Apply the changed StatefulSet, which adopts them.")
-        .changing(store.fact(Attributes.START_ORDER), "parallel");
+        .changing(store.fact(Attributes.START_ORDER), StartOrder.PARALLEL);
   }
 
   /** Stops the old pod of a Deployment before the new one starts. */
@@ -86,6 +92,6 @@ public final class PlacementFixes {
             "Set strategy.type: Recreate for " + workload.id() + ".",
             "Make sure that strategy.rollingUpdate is set to null; otherwise Kubernetes can reject the change.",
             "Plan for a short outage with every later update.")
-        .changing(workload.fact(Attributes.UPDATE_ORDER), "stop-first");
+        .changing(workload.fact(Attributes.UPDATE_ORDER), UpdateOrder.STOP_FIRST);
   }
 }

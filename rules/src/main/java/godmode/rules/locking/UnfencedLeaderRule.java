@@ -14,6 +14,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.LockPurpose;
 
 /** Flags leaders that can keep writing after they were replaced. */
 @AutoService(Rule.class)
@@ -39,10 +40,12 @@ public final class UnfencedLeaderRule implements Rule.OfGuard {
     if (leader.kind() != MutualExclusionKind.LEADER) {
       return notApplicable("%s is not a leader election", leader.id());
     }
-    String purpose =
+    LockPurpose purpose =
         given.assume(
-            leader.fact(Attributes.PURPOSE), "correctness", "two leaders at once corrupt data");
-    return purpose.equals("efficiency")
+            leader.fact(Attributes.PURPOSE),
+            LockPurpose.CORRECTNESS,
+            "two leaders at once corrupt data");
+    return purpose == LockPurpose.EFFICIENCY
         ? holds("two leaders of %s only waste work", leader.id())
         : FencingAnalysis.judge(leader, "leader election", Severity.ERROR, given);
   }

@@ -14,6 +14,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.LockPurpose;
 
 /** Flags locks that protect data, but whose stale holders can still write. */
 @AutoService(Rule.class)
@@ -39,7 +40,7 @@ public final class UnfencedLockRule implements Rule.OfGuard {
     if (lock.kind() != MutualExclusionKind.LOCK) {
       return notApplicable("%s is not a lock", lock.id());
     }
-    return given.require(lock.fact(Attributes.PURPOSE)).equals("efficiency")
+    return given.require(lock.fact(Attributes.PURPOSE)) == LockPurpose.EFFICIENCY
         ? holds("two holders of %s only waste work", lock.id())
         : FencingAnalysis.judge(lock, "lock", Severity.ERROR, given);
   }

@@ -19,6 +19,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.FailoverMode;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.ReplicationFamily;
 import godmode.rules.FactOriginChecks;
@@ -57,8 +58,8 @@ public final class UnguardedFailoverRule implements FailureModelRule {
         || hasOutsideArbiter(store, given)) {
       return notApplicable("the members of %s do not decide on a failover", id);
     }
-    String failover = given.require(store.subject().fact(Attributes.FAILOVER));
-    if (!failover.equals("automatic")) {
+    FailoverMode failover = given.require(store.subject().fact(Attributes.FAILOVER));
+    if (failover != FailoverMode.AUTOMATIC) {
       return holds("no automatic promotion: failover is %s", failover);
     }
     if (members > 2) {
@@ -86,7 +87,7 @@ public final class UnguardedFailoverRule implements FailureModelRule {
 
   /** Sentinels decide from outside, and so does an operator, provider or manager like Patroni. */
   private static boolean hasOutsideArbiter(StoreAnalysis store, ConsultedFacts given) {
-    Fact<String> failover = store.subject().fact(Attributes.FAILOVER);
+    Fact<FailoverMode> failover = store.subject().fact(Attributes.FAILOVER);
     boolean declared = FactOriginChecks.isDeclared(failover);
     Fact<Orchestrator> platform = store.subject().fact(Attributes.ORCHESTRATOR);
     return !store.subject().fact(Attributes.SENTINELS).isAbsent()

@@ -19,6 +19,7 @@ import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
 import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.ReplicationMode;
 import godmode.rules.DeclaredGuarantees;
 import godmode.rules.FailureModelRule;
 import godmode.rules.fixes.FailoverFixes;
@@ -41,7 +42,7 @@ public final class LossyFailoverRule implements FailureModelRule {
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts given) {
     RuleSubject subject = store.subject();
     Fact<Integer> sentinels = subject.fact(Attributes.SENTINELS);
-    Fact<String> mode = subject.fact(Attributes.REPLICATION_MODE);
+    Fact<ReplicationMode> mode = subject.fact(Attributes.REPLICATION_MODE);
     if (!sentinels.isAbsent()) {
       given.require(sentinels);
       if (given.consult(store.replication().spareVoters()) < 0) {
@@ -54,7 +55,7 @@ public final class LossyFailoverRule implements FailureModelRule {
     if (sentinels.isAbsent() && mode.isAbsent()) {
       return notApplicable("the replication mode of %s is not configured", subject.id());
     }
-    if (sentinels.isAbsent() && given.require(mode).equals("synchronous")) {
+    if (sentinels.isAbsent() && given.require(mode) == ReplicationMode.SYNCHRONOUS) {
       return holds("writes to %s wait for a replica", subject.id());
     }
     // Asynchronous replication is a choice. It is a defect only where nothing may be lost.

@@ -14,6 +14,7 @@ import godmode.core.review.ConsultedFacts;
 import godmode.core.review.Fix;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.FailoverMode;
 import godmode.rules.FactOriginChecks;
 import godmode.rules.ProductLookup;
 import godmode.rules.fixes.FailoverFixes;
@@ -81,10 +82,12 @@ final class SinglePointOfFailureAnalysis {
   /** A primary with replicas and no failover. */
   static RuleOutcome unpromoted(
       RuleSubject store, String replica, Severity severity, ConsultedFacts given) {
-    Fact<String> failover = store.fact(Attributes.FAILOVER);
-    String mode = given.assume(failover, "none", "no failover manager runs outside the repository");
-    if (mode.equals("automatic")
-        || (mode.equals("manual") && FactOriginChecks.isDeclared(failover))) {
+    Fact<FailoverMode> failover = store.fact(Attributes.FAILOVER);
+    FailoverMode mode =
+        given.assume(
+            failover, FailoverMode.NONE, "no failover manager runs outside the repository");
+    if (mode == FailoverMode.AUTOMATIC
+        || (mode == FailoverMode.MANUAL && FactOriginChecks.isDeclared(failover))) {
       return holds("the failover of %s is %s", store.id(), mode);
     }
     return violated(

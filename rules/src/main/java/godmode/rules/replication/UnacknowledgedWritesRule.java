@@ -18,6 +18,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.WriteAcknowledgment;
 import godmode.rules.fixes.FailoverFixes;
 import java.util.Optional;
 
@@ -45,17 +46,17 @@ public final class UnacknowledgedWritesRule implements Rule.OfLink {
       return notApplicable("it is not known which acknowledgment %s waits for", link.id());
     }
     Cluster store = target.get();
-    String by = given.require(link.fact(Attributes.ACKNOWLEDGED_BY));
+    WriteAcknowledgment by = given.require(link.fact(Attributes.ACKNOWLEDGED_BY));
     int members = given.require(store.fact(Attributes.MEMBERS));
     Fix fix = FailoverFixes.waitForReplicas(link, FailureModel.of(design, store));
-    if (by.equals("none")) {
+    if (by == WriteAcknowledgment.NONE) {
       return violated(Severity.WARNING, "%s does not wait for acknowledgments", link.id())
           .because(
               "Writes are lost without an error if the connection breaks or the member rejects"
                   + " them.")
           .fix(fix);
     }
-    if (!by.equals("leader") || members < 2 || hasOneCopy(store, given)) {
+    if (by != WriteAcknowledgment.LEADER || members < 2 || hasOneCopy(store, given)) {
       return holds("%s waits for replication", link.source());
     }
     return violated(

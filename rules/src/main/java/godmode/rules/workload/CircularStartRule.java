@@ -16,6 +16,8 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReadinessDependency;
+import godmode.core.vocabulary.StartOrder;
 import godmode.rules.FailureModelRule;
 import godmode.rules.fixes.PlacementFixes;
 import godmode.rules.quorum.StoreVoters;
@@ -42,20 +44,20 @@ public final class CircularStartRule implements FailureModelRule {
     if (cluster.fact(Attributes.START_ORDER).isAbsent()) {
       return notApplicable("no StatefulSet starts the members of %s", cluster.id());
     }
-    Fact<String> needs = cluster.fact(Attributes.READINESS_NEEDS);
+    Fact<ReadinessDependency> needs = cluster.fact(Attributes.READINESS_NEEDS);
     if (needs.isAbsent() && !StoreVoters.isNeededBy(store)) {
       return notApplicable("no member of %s is known to need a majority", cluster.id());
     }
-    String order = given.require(cluster.fact(Attributes.START_ORDER));
+    StartOrder order = given.require(cluster.fact(Attributes.START_ORDER));
     int members = given.require(store.members());
     if (members < 2) {
       return notApplicable("%s has 1 member", cluster.id());
     }
-    if (order.equals("parallel")) {
+    if (order == StartOrder.PARALLEL) {
       return holds("the %d members of %s start together", members, cluster.id());
     }
     // The remark below is true whatever the probe needs.
-    if (!needs.isAbsent() && given.require(needs).equals("majority")) {
+    if (!needs.isAbsent() && given.require(needs) == ReadinessDependency.MAJORITY) {
       return deadlock(cluster, members, design);
     }
     if (members < 3) {

@@ -19,6 +19,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.ReadinessDependency;
 import godmode.rules.FactOriginChecks;
 import godmode.rules.quorum.StoreVoters;
 
@@ -63,9 +64,9 @@ public final class HiddenPeersRule implements Rule.OfWorkload {
     boolean withAnyProbe =
         (members > 2 && !design.environment().equals(Environment.CLUSTER_MODE))
             || FactOriginChecks.isStated(addresses);
-    Fact<String> needs = workload.fact(Attributes.READINESS_NEEDS);
+    Fact<ReadinessDependency> needs = workload.fact(Attributes.READINESS_NEEDS);
     boolean deadlocks =
-        !(withAnyProbe && needs.isAbsent()) && !given.require(needs).equals("itself");
+        !(withAnyProbe && needs.isAbsent()) && given.require(needs) != ReadinessDependency.ITSELF;
     if (!deadlocks && !withAnyProbe) {
       return holds("each member of %s is ready without the others", workload.id());
     }

@@ -17,6 +17,8 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.UpdateOrder;
+import godmode.core.vocabulary.VolumeAccess;
 import godmode.rules.FactOriginChecks;
 import godmode.rules.fixes.PlacementFixes;
 import godmode.rules.fixes.StorageFixes;
@@ -59,8 +61,8 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
     if (workload.fact(Attributes.CLAIM_ACCESS).isAbsent()) {
       return notApplicable("the access mode of the volume of %s is not known", workload.id());
     }
-    if (!given.require(workload.fact(Attributes.UPDATE_ORDER)).equals("overlap")
-        || !given.require(workload.fact(Attributes.CLAIM_ACCESS)).equals("one-node")) {
+    if (given.require(workload.fact(Attributes.UPDATE_ORDER)) != UpdateOrder.OVERLAP
+        || given.require(workload.fact(Attributes.CLAIM_ACCESS)) != VolumeAccess.ONE_NODE) {
       return holds("an update of %s does not wait for its volume", workload.id());
     }
     return violated(
@@ -87,8 +89,8 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
         .fix(StorageFixes.separateVolumes());
   }
 
-  private static RuleOutcome update(Cluster store, String order, Design design) {
-    if (!order.equals("overlap")) {
+  private static RuleOutcome update(Cluster store, UpdateOrder order, Design design) {
+    if (order != UpdateOrder.OVERLAP) {
       return holds("an update of %s stops the old instance first", store.id());
     }
     return violated(

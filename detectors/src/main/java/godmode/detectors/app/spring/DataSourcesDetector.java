@@ -9,6 +9,7 @@ import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.WriteAcknowledgment;
 import godmode.detectors.Detector;
 import godmode.detectors.server.role.ClientFailover;
 import godmode.formats.ParsedRepository;
@@ -146,11 +147,11 @@ public final class DataSourcesDetector implements Detector {
     List<ObservedValue<?>> said = new ArrayList<>(List.of(database(database, value.place())));
     Matcher concern = WRITE_CONCERN.matcher(value.written());
     if (technology.id().equals("mongodb") && concern.find()) {
-      String by =
+      WriteAcknowledgment by =
           switch (concern.group(1)) {
-            case "0" -> "none";
-            case "1" -> "leader";
-            default -> "majority";
+            case "0" -> WriteAcknowledgment.NONE;
+            case "1" -> WriteAcknowledgment.LEADER;
+            default -> WriteAcknowledgment.MAJORITY;
           };
       said.add(ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, by, value.place()));
     }

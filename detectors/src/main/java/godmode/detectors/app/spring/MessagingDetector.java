@@ -8,6 +8,7 @@ import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.WriteAcknowledgment;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.build.Dependency;
@@ -212,14 +213,14 @@ public final class MessagingDetector implements Detector {
       Optional<ConfigNode> acks = perspective.configuration().get(key).filter(ConfigNode::isScalar);
       if (acks.isPresent()) {
         SourceLocation at = acks.get().place();
-        String by =
+        WriteAcknowledgment by =
             switch (acks.get().written().strip()) {
-              case "0" -> "none";
-              case "1" -> "leader";
-              case "all", "-1" -> "all";
-              default -> "";
+              case "0" -> WriteAcknowledgment.NONE;
+              case "1" -> WriteAcknowledgment.LEADER;
+              case "all", "-1" -> WriteAcknowledgment.ALL;
+              default -> null;
             };
-        return by.isEmpty()
+        return by == null
             ? new ObservedValue<?>[0]
             : new ObservedValue<?>[] {ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, by, at)};
       }

@@ -1,6 +1,7 @@
 package godmode.detectors.deploy.charts;
 
 import godmode.core.catalog.PublicChart;
+import godmode.core.vocabulary.SpreadConstraint;
 import godmode.formats.yaml.ConfigNode;
 import java.util.Map;
 import java.util.Optional;
@@ -8,26 +9,26 @@ import java.util.Optional;
 /**
  * The anti-affinity of a chart's members.
  *
- * @param strength as a {@code node-spread} value, for charts with their own presets
+ * @param strength for charts with their own presets
  * @param written affinity or constraints in pod syntax; an empty string if there are none
  */
-public record ChartAntiAffinity(Optional<String> strength, ConfigNode written) {
-  private static final Map<String, String> WORDS =
+public record ChartAntiAffinity(Optional<SpreadConstraint> strength, ConfigNode written) {
+  private static final Map<String, SpreadConstraint> WORDS =
       Map.of(
           "soft",
+          SpreadConstraint.PREFERRED,
           "preferred",
-          "preferred",
-          "preferred",
+          SpreadConstraint.PREFERRED,
           "hard",
-          "one-each",
+          SpreadConstraint.ONE_EACH,
           "required",
+          SpreadConstraint.ONE_EACH,
           "one-each",
-          "one-each",
-          "one-each",
+          SpreadConstraint.ONE_EACH,
           "true",
-          "one-each",
+          SpreadConstraint.ONE_EACH,
           "none",
-          "none");
+          SpreadConstraint.NONE);
 
   /** The first value that configures it; empty if none is known. */
   static Optional<ChartAntiAffinity> of(PublicChart.Servers servers, ChartValues values) {
@@ -43,9 +44,10 @@ public record ChartAntiAffinity(Optional<String> strength, ConfigNode written) {
         }
         if (!text.isEmpty()) {
           return Optional.of(
-              new ChartAntiAffinity(Optional.of(WORDS.getOrDefault(text, "none")), value));
+              new ChartAntiAffinity(
+                  Optional.of(WORDS.getOrDefault(text, SpreadConstraint.NONE)), value));
         }
-        nothing = Optional.of(new ChartAntiAffinity(Optional.of("none"), value));
+        nothing = Optional.of(new ChartAntiAffinity(Optional.of(SpreadConstraint.NONE), value));
       }
     }
     return nothing;

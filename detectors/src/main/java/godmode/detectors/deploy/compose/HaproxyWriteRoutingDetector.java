@@ -9,6 +9,7 @@ import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.WriteRouting;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.servers.HaproxyConfiguration;
@@ -52,9 +53,11 @@ public final class HaproxyWriteRoutingDetector implements Detector {
 
   private void say(
       Container proxy, Section section, AnalyzedComposeProject project, EvidenceSink sink) {
-    ObservedValue<String> said =
+    ObservedValue<WriteRouting> said =
         ObservedValue.stated(
-            Attributes.WRITES_ROUTED_BY, section.asksForRole() ? "role" : "liveness", section.at());
+            Attributes.WRITES_ROUTED_BY,
+            section.asksForRole() ? WriteRouting.ROLE : WriteRouting.LIVENESS,
+            section.at());
     project
         .evidenceSinks(id(), sink, proxy)
         .forEach(out -> out.stated(new AttributeSeen(proxy.name(), said), said.at()));

@@ -8,6 +8,7 @@ import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.UpdateOrder;
 import godmode.detectors.Detector;
 import godmode.detectors.app.modules.Modules;
 import godmode.detectors.server.workload.CeleryRedisQueues;
@@ -126,7 +127,7 @@ public final class SchedulerAndListenerSettingsDetector implements Detector {
         ObservedValue.stated(Attributes.SHARED_CLAIM, volume.get().source(), at),
         ObservedValue.stated(
             Attributes.UPDATE_ORDER,
-            overlaps ? "overlap" : "stop-first",
+            overlaps ? UpdateOrder.OVERLAP : UpdateOrder.STOP_FIRST,
             order.map(ConfigNode::place).orElse(at)));
   }
 

@@ -7,6 +7,7 @@ import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.SpreadConstraint;
 import godmode.core.vocabulary.Storage;
 import godmode.detectors.Detector;
 import godmode.detectors.server.role.ClusterJoinSettings;
@@ -131,10 +132,12 @@ public final class StoragePlacementRestartDetector implements Detector {
               .or(() -> SwarmVoterPlacementDetector.pin(container))
               .map(ConfigNode::place)
               .orElse(container.at());
-      return List.of(ObservedValue.stated(Attributes.NODE_SPREAD, "one-each", at));
+      return List.of(ObservedValue.stated(Attributes.NODE_SPREAD, SpreadConstraint.ONE_EACH, at));
     }
     return byNode.containsKey("")
-        ? List.of(ObservedValue.byDefault(Attributes.NODE_SPREAD, "preferred", container.at()))
+        ? List.of(
+            ObservedValue.byDefault(
+                Attributes.NODE_SPREAD, SpreadConstraint.PREFERRED, container.at()))
         : List.of(
             ObservedValue.stated(
                 Attributes.MEMBERS_PER_NODE, Collections.max(byNode.values()), container.at()));

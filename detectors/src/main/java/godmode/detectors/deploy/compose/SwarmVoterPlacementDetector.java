@@ -8,6 +8,7 @@ import godmode.core.evidence.Claim.AttributeSeen;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.SpreadConstraint;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.yaml.ConfigNode;
@@ -62,9 +63,11 @@ public final class SwarmVoterPlacementDetector implements Detector {
     for (List<Container> together : byNode.values()) {
       if (together.size() > 1 && 2 * together.size() >= voters.size()) {
         for (Container voter : together) {
-          ObservedValue<String> said =
+          ObservedValue<SpreadConstraint> said =
               ObservedValue.stated(
-                  Attributes.NODE_SPREAD, "pinned", pin(voter).orElseThrow().place());
+                  Attributes.NODE_SPREAD,
+                  SpreadConstraint.PINNED,
+                  pin(voter).orElseThrow().place());
           project
               .evidenceSinks(id(), sink, voter)
               .forEach(out -> out.stated(new AttributeSeen(voter.name(), said), said.at()));

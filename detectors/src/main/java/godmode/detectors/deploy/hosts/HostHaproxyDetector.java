@@ -13,6 +13,7 @@ import godmode.core.evidence.ObservedValue;
 import godmode.core.evidence.SourceFile;
 import godmode.core.evidence.SourceFileKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.WriteRouting;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.servers.HaproxyConfiguration;
@@ -62,8 +63,8 @@ public final class HostHaproxyDetector implements Detector {
     out.stated(
         new ComponentSeen(HAPROXY, type, Optional.of(HAPROXY), ExistenceEvidenceKind.DEPLOYED),
         section.at());
-    String by = section.asksForRole() ? "role" : "liveness";
-    ObservedValue<String> said =
+    WriteRouting by = section.asksForRole() ? WriteRouting.ROLE : WriteRouting.LIVENESS;
+    ObservedValue<WriteRouting> said =
         ObservedValue.stated(Attributes.WRITES_ROUTED_BY, by, section.at());
     out.stated(new AttributeSeen(HAPROXY, said), said.at());
   }

@@ -16,6 +16,7 @@ import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.SpreadConstraint;
 import godmode.detectors.Detector;
 import godmode.detectors.server.settings.FactsFromSettings;
 import godmode.detectors.server.settings.ServerSettingsReader;
@@ -106,7 +107,8 @@ public final class HostInstalledServerDetector implements Detector {
     out.stated(new AttributeSeen(name, ObservedValue.stated(counted, hosts.count(), at)), at);
     // Each server has a host of its own.
     out.inferred(
-        new AttributeSeen(name, ObservedValue.byDefault(Attributes.NODE_SPREAD, "one-each", at)),
+        new AttributeSeen(
+            name, ObservedValue.byDefault(Attributes.NODE_SPREAD, SpreadConstraint.ONE_EACH, at)),
         at);
     out.inferred(new AttributeSeen(name, ObservedValue.byDefault(Attributes.JOINED, true, at)), at);
   }

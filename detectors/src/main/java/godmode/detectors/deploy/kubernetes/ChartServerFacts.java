@@ -9,6 +9,7 @@ import godmode.core.fact.Attributes;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.StartOrder;
 import godmode.core.vocabulary.Storage;
 import godmode.detectors.deploy.charts.ChartAntiAffinity;
 import godmode.detectors.deploy.charts.ChartDisruptionBudget;
@@ -96,7 +97,8 @@ final class ChartServerFacts {
         Attributes.START_ORDER,
         members
             .written("podManagementPolicy")
-            .map(policy -> policy.equals("Parallel") ? "parallel" : "one-by-one"));
+            .map(
+                policy -> policy.equals("Parallel") ? StartOrder.PARALLEL : StartOrder.ONE_BY_ONE));
     parsed(
         Attributes.SHUTDOWN_GRACE,
         members.written("terminationGracePeriodSeconds").map(seconds -> seconds + "s"));

@@ -3,6 +3,7 @@ package godmode.detectors.deploy.kubernetes;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.ReplicationMode;
 import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,10 @@ final class OperatorSynchronousReplication {
     Optional<SourceLocation> at =
         is.number(path).filter(n -> n > 0).flatMap(n -> is.spec().get(path)).map(ConfigNode::place);
     at.ifPresent(
-        place -> is.say(ObservedValue.stated(Attributes.REPLICATION_MODE, "synchronous", place)));
+        place ->
+            is.say(
+                ObservedValue.stated(
+                    Attributes.REPLICATION_MODE, ReplicationMode.SYNCHRONOUS, place)));
     return at.isPresent();
   }
 
@@ -49,7 +53,8 @@ final class OperatorSynchronousReplication {
           .at("instances")
           .map(
               at ->
-                  ObservedValue.byDefault(Attributes.REPLICATION_MODE, "asynchronous", at.place()))
+                  ObservedValue.byDefault(
+                      Attributes.REPLICATION_MODE, ReplicationMode.ASYNCHRONOUS, at.place()))
           .ifPresent(is::say);
     }
   }
@@ -73,10 +78,12 @@ final class OperatorSynchronousReplication {
     Optional<ConfigNode> lax =
         policies.stream().filter(policy -> policy.written().equals("none")).findFirst();
     if (lax.isPresent()) {
-      is.say(ObservedValue.stated(Attributes.REPLICATION_MODE, "asynchronous", lax.get().place()));
+      is.say(
+          ObservedValue.stated(
+              Attributes.REPLICATION_MODE, ReplicationMode.ASYNCHRONOUS, lax.get().place()));
     } else if (!policies.isEmpty()) {
       SourceLocation at = policies.get(0).place();
-      is.say(ObservedValue.stated(Attributes.REPLICATION_MODE, "synchronous", at));
+      is.say(ObservedValue.stated(Attributes.REPLICATION_MODE, ReplicationMode.SYNCHRONOUS, at));
       is.say(ObservedValue.stated(Attributes.SYNCHRONOUS_COPIES, 1, at));
     }
   }

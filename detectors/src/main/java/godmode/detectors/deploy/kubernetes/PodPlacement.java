@@ -4,8 +4,10 @@ import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.SpreadConstraint;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +35,6 @@ final class PodPlacement {
       Set.of("topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone");
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
   private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
-  private static final List<String> STRONGEST_FIRST =
-      List.of("one-each", "even", "existing", "preferred");
 
   /** With members on so many nodes, no node has a majority of them. */
   private static final int NODES_MIN = 3;
@@ -81,33 +81,38 @@ final class PodPlacement {
   /** What required anti-affinity on a key says; empty for keys of neither nodes nor zones. */
   static Optional<ObservedValue<?>> keptApartBy(String key, SourceLocation at) {
     if (NODE.contains(key)) {
-      return Optional.of(ObservedValue.stated(Attributes.NODE_SPREAD, "one-each", at));
+      return Optional.of(
+          ObservedValue.stated(Attributes.NODE_SPREAD, SpreadConstraint.ONE_EACH, at));
     }
     if (ZONE.contains(key)) {
-      return Optional.of(ObservedValue.stated(Attributes.ZONE_SPREAD, "one-each", at));
+      return Optional.of(
+          ObservedValue.stated(Attributes.ZONE_SPREAD, SpreadConstraint.ONE_EACH, at));
     }
     return key.equals("none")
-        ? Optional.of(ObservedValue.stated(Attributes.NODE_SPREAD, "none", at))
+        ? Optional.of(ObservedValue.stated(Attributes.NODE_SPREAD, SpreadConstraint.NONE, at))
         : Optional.empty();
   }
 
   /** Only the configured values; the rest is up to whatever creates the pods. */
   List<ObservedValue<?>> written() {
-    return said().stream().filter(said -> !said.value().equals("none")).toList();
+    return said().stream().filter(said -> said.value() != SpreadConstraint.NONE).toList();
   }
 
-  private record Found(String strength, SourceLocation at) {}
+  private record Found(SpreadConstraint strength, SourceLocation at) {}
 
-  private ObservedValue<String> apart(Attribute<String> attribute, Set<String> keys) {
+  private ObservedValue<SpreadConstraint> apart(
+      Attribute<SpreadConstraint> attribute, Set<String> keys) {
     List<Found> found = new ArrayList<>();
     for (ConfigNode term : items("affinity.podAntiAffinity." + REQUIRED)) {
-      add("one-each", term, keys, found);
+      add(SpreadConstraint.ONE_EACH, term, keys, found);
     }
     for (ConfigNode weighted : items("affinity.podAntiAffinity." + PREFERRED)) {
-      weighted.at("podAffinityTerm").ifPresent(term -> add("preferred", term, keys, found));
+      weighted
+          .at("podAffinityTerm")
+          .ifPresent(term -> add(SpreadConstraint.PREFERRED, term, keys, found));
     }
     for (ConfigNode constraint : items("topologySpreadConstraints")) {
-      String strength = strength(constraint);
+      SpreadConstraint strength = strength(constraint);
       boolean isFixed =
           keys != NODE
               || constraint
@@ -115,27 +120,27 @@ final class PodPlacement {
                   .flatMap(ConfigNode::number)
                   .filter(n -> n >= NODES_MIN)
                   .isPresent();
-      add(strength.equals("even") && !isFixed ? "existing" : strength, constraint, keys, found);
+      add(
+          strength == SpreadConstraint.EVEN && !isFixed ? SpreadConstraint.EXISTING : strength,
+          constraint,
+          keys,
+          found);
     }
-    for (String strength : STRONGEST_FIRST) {
-      for (Found one : found) {
-        if (one.strength().equals(strength)) {
-          return ObservedValue.stated(attribute, strength, one.at());
-        }
-      }
-    }
-    return ObservedValue.byDefault(attribute, "none", at);
+    return found.stream()
+        .max(Comparator.comparing(Found::strength))
+        .map(one -> ObservedValue.stated(attribute, one.strength(), one.at()))
+        .orElseGet(() -> ObservedValue.byDefault(attribute, SpreadConstraint.NONE, at));
   }
 
   /** "DoNotSchedule" is the default, and a larger skew enforces little. */
-  private static String strength(ConfigNode constraint) {
+  private static SpreadConstraint strength(ConfigNode constraint) {
     boolean enforced =
         constraint.text("whenUnsatisfiable").orElse("DoNotSchedule").equals("DoNotSchedule");
     boolean tight = constraint.at("maxSkew").flatMap(ConfigNode::number).orElse(1L) == 1;
-    return enforced && tight ? "even" : "preferred";
+    return enforced && tight ? SpreadConstraint.EVEN : SpreadConstraint.PREFERRED;
   }
 
-  private void add(String strength, ConfigNode term, Set<String> keys, List<Found> into) {
+  private void add(SpreadConstraint strength, ConfigNode term, Set<String> keys, List<Found> into) {
     Optional<ConfigNode> key = term.at("topologyKey");
     boolean ours =
         term.at("labelSelector")
@@ -180,7 +185,7 @@ final class PodPlacement {
       boolean zones = constraint.text("topologyKey").filter(ZONE::contains).isPresent();
       Optional<ConfigNode> least = constraint.at("minDomains");
       Optional<Long> number = least.flatMap(ConfigNode::number).filter(n -> n > 0 && n < 100);
-      if (zones && number.isPresent() && strength(constraint).equals("even")) {
+      if (zones && number.isPresent() && strength(constraint) == SpreadConstraint.EVEN) {
         return Optional.of(
             ObservedValue.stated(Attributes.ZONES, number.get().intValue(), least.get().place()));
       }

@@ -1,5 +1,6 @@
 package godmode.detectors.deploy.kubernetes;
 
+import godmode.core.vocabulary.ReadinessDependency;
 import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +21,13 @@ final class ReadinessRequirement {
    * @param technology catalog id
    * @param asks what the command or the path contains
    */
-  private record Probe(String technology, Pattern asks, String needs) {
+  private record Probe(String technology, Pattern asks, ReadinessDependency needs) {
     static Probe majority(String technology, String asks) {
-      return new Probe(technology, Pattern.compile(asks), "majority");
+      return new Probe(technology, Pattern.compile(asks), ReadinessDependency.MAJORITY);
     }
 
     static Probe itself(String technology, String asks) {
-      return new Probe(technology, Pattern.compile(asks), "itself");
+      return new Probe(technology, Pattern.compile(asks), ReadinessDependency.ITSELF);
     }
   }
 
@@ -57,8 +58,9 @@ final class ReadinessRequirement {
 
   private ReadinessRequirement() {}
 
-  /** {@code majority} or {@code itself}; empty where that is not known. */
-  static Optional<String> needs(String technology, ConfigNode probe, PodConfigurationText texts) {
+  /** Empty if the probe is not recognized. */
+  static Optional<ReadinessDependency> needs(
+      String technology, ConfigNode probe, PodConfigurationText texts) {
     String asked = asked(probe) + script(asked(probe), texts);
     return KNOWN.stream()
         .filter(question -> question.technology().equals(technology))

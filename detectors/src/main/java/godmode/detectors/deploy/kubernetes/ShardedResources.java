@@ -2,6 +2,7 @@ package godmode.detectors.deploy.kubernetes;
 
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.SpreadConstraint;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -20,7 +21,9 @@ final class ShardedResources {
     if (Stream.of(
             "topologySpreadConstraints", "affinity", "pd.topologySpreadConstraints", "pd.affinity")
         .noneMatch(path -> is.spec().get(path).isPresent())) {
-      is.say(ObservedValue.byDefault(Attributes.NODE_SPREAD, "none", is.spec().place()));
+      is.say(
+          ObservedValue.byDefault(
+              Attributes.NODE_SPREAD, SpreadConstraint.NONE, is.spec().place()));
     }
     resource.text("tidb", "pd.config", "pd.toml");
     resource.settings("tidb", "pd.config");

@@ -7,6 +7,8 @@ import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.UpdateOrder;
+import godmode.core.vocabulary.VolumeAccess;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
@@ -112,7 +114,7 @@ public final class SharedVolumeClaimDetector implements Detector {
                         Optional.of(volume.root().text("spec.storageClassName").orElse(""))));
   }
 
-  private static Optional<ObservedValue<String>> access(
+  private static Optional<ObservedValue<VolumeAccess>> access(
       String claim, ObjectReferenceResolver cluster) {
     Optional<ConfigNode> modes =
         cluster
@@ -125,8 +127,8 @@ public final class SharedVolumeClaimDetector implements Detector {
             ObservedValue.stated(
                 Attributes.CLAIM_ACCESS,
                 list.items().stream().allMatch(mode -> ONE_NODE.contains(mode.written()))
-                    ? "one-node"
-                    : "any-node",
+                    ? VolumeAccess.ONE_NODE
+                    : VolumeAccess.ANY_NODE,
                 list.place()));
   }
 
@@ -134,13 +136,13 @@ public final class SharedVolumeClaimDetector implements Detector {
    * By default a quarter of the pods may be added, rounded up, and a quarter may be unavailable,
    * rounded down. So a single pod is replaced once the new one is ready.
    */
-  private static ObservedValue<String> order(KubernetesObject object) {
+  private static ObservedValue<UpdateOrder> order(KubernetesObject object) {
     Optional<ConfigNode> strategy = object.root().get("spec.strategy");
     Optional<ConfigNode> type =
         strategy.flatMap(s -> s.at("type")).filter(t -> t.text().isPresent());
     SourceLocation at = type.map(ConfigNode::place).orElseGet(object::at);
     if (type.filter(t -> t.written().equals("Recreate")).isPresent()) {
-      return ObservedValue.stated(Attributes.UPDATE_ORDER, "stop-first", at);
+      return ObservedValue.stated(Attributes.UPDATE_ORDER, UpdateOrder.STOP_FIRST, at);
     }
     Optional<ConfigNode> limits =
         strategy.flatMap(s -> s.at("rollingUpdate").or(() -> s.at("rollingParams")));
@@ -148,7 +150,10 @@ public final class SharedVolumeClaimDetector implements Detector {
         object.root().get("spec.replicas").flatMap(ConfigNode::number).orElse(1L).intValue();
     int added = share(limits, "maxSurge", replicas, true);
     int away = share(limits, "maxUnavailable", replicas, false);
-    String order = added == 0 ? "stop-first" : away >= replicas ? "swap" : "overlap";
+    UpdateOrder order =
+        added == 0
+            ? UpdateOrder.STOP_FIRST
+            : away >= replicas ? UpdateOrder.SWAP : UpdateOrder.OVERLAP;
     return type.isPresent() || limits.isPresent()
         ? ObservedValue.stated(Attributes.UPDATE_ORDER, order, at)
         : ObservedValue.byDefault(Attributes.UPDATE_ORDER, order, at);

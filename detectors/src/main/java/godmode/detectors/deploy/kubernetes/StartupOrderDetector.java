@@ -9,6 +9,8 @@ import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.ReadinessDependency;
+import godmode.core.vocabulary.StartOrder;
 import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
@@ -77,7 +79,9 @@ public final class StartupOrderDetector implements Detector {
   private static boolean isReadyOnceStarted(Workload workload, ObjectReferenceResolver cluster) {
     return workload.keepsState()
         && workload.container().at("readinessProbe").filter(ConfigNode::isMapping).isEmpty()
-        && needs(workload, cluster).filter(said -> said.value().equals("majority")).isEmpty();
+        && needs(workload, cluster)
+            .filter(said -> said.value() == ReadinessDependency.MAJORITY)
+            .isEmpty();
   }
 
   private static Optional<ConfigNode> probe(Workload workload) {
@@ -98,21 +102,25 @@ public final class StartupOrderDetector implements Detector {
     Optional<ConfigNode> policy =
         object.root().get("spec.podManagementPolicy").filter(p -> p.text().isPresent());
     // "The default policy is OrderedReady" (API reference, StatefulSetSpec)
-    ObservedValue<String> order =
+    ObservedValue<StartOrder> order =
         policy
             .map(
                 p ->
                     ObservedValue.stated(
                         Attributes.START_ORDER,
-                        p.written().equals("Parallel") ? "parallel" : "one-by-one",
+                        p.written().equals("Parallel")
+                            ? StartOrder.PARALLEL
+                            : StartOrder.ONE_BY_ONE,
                         p.place()))
             .orElseGet(
-                () -> ObservedValue.byDefault(Attributes.START_ORDER, "one-by-one", object.at()));
+                () ->
+                    ObservedValue.byDefault(
+                        Attributes.START_ORDER, StartOrder.ONE_BY_ONE, object.at()));
     say(workload, order, out);
     needs(workload, cluster).ifPresent(said -> say(workload, said, out));
   }
 
-  private static Optional<ObservedValue<String>> needs(
+  private static Optional<ObservedValue<ReadinessDependency>> needs(
       Workload workload, ObjectReferenceResolver cluster) {
     String technology = workload.technology().map(Technology::id).orElse("");
     return probe(workload)
@@ -127,12 +135,15 @@ public final class StartupOrderDetector implements Detector {
   }
 
   /** A library in a service that forms its cluster while the service starts. */
-  private static Optional<ObservedValue<String>> grid(
+  private static Optional<ObservedValue<ReadinessDependency>> grid(
       Workload workload, ObjectReferenceResolver cluster) {
     return MainContainerSettings.environment(workload, cluster).stream()
         .filter(setting -> GRID.matcher(setting.key()).matches())
         .findFirst()
-        .map(setting -> ObservedValue.inferred(Attributes.READINESS_NEEDS, "peers", setting.at()));
+        .map(
+            setting ->
+                ObservedValue.inferred(
+                    Attributes.READINESS_NEEDS, ReadinessDependency.PEERS, setting.at()));
   }
 
   /** Of several Services that stand for each pod by name, one with all addresses suffices. */

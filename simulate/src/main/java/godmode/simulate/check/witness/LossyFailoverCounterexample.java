@@ -6,6 +6,7 @@ import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.vocabulary.ReplicationMode;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.model.PrimaryBackup;
 import godmode.simulate.check.model.PrimaryIsolation;
@@ -39,8 +40,8 @@ public final class LossyFailoverCounterexample implements CounterexampleScenario
     return store
         .fact(Attributes.REPLICATION_MODE)
         .value()
-        .filter(mode -> mode.equals("synchronous") || !mayLose)
-        .map(mode -> shipped(store, design, mode.equals("synchronous") ? 1 : 0));
+        .filter(mode -> mode == ReplicationMode.SYNCHRONOUS || !mayLose)
+        .map(mode -> shipped(store, design, mode == ReplicationMode.SYNCHRONOUS ? 1 : 0));
   }
 
   private static Scenario<?, ?> watched(Cluster store, Design design, int sentinels) {

@@ -9,6 +9,8 @@ import godmode.core.design.RuleSubject;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.vocabulary.FailoverMode;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.simulate.check.explore.Scenario;
 import java.util.Optional;
 
@@ -52,7 +54,11 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
   private static boolean isReplaced(Cluster store, Design design) {
     boolean promoted =
         store.fact(Attributes.SENTINELS).value().filter(n -> n > 0).isPresent()
-            || store.fact(Attributes.FAILOVER).value().filter("manual"::equals).isPresent();
+            || store
+                .fact(Attributes.FAILOVER)
+                .value()
+                .filter(FailoverMode.MANUAL::equals)
+                .isPresent();
     return PrimaryReplicaPairs.primaryOf(store, design).isPresent()
         || (promoted && PrimaryReplicaPairs.copyOf(store, design).isPresent());
   }
@@ -66,7 +72,11 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
             .filter(consensus -> consensus.protocol() == ConsensusProtocol.MANAGED)
             .isPresent();
     boolean declared =
-        store.fact(Attributes.PARTITION).value().filter("single-copy"::equals).isPresent();
+        store
+            .fact(Attributes.PARTITION)
+            .value()
+            .filter(PartitionChoice.SINGLE_COPY::equals)
+            .isPresent();
     boolean refilled =
         store.type() == ComponentType.CACHE
             && store.fact(Attributes.READS).value().filter(r -> !r.equals("latest")).isPresent();

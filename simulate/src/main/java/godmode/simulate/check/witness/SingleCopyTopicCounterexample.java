@@ -6,6 +6,7 @@ import godmode.core.design.MessageChannel;
 import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.simulate.check.explore.Scenario;
 import java.util.Optional;
 
@@ -25,7 +26,12 @@ public final class SingleCopyTopicCounterexample implements CounterexampleScenar
     Fact<Integer> copies = topic.fact(Attributes.REPLICATION_FACTOR);
     Optional<Integer> brokers = topic.broker().fact(Attributes.MEMBERS).value();
     boolean accepted =
-        topic.broker().fact(Attributes.PARTITION).value().filter("single-copy"::equals).isPresent();
+        topic
+            .broker()
+            .fact(Attributes.PARTITION)
+            .value()
+            .filter(PartitionChoice.SINGLE_COPY::equals)
+            .isPresent();
     if (!ActorNames.isWritten(copies) || accepted || brokers.filter(n -> n > 1).isEmpty()) {
       return Optional.empty();
     }

@@ -8,6 +8,7 @@ import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.quorum.Majority;
+import godmode.core.vocabulary.WriteAcknowledgment;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioText;
 import godmode.simulate.check.explore.ScenarioText.StepText;
@@ -33,7 +34,7 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
     if (!(subject instanceof DependencyLink link)) {
       return Optional.empty();
     }
-    Optional<String> by = link.fact(Attributes.ACKNOWLEDGED_BY).value();
+    Optional<WriteAcknowledgment> by = link.fact(Attributes.ACKNOWLEDGED_BY).value();
     return design
         .cluster(link.target())
         .flatMap(
@@ -47,11 +48,11 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
   }
 
   private static Optional<Scenario<?, ?>> scenario(
-      DependencyLink link, Cluster target, String by, int members) {
-    if (by.equals("none")) {
+      DependencyLink link, Cluster target, WriteAcknowledgment by, int members) {
+    if (by == WriteAcknowledgment.NONE) {
       return Optional.of(unanswered(link.source(), target.id()));
     }
-    boolean leaderAlone = by.equals("leader");
+    boolean leaderAlone = by == WriteAcknowledgment.LEADER;
     if (target.runs("kafka")) {
       return partition(link, target, members, leaderAlone);
     }

@@ -6,6 +6,7 @@ import godmode.core.design.MutualExclusionGuard;
 import godmode.core.design.RuleSubject;
 import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.LockPurpose;
 import godmode.simulate.check.explore.Scenario;
 import java.util.Optional;
 
@@ -24,7 +25,7 @@ public final class UnfencedLeaderCounterexample implements CounterexampleScenari
       return Optional.empty();
     }
     boolean wastesOnlyWork =
-        leader.fact(Attributes.PURPOSE).value().filter("efficiency"::equals).isPresent();
+        leader.fact(Attributes.PURPOSE).value().filter(LockPurpose.EFFICIENCY::equals).isPresent();
     return wastesOnlyWork
         ? Optional.empty()
         : StaleHolderScenarios.scenario(leader, "leadership", 1);

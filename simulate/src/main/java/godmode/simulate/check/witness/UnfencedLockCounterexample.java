@@ -6,6 +6,7 @@ import godmode.core.design.MutualExclusionGuard;
 import godmode.core.design.RuleSubject;
 import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.LockPurpose;
 import godmode.simulate.check.explore.Scenario;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ public final class UnfencedLockCounterexample implements CounterexampleScenario 
     }
     return lock.fact(Attributes.PURPOSE)
         .value()
-        .filter(purpose -> !purpose.equals("efficiency"))
+        .filter(purpose -> purpose != LockPurpose.EFFICIENCY)
         .flatMap(purpose -> StaleHolderScenarios.scenario(lock, "lock", 0));
   }
 }

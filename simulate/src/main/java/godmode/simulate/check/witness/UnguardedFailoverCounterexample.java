@@ -7,6 +7,7 @@ import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.quorum.Majority;
+import godmode.core.vocabulary.FailoverMode;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.model.PrimaryIsolation;
 import java.util.Optional;
@@ -57,11 +58,11 @@ public final class UnguardedFailoverCounterexample implements CounterexampleScen
     return cluster
         .fact(Attributes.FAILOVER)
         .value()
-        .filter(failover -> n == 2 || !failover.equals("automatic"))
+        .filter(failover -> n == 2 || failover != FailoverMode.AUTOMATIC)
         .map(
             failover ->
                 FailoverScenario.scenario(
-                    new PrimaryIsolation(n, 0, 1, false, failover.equals("automatic")),
+                    new PrimaryIsolation(n, 0, 1, false, failover == FailoverMode.AUTOMATIC),
                     cluster,
                     design,
                     "failover is " + failover));

@@ -7,6 +7,7 @@ import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.PlaceholderAnswers;
 import godmode.core.review.Counterexample;
+import godmode.core.vocabulary.PartitionChoice;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioNarrator;
 import godmode.simulate.check.model.ConflictingWrites;
@@ -30,7 +31,11 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
         || !store.type().keepsState()
         || !design.classification().isDistributed()
         || store.fact(Attributes.MEMBERS).value().filter(n -> n == 1).isPresent()
-        || store.fact(Attributes.PARTITION).value().filter("serve"::equals).isEmpty()) {
+        || store
+            .fact(Attributes.PARTITION)
+            .value()
+            .filter(PartitionChoice.SERVE::equals)
+            .isEmpty()) {
       return Optional.empty();
     }
     return store

@@ -5,6 +5,7 @@ import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.FlushPolicy;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioText;
 import godmode.simulate.check.explore.ScenarioText.StepText;
@@ -30,14 +31,14 @@ public final class UnsyncedWritesCounterexample implements CounterexampleScenari
     return store
         .fact(Attributes.FLUSH)
         .value()
-        .filter(when -> when.equals("each-write") || when.equals("never") || !mayLose)
+        .filter(when -> when == FlushPolicy.EACH_WRITE || when == FlushPolicy.NEVER || !mayLose)
         .map(when -> log(store, design, when));
   }
 
-  private static Scenario<?, ?> log(Cluster store, Design design, String when) {
+  private static Scenario<?, ?> log(Cluster store, Design design, FlushPolicy when) {
     String client = ActorNames.clients(design, store).get(0);
     return new Scenario<>(
-        new UnflushedLog(when.equals("each-write")),
+        new UnflushedLog(when == FlushPolicy.EACH_WRITE),
         UnflushedLog.DURABLE,
         UnflushedLog.GOALS,
         new ScenarioText<>(
