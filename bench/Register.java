@@ -2,15 +2,15 @@ import com.sun.management.OperatingSystemMXBean;
 import godmode.core.review.CounterexampleFinder.Budget;
 import godmode.simulate.check.explore.ExplorationResult;
 import godmode.simulate.check.explore.Explorer;
-import godmode.simulate.check.explore.Model;
-import godmode.simulate.check.explore.Successors;
-import godmode.simulate.check.explore.PackedExplorer;
 import godmode.simulate.check.explore.Invariant;
+import godmode.simulate.check.explore.Model;
+import godmode.simulate.check.explore.PackedExplorer;
 import godmode.simulate.check.explore.Scenario;
+import godmode.simulate.check.explore.Successors;
 import godmode.simulate.check.model.PackedQuorumRegister;
 import godmode.simulate.check.model.QuorumRegister;
 import godmode.simulate.check.model.QuorumRegister.Action;
-import godmode.simulate.check.model.QuorumRegister.World;
+import godmode.simulate.check.model.QuorumRegister.State;
 import godmode.simulate.check.model.TwoPhaseCommit;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -81,8 +81,7 @@ public final class Register {
     packed(model, true, FOLDED, "packed, with symmetry, cold");
     Took folded = packed(model, true, FOLDED, "packed, with symmetry");
     generic(model, model, FOLDED, "generic, with symmetry");
-    double foldedTlc =
-        compares ? tlc(tla, "SYMMETRY Equals\n", FOLDED, "TLC, with symmetry") : 0;
+    double foldedTlc = compares ? tlc(tla, "SYMMETRY Equals\n", FOLDED, "TLC, with symmetry") : 0;
     if (options.contains("--generic")) {
       generic(model, unfolded(model), DISTINCT, "generic");
     }
@@ -110,7 +109,7 @@ public final class Register {
 
   private static Took packed(QuorumRegister model, boolean folds, int states, String name) {
     Start start = Start.now();
-    ExplorationResult<World, Action> end =
+    ExplorationResult<State, Action> end =
         PackedExplorer.explore(
             new Scenario<>(model, QuorumRegister.FRESH, List.of(), null),
             new PackedQuorumRegister(model, folds),
@@ -119,16 +118,16 @@ public final class Register {
   }
 
   private static Took generic(
-      QuorumRegister model, Model<World, Action> searched, int states, String name) {
+      QuorumRegister model, Model<State, Action> searched, int states, String name) {
     Start start = Start.now();
-    ExplorationResult<World, Action> end =
+    ExplorationResult<State, Action> end =
         Explorer.explore(
             new Scenario<>(searched, QuorumRegister.FRESH, List.of(), null),
             Budget.ofStates(states + 1));
     return row(name, end, start, states);
   }
 
-  private static Model<World, Action> unfolded(QuorumRegister model) {
+  private static Model<State, Action> unfolded(QuorumRegister model) {
     return plain(model);
   }
 
@@ -154,14 +153,10 @@ public final class Register {
     }
     say(
         "| %s | %,d | %,d | %.2f | %.2f | %,.0f |",
-        name,
-        end.states(),
-        generated,
-        took.seconds,
-        took.processor,
-        end.states() / took.processor);
+        name, end.states(), generated, took.seconds, took.processor, end.states() / took.processor);
     check(generated > 0 && end.states() == states, name + ": expected " + states + " states");
-    check(states != DISTINCT || generated == GENERATED, name + ": expected " + GENERATED + " moves");
+    check(
+        states != DISTINCT || generated == GENERATED, name + ": expected " + GENERATED + " moves");
     return took;
   }
 

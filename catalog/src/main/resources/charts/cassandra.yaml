@@ -17,5 +17,5 @@ bitnami:
     persistence.enabled: true
     podAntiAffinityPreset: {5.7.0: soft}
     replicaCount: {6.0.0: 1}
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/cassandra

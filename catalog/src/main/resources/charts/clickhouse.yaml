@@ -15,7 +15,7 @@ bitnami:
     podAntiAffinityPreset: soft
     replicaCount: {0.1.0: 2, 2.1.0: 3}
     shards: 2
-  called: ['{name}-shard0', '{name}-headless']
+  aliases: ['{name}-shard0', '{name}-headless']
   coordinator:
     technology: clickhouse-keeper
     read: 9.4.7
@@ -29,7 +29,7 @@ bitnami:
       keeper.persistence.enabled: {9.0.0: true}
       keeper.podAntiAffinityPreset: {9.0.0: soft}
       keeper.replicaCount: {9.0.0: 3}
-    called: ['{name}-keeper']
+    aliases: ['{name}-keeper']
     source: repo:bitnami/charts@5165628ae066:bitnami/clickhouse
   source: repo:bitnami/charts@5165628ae066:bitnami/clickhouse
 altinity:
@@ -58,6 +58,6 @@ altinity:
     defaults:
       keeper.enabled: false
       keeper.replicaCount: 3
-    called: ['keeper-{name}']
+    aliases: ['keeper-{name}']
     source: repo:Altinity/helm-charts@b335555c2570:charts/clickhouse
   source: repo:Altinity/helm-charts@b335555c2570:charts/clickhouse

@@ -10,7 +10,7 @@ cnpg:
     cluster.affinity.podAntiAffinityType: preferred
     cluster.postgresql.synchronous.number: ''
     cluster.instances: 3
-  called: ['{name}-rw', '{name}-ro', '{name}-r']
+  aliases: ['{name}-rw', '{name}-ro', '{name}-r']
   facts:
   - {when: 'cluster.postgresql.synchronous.number=*', says: {replication-mode: synchronous, synchronous-copies: $cluster.postgresql.synchronous.number}}
   - says: {replication-mode: asynchronous}

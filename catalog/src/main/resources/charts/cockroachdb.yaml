@@ -17,5 +17,5 @@ cockroachdb:
     statefulset.podAntiAffinity.type: soft
     statefulset.replicas: 3
     storage.persistentVolume.enabled: true
-  called: ['{name}-public']
+  aliases: ['{name}-public']
   source: repo:cockroachdb/helm-charts@a26cc90afdac:cockroachdb

@@ -13,7 +13,7 @@ hashicorp:
   settings:
     server.bootstrapExpect: bootstrap_expect
   texts: [server.extraConfig]
-  called: ['{name}-server', '{name}-dns', '{name}-ui']
+  aliases: ['{name}-server', '{name}-dns', '{name}-ui']
   source: repo:hashicorp/consul-k8s@7af6b659cead:charts/consul
 bitnami:
   technology: consul

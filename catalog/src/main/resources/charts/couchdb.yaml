@@ -12,5 +12,5 @@ couchdb:
     clusterSize: 3
     persistentVolume.enabled: false
     podDisruptionBudget.enabled: {4.4.0: false}
-  called: ['{release}-svc-couchdb']
+  aliases: ['{release}-svc-couchdb']
   source: repo:apache/couchdb-helm@9fe8bfe08d9f:couchdb

@@ -9,7 +9,7 @@ confluentinc:
     cp-kafka.brokers: 3
     cp-kafka.persistence.enabled: true
   texts: [cp-kafka.configurationOverrides]
-  called: ['{release}-cp-kafka', '{release}-cp-kafka-headless']
+  aliases: ['{release}-cp-kafka', '{release}-cp-kafka-headless']
   coordinator:
     technology: zookeeper
     read: 0.6.1
@@ -21,6 +21,6 @@ confluentinc:
       cp-zookeeper.enabled: true
       cp-zookeeper.persistence.enabled: true
       cp-zookeeper.servers: 3
-    called: ['{release}-cp-zookeeper']
+    aliases: ['{release}-cp-zookeeper']
     source: repo:confluentinc/cp-helm-charts@89e8c3665d01:.
   source: repo:confluentinc/cp-helm-charts@89e8c3665d01:.

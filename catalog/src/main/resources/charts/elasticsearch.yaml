@@ -41,7 +41,7 @@ bitnami:
     master.persistence.enabled: {9.0.0: true}
     master.replicaCount: {18.0.0: 2}
     master.replicas: {0.1.3: 2, 15.4.0: 3, 18.0.0: '?'}
-  called: ['{name}-master', '{name}-master-hl', '{name}-data', '{name}-data-hl', '{name}-coordinating', '{name}-coordinating-hl',
+  aliases: ['{name}-master', '{name}-master-hl', '{name}-data', '{name}-data-hl', '{name}-coordinating', '{name}-coordinating-hl',
     '{name}-ingest', '{name}-ingest-hl']
   source: repo:bitnami/charts@5165628ae066:bitnami/elasticsearch
 elastic:
@@ -61,5 +61,5 @@ elastic:
     persistence.enabled: {7.0.0: true}
     replicas: 3
   texts: [esConfig.elasticsearch\.yml]
-  called: ['{clusterName}-{nodeGroup}', '{clusterName}-{nodeGroup}-headless']
+  aliases: ['{clusterName}-{nodeGroup}', '{clusterName}-{nodeGroup}-headless']
   source: repo:elastic/helm-charts@2fd64d0af65f:elasticsearch

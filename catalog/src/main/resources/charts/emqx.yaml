@@ -12,5 +12,5 @@ emqx:
     pdb.enabled: false
     persistence.enabled: false
     replicaCount: 3
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:emqx/emqx@a8319fe23901:deploy/charts/emqx

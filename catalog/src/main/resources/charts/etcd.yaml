@@ -20,5 +20,5 @@ bitnami:
     statefulset.replicaCount: {0.0.1: 1, 6.0.0: '?'}
   settings:
     autoCompactionRetention: auto-compaction-retention
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/etcd

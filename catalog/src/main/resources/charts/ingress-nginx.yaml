@@ -6,5 +6,5 @@ ingress-nginx:
   - members: controller.replicaCount
   defaults:
     controller.replicaCount: 1
-  called: ['{name}-controller', '{name}-controller-admission']
+  aliases: ['{name}-controller', '{name}-controller-admission']
   source: repo:kubernetes/ingress-nginx@dbb11b92ddb7:charts/ingress-nginx

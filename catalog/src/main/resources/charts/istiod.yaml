@@ -6,5 +6,5 @@ istio:
   - members: autoscaleMin
   defaults:
     autoscaleMin: 1
-  called: [istiod]
+  aliases: [istiod]
   source: repo:istio/istio@56df41f63e51:manifests/charts/istio-control/istio-discovery

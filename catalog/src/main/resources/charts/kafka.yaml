@@ -52,8 +52,8 @@ bitnami:
     offsetsTopicReplicationFactor: offsets.topic.replication.factor
     transactionStateLogReplicationFactor: transaction.state.log.replication.factor
   texts: [extraConfig, extraConfigYaml, overrideConfiguration, controller.extraConfig, broker.extraConfig]
-  called: ['{name}-controller', '{name}-controller-headless', '{name}-broker', '{name}-broker-headless']
-  brings:
+  aliases: ['{name}-controller', '{name}-controller-headless', '{name}-broker', '{name}-broker-headless']
+  subcharts:
     zookeeper: zookeeper.enabled
   source: repo:bitnami/charts@5165628ae066:bitnami/kafka
 cloudpirates:
@@ -76,5 +76,5 @@ cloudpirates:
   settings:
     kafkaConfig.defaultReplicationFactor: default.replication.factor
     kafkaConfig.offsetsTopicReplicationFactor: offsets.topic.replication.factor
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:CloudPirates-io/helm-charts@983ec96e1b6a:charts/kafka

@@ -6,7 +6,7 @@ bitnami:
   - members: replicaCount
   defaults:
     replicaCount: 1
-  called: ['{name}-headless']
-  brings:
+  aliases: ['{name}-headless']
+  subcharts:
     postgresql: postgresql.enabled
   source: repo:bitnami/charts@5165628ae066:bitnami/keycloak

@@ -6,5 +6,5 @@ codecentric:
   - members: replicas
   defaults:
     replicas: 1
-  called: ['{name}-headless', '{name}-http']
+  aliases: ['{name}-headless', '{name}-http']
   source: repo:codecentric/helm-charts@57c2f8e06c91:charts/keycloakx

@@ -6,5 +6,5 @@ kong:
   - members: replicaCount
   defaults:
     replicaCount: 1
-  called: ['{name}-manager', '{name}-metrics', '{name}-proxy', '{name}-validation-webhook']
+  aliases: ['{name}-manager', '{name}-metrics', '{name}-proxy', '{name}-validation-webhook']
   source: repo:Kong/charts@e76b80031abf:charts/kong

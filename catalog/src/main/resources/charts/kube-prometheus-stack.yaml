@@ -8,5 +8,5 @@ prometheus-community:
   defaults:
     prometheus.prometheusSpec.replicas: 1
     prometheus.prometheusSpec.storageSpec: ''
-  called: ['{name}-prometheus']
+  aliases: ['{name}-prometheus']
   source: repo:prometheus-community/helm-charts@cf408a290aec:charts/kube-prometheus-stack

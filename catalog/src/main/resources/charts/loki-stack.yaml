@@ -11,5 +11,5 @@ grafana:
     loki.persistence.enabled: {2.0.0: false}
     loki.replicas: {2.0.0: 1}
   texts: [loki.config]
-  called: ['{release}', '{release}-headless']
+  aliases: ['{release}', '{release}-headless']
   source: repo:grafana/helm-charts@7a0ab968961a:charts/loki-stack

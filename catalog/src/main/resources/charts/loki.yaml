@@ -38,7 +38,7 @@ grafana:
     loki.commonConfig.replication_factor: replication_factor
   texts: [loki.commonConfig, loki.structuredConfig.common, loki.config]
   plain: true
-  called: [loki-write, loki-write-headless, '{name}-memberlist', loki-read, loki-read-headless, loki-backend, loki-backend-headless,
+  aliases: [loki-write, loki-write-headless, '{name}-memberlist', loki-read, loki-read-headless, loki-backend, loki-backend-headless,
     '{name}-query-scheduler-discovery', loki-headless]
   source: repo:grafana/loki@65e30f8488e8:production/helm/loki
 grafana-community:
@@ -61,5 +61,5 @@ grafana-community:
     loki.commonConfig.replication_factor: replication_factor
   texts: [loki.commonConfig, loki.structuredConfig.common, loki.config]
   plain: true
-  called: ['{name}-headless', '{name}-memberlist']
+  aliases: ['{name}-headless', '{name}-memberlist']
   source: repo:grafana-community/helm-charts@3386a1156177:charts/loki

@@ -15,5 +15,5 @@ bitnami:
     podAntiAffinityPreset: {5.2.0: soft}
     replicaCount: 3
   texts: [mariadbConfiguration]
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/mariadb-galera

@@ -32,7 +32,7 @@ bitnami:
     secondary.replicaCount: {8.0.0: 1}
     slave.replicas: {7.3.13: 1, 8.0.0: '?'}
   texts: [primary.configuration]
-  called: ['{name}-headless', '{name}-secondary']
+  aliases: ['{name}-headless', '{name}-secondary']
   source: repo:bitnami/charts@5165628ae066:bitnami/mariadb
 cloudpirates:
   technology: mysql
@@ -53,5 +53,5 @@ cloudpirates:
     galera.replicaCount: {0.5.0: 3}
     persistence.enabled: true
     podDisruptionBudget.enabled: false
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:CloudPirates-io/helm-charts@983ec96e1b6a:charts/mariadb

@@ -18,7 +18,7 @@ bitnami:
     persistence.enabled: true
     podAntiAffinityPreset: {4.1.0: soft}
     statefulset.replicaCount: 4
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/minio
 minio:
   technology: minio
@@ -39,5 +39,5 @@ minio:
     persistence.enabled: true
     podDisruptionBudget.enabled: false
     replicas: {1.0.0: 4, 2.0.0: 16}
-  called: ['{name}-console', '{name}-svc']
+  aliases: ['{name}-console', '{name}-svc']
   source: repo:minio/minio@7aac2a2c5b7c:helm/minio

@@ -14,5 +14,5 @@ bitnami:
     shardsvr.dataNode.podAntiAffinityPreset: {3.1.0: soft}
     shardsvr.dataNode.replicaCount: {5.0.0: 1}
     shardsvr.persistence.enabled: {1.0.0: true}
-  called: ['{name}-mongos', '{name}-headless', '{name}-shard0-data']
+  aliases: ['{name}-mongos', '{name}-headless', '{name}-shard0-data']
   source: repo:bitnami/charts@5165628ae066:bitnami/mongodb-sharded

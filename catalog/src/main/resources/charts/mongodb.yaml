@@ -38,7 +38,7 @@ bitnami:
     replicaSet.replicas.arbiter: {7.8.9: 1, 8.0.0: '?'}
     replicaSet.replicas.secondary: {7.8.9: 1, 8.0.0: '?'}
   texts: [configuration]
-  called: ['{name}-headless', '{name}-arbiter', '{name}-arbiter-headless', '{name}-hidden', '{name}-hidden-headless']
+  aliases: ['{name}-headless', '{name}-arbiter', '{name}-arbiter-headless', '{name}-hidden', '{name}-hidden-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/mongodb
 cloudpirates:
   technology: mongodb
@@ -59,5 +59,5 @@ cloudpirates:
     replicaSet.enabled: {0.8.0: false}
     replicaSet.secondaries: {0.8.0: 2}
     shardedCluster.enabled: {0.12.0: false}
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:CloudPirates-io/helm-charts@983ec96e1b6a:charts/mongodb

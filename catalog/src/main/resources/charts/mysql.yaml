@@ -33,5 +33,5 @@ bitnami:
     secondary.replicaCount: {8.0.0: 1}
     slave.replicas: {1.0.0: 1, 8.0.0: '?'}
   texts: [primary.configuration]
-  called: ['{name}-headless', '{name}-secondary', '{name}-secondary-headless']
+  aliases: ['{name}-headless', '{name}-secondary', '{name}-secondary-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/mysql

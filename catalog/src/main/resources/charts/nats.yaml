@@ -18,7 +18,7 @@ bitnami:
     persistence.enabled: {7.5.0: false}
     podAntiAffinityPreset: {6.0.0: soft}
     replicaCount: 1
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/nats
 nats:
   technology: nats
@@ -52,5 +52,5 @@ nats:
     config.jetstream.fileStore.pvc.enabled: {1.0.0: true}
     podDisruptionBudget.enabled: {0.13.2: true}
     podDisruptionBudget.maxUnavailable: {0.13.2: 1}
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:nats-io/k8s@957650fba03e:helm/charts/nats

@@ -28,7 +28,7 @@ bitnami:
     master.masterOnly: true
     master.persistence.enabled: true
     master.replicaCount: 2
-  called: ['{name}-master', '{name}-master-hl', '{name}-data', '{name}-data-hl', '{name}-coordinating', '{name}-coordinating-hl',
+  aliases: ['{name}-master', '{name}-master-hl', '{name}-data', '{name}-data-hl', '{name}-coordinating', '{name}-coordinating-hl',
     '{name}-ingest', '{name}-ingest-hl']
   source: repo:bitnami/charts@5165628ae066:bitnami/opensearch
 opensearch:
@@ -52,5 +52,5 @@ opensearch:
     persistence.enabled: true
     replicas: 3
     singleNode: {2.4.1: false}
-  called: ['{clusterName}-{nodeGroup}', '{clusterName}-{nodeGroup}-headless']
+  aliases: ['{clusterName}-{nodeGroup}', '{clusterName}-{nodeGroup}-headless']
   source: repo:opensearch-project/helm-charts@3c0157e74ff2:charts/opensearch

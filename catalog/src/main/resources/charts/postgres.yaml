@@ -11,7 +11,7 @@ cloudpirates:
     affinity: ''
     persistence.enabled: true
     replicaCount: 1
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   facts:
   - says: {joined: $replication.enabled}
   source: repo:CloudPirates-io/helm-charts@983ec96e1b6a:charts/postgres

@@ -16,7 +16,7 @@ bitnami:
     postgresql.repmgrFenceOldPrimary: false
     postgresql.syncReplication: false
   texts: [postgresql.configuration, postgresql.extendedConf]
-  called: ['{name}-postgresql', '{name}-pgpool', '{name}-postgresql-headless', '{name}-postgresql-witness']
+  aliases: ['{name}-postgresql', '{name}-pgpool', '{name}-postgresql-headless', '{name}-postgresql-witness']
   facts:
   - {when: postgresql.syncReplication, says: {replication-mode: synchronous}}
   - says: {replication-mode: asynchronous, failover: automatic, fenced: $postgresql.repmgrFenceOldPrimary}

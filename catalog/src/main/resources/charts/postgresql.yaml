@@ -35,7 +35,7 @@ bitnami:
     replication.readReplicas: {10.0.0: 1, 11.0.0: '?'}
     replication.slaveReplicas: {1.0.0: 1, 10.0.0: '?'}
   texts: [primary.configuration, primary.extendedConfiguration]
-  called: ['{name}-hl', '{name}-read', '{name}-read-hl']
+  aliases: ['{name}-hl', '{name}-read', '{name}-read-hl']
   facts:
   - {when: replication.numSynchronousReplicas=0, says: {replication-mode: asynchronous, synchronous-copies: 0}}
   - says: {replication-mode: synchronous, synchronous-copies: $replication.numSynchronousReplicas}

@@ -12,5 +12,5 @@ prometheus-community:
     server.persistentVolume.enabled: true
     server.podDisruptionBudget.enabled: {9.6.0: false}
     server.replicaCount: {3.0.0: 1}
-  called: ['{name}-server']
+  aliases: ['{name}-server']
   source: repo:prometheus-community/helm-charts@cf408a290aec:charts/prometheus

@@ -12,5 +12,5 @@ stable:
     podAntiAffinity: soft
     podDisruptionBudget: ''
     replicaCount: 3
-  called: ['{name}-discovery']
+  aliases: ['{name}-discovery']
   source: repo:helm/charts@390ee6614b4b:stable/rabbitmq-ha

@@ -21,7 +21,7 @@ bitnami:
   settings:
     clustering.partitionHandling: cluster_partition_handling
   texts: [configuration, extraConfiguration]
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/rabbitmq
 cloudpirates:
   technology: rabbitmq
@@ -39,7 +39,7 @@ cloudpirates:
     peerDiscoveryK8sPlugin.enabled: false
     replicaCount: 1
   texts: [config.extraConfiguration]
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   facts:
   - says: {joined: $peerDiscoveryK8sPlugin.enabled}
   source: repo:CloudPirates-io/helm-charts@983ec96e1b6a:charts/rabbitmq

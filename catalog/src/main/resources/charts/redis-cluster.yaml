@@ -19,7 +19,7 @@ bitnami:
   settings:
     redis.useAOFPersistence: appendonly
   texts: [redis.configmap]
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/redis-cluster
 ot-helm:
   technology: redis
@@ -31,7 +31,7 @@ ot-helm:
   defaults:
     redisCluster.follower.replicas: 3
     redisCluster.leader.replicas: 3
-  called: ['{release}']
+  aliases: ['{release}']
   facts:
   - says: {shards: $redisCluster.leader.replicas}
   source: repo:OT-CONTAINER-KIT/redis-operator@5dd04e17419a:charts/redis-cluster

@@ -20,5 +20,5 @@ dandydev:
   settings:
     redis.config.min-replicas-to-write: min-replicas-to-write
   texts: [redis.config]
-  called: ['{name}-server', '{name}-haproxy']
+  aliases: ['{name}-server', '{name}-haproxy']
   source: repo:DandyDeveloper/charts@6224454507be:charts/redis-ha

@@ -11,5 +11,5 @@ ot-helm:
     affinity: ''
     pdb.enabled: {0.16.8: false}
     redisReplication.clusterSize: 3
-  called: ['{release}']
+  aliases: ['{release}']
   source: repo:OT-CONTAINER-KIT/redis-operator@5dd04e17419a:charts/redis-replication

@@ -43,7 +43,7 @@ bitnami:
     sentinel.enabled: false
     sentinel.quorum: 2
   texts: [commonConfiguration, master.configuration]
-  called: ['{name}-master', '{name}-headless', '{name}-replicas', '{name}-node']
+  aliases: ['{name}-master', '{name}-headless', '{name}-replicas', '{name}-node']
   source: repo:bitnami/charts@5165628ae066:bitnami/redis
 cloudpirates:
   technology: redis
@@ -73,5 +73,5 @@ cloudpirates:
     persistence.enabled: true
     replicaCount: {0.1.0: 1, 0.3.0: 3}
     sentinel.enabled: false
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:CloudPirates-io/helm-charts@983ec96e1b6a:charts/redis

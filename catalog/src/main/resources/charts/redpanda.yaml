@@ -12,5 +12,5 @@ redpanda:
     statefulset.podAntiAffinity.type: hard
     statefulset.replicas: 3
     storage.persistentVolume.enabled: true
-  called: ['{release}', '{release}-external']
+  aliases: ['{release}', '{release}-external']
   source: repo:redpanda-data/redpanda-operator@0ab80199c987:charts/redpanda/chart

@@ -10,7 +10,7 @@ apache-solr:
     dataStorage.type: ephemeral
     podOptions.affinity: ''
     replicas: 3
-  called: ['{release}', '{release}-solrcloud-common']
+  aliases: ['{release}', '{release}-solrcloud-common']
   coordinator:
     technology: zookeeper
     read: 0.9.1
@@ -21,7 +21,7 @@ apache-solr:
     defaults:
       zk.address: ''
       zk.provided.replicas: 3
-    called: ['{release}-solrcloud-zookeeper']
+    aliases: ['{release}-solrcloud-zookeeper']
     source: repo:apache/solr-operator@d35f0b50852f:helm/solr
   source: repo:apache/solr-operator@d35f0b50852f:helm/solr
 bitnami:
@@ -52,6 +52,6 @@ bitnami:
       zookeeper.persistence.enabled: true
       zookeeper.podAntiAffinityPreset: soft
       zookeeper.replicaCount: 3
-    called: ['{release}-zookeeper']
+    aliases: ['{release}-zookeeper']
     source: repo:bitnami/charts@5165628ae066:bitnami/solr
   source: repo:bitnami/charts@5165628ae066:bitnami/solr

@@ -6,5 +6,5 @@ temporal:
   - members: server.replicaCount
   defaults:
     server.replicaCount: 1
-  called: ['{name}-history', '{name}-history-headless']
+  aliases: ['{name}-history', '{name}-history-headless']
   source: repo:temporalio/helm-charts@e51b7344c9b2:charts/temporal

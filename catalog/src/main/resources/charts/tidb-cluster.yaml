@@ -9,5 +9,5 @@ pingcap:
   defaults:
     pd.replicas: 3
     tikv.replicas: 3
-  called: ['{release}']
+  aliases: ['{release}']
   source: repo:pingcap/tidb-operator@bb2b3c7f0c8b:charts/tidb-cluster

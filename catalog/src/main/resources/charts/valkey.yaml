@@ -44,7 +44,7 @@ bitnami:
     replica.replicaCount: 3
     sentinel.enabled: false
   texts: [commonConfiguration, primary.configuration]
-  called: ['{name}-primary', '{name}-headless', '{name}-replicas', '{name}-node']
+  aliases: ['{name}-primary', '{name}-headless', '{name}-replicas', '{name}-node']
   source: repo:bitnami/charts@5165628ae066:bitnami/valkey
 cloudpirates:
   technology: valkey
@@ -74,7 +74,7 @@ cloudpirates:
     persistence.enabled: true
     replicaCount: {0.1.0: 1, 0.9.0: 3}
     sentinel.enabled: false
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:CloudPirates-io/helm-charts@983ec96e1b6a:charts/valkey
 valkey:
   technology: valkey
@@ -95,5 +95,5 @@ valkey:
     replica.replicas: {0.8.1: 2}
   settings:
     replica.minReplicasToWrite: min-replicas-to-write
-  called: ['{name}-headless', '{name}-read']
+  aliases: ['{name}-headless', '{name}-read']
   source: repo:valkey-io/valkey-helm@dbcf6a6093ca:valkey

@@ -26,7 +26,7 @@ hashicorp:
     server.ha.replicas: 3
   settings: {server.dev.enabled: dev}
   texts: [server.ha.raft.config, server.ha.config]
-  called: ['{name}-internal']
+  aliases: ['{name}-internal']
   facts:
   - {when: server.dev.enabled, says: {storage: memory}}
   source: repo:hashicorp/vault-helm@aa1c92e4addd:.

@@ -14,5 +14,5 @@ bitnami:
     podAntiAffinityPreset: {6.1.0: soft}
     replicaCount: {0.0.2: 1}
   texts: [configuration]
-  called: ['{name}-headless']
+  aliases: ['{name}-headless']
   source: repo:bitnami/charts@5165628ae066:bitnami/zookeeper

@@ -54,21 +54,21 @@ pacelc:
 settings:
   - key: ha-policy
     scopes: [server]
-    standard: none (primary-only)
+    default: none (primary-only)
     safe: replication + lock manager, or shared-store
     risk: availability
     why: no backup at all
     source: repo:apache/activemq-artemis@6700541d46:docs/user-manual/ha.adoc
   - key: vote-on-replication-failure
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     safe: 'true'
     risk: split-brain
     why: a primary that loses its replication link stays active while the backup may activate
     source: repo:apache/activemq-artemis@6700541d46:docs/user-manual/ha.adoc + network-isolation.adoc
   - key: check-for-active-server
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     safe: 'true'
     risk: split-brain
     why: 'quorum voting only: a restarted primary does not look whether its backup already took over;
@@ -76,21 +76,21 @@ settings:
     source: repo:apache/activemq-artemis@6700541d46:docs/user-manual/ha.adoc
   - key: max-delivery-attempts without dead-letter-address
     scopes: [server]
-    standard: 10, no DLA
+    default: 10, no DLA
     safe: configure dead-letter-address
     risk: data-loss
     why: after 10 failed deliveries the message is removed
     source: repo:apache/activemq-artemis@6700541d46:docs/user-manual/undelivered-messages.adoc
   - key: quorum voting with 1 or 2 pairs
     scopes: [server]
-    standard: '-'
+    default: '-'
     safe: '>=3 pairs or lock manager'
     risk: split-brain
     why: 'manual: quorum voting will not work with a single pair nor with two pairs'
     source: repo:apache/activemq-artemis@6700541d46:docs/user-manual/network-isolation.adoc
   - key: JMS AUTO_ACKNOWLEDGE
     scopes: [client]
-    standard: AUTO_ACKNOWLEDGE
+    default: AUTO_ACKNOWLEDGE
     safe: transacted session (or CLIENT_ACKNOWLEDGE) + idempotent consumer
     risk: duplication
     why: 'MessageListener: acknowledged after onMessage returns, so a crash redelivers (duplicate); receive():
@@ -99,7 +99,7 @@ settings:
   - key: Spring DefaultMessageListenerContainer sessionAcknowledgeMode (own JmsListenerContainerFactory
       bean)
     scopes: [client]
-    standard: AUTO_ACKNOWLEDGE, not transacted
+    default: AUTO_ACKNOWLEDGE, not transacted
     safe: sessionTransacted=true
     risk: data-loss
     why: 'in this container AUTO_ACKNOWLEDGE acknowledges BEFORE the listener runs: no redelivery on exception
@@ -111,7 +111,7 @@ settings:
       - https://docs.spring.io/spring-boot/how-to/messaging.html
   - key: persistent
     scopes: [client]
-    standard: PERSISTENT
+    default: PERSISTENT
     safe: PERSISTENT
     risk: data-loss
     why: setDeliveryPersistent(false)/NON_PERSISTENT loses messages on restart

@@ -18,7 +18,7 @@ cap:
 settings:
   - key: retries
     scopes: [upstream]
-    standard: number of upstream nodes - 1
+    default: number of upstream nodes - 1
     safe: 0 for non-idempotent
     risk: duplication
     why: re-sends to the next node on failure; plain nginx rules apply, so a POST/PATCH already sent is

@@ -30,7 +30,7 @@ cap:
 settings:
   - key: Axon Server SE
     scopes: [topology]
-    standard: single node
+    default: single node
     safe: EE cluster or JPA event store on HA database
     risk: availability
     why: event store and all command routing are a SPOF; clustering is an Enterprise feature

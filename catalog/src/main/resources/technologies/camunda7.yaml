@@ -26,7 +26,7 @@ cap:
 settings:
   - key: job lock time (lockTimeInMillis)
     scopes: [engine]
-    standard: '300000 (Camunda 7); Flowable 7.1: asyncJobLockTime/timerLockTime 1 h'
+    default: '300000 (Camunda 7); Flowable 7.1: asyncJobLockTime/timerLockTime 1 h'
     safe: '> longest delegate'
     risk: duplication
     why: another node re-executes the job
@@ -34,7 +34,7 @@ settings:
       + maven:org.flowable:flowable-job-service:7.1.0:sources!/org/flowable/job/service/impl/asyncexecutor/AsyncJobExecutorConfiguration.java
   - key: history level / async continuation missing around remote call
     scopes: [model]
-    standard: '-'
+    default: '-'
     safe: asyncBefore + idempotent delegate
     risk: duplication
     why: remote call inside the engine transaction is repeated on rollback

@@ -68,17 +68,17 @@ pacelc:
 consistency:
   read:
     levels: [ONE, LOCAL_ONE, TWO, THREE, LOCAL_QUORUM, QUORUM, EACH_QUORUM, ALL, LOCAL_SERIAL, SERIAL]
-    standard: LOCAL_ONE
+    default: LOCAL_ONE
   write:
     levels: [ANY, ONE, TWO, THREE, LOCAL_ONE, LOCAL_QUORUM, EACH_QUORUM, QUORUM, ALL, LWT (IF ...) SERIAL/LOCAL_SERIAL]
-    standard: LOCAL_ONE (Java driver 4), ONE (cqlsh)
+    default: LOCAL_ONE (Java driver 4), ONE (cqlsh)
   source: repo:apache/cassandra-java-driver:core/src/main/resources/reference.conf (consistency = LOCAL_ONE,
     serial-consistency = SERIAL, timeout 2 seconds, default-idempotence = false)
 written-in:
   files: [cassandra.yaml]
   environment: ['CASSANDRA_{KEY}']
   joins: [cluster_name]
-  clues:
+  patterns:
     - in: [cql, sh, sql, yml, yaml, java, kt, scala, groovy, py, js, ts, go, rb, php, cs]
       with: "'class'"
       value: (?i)CREATE\s+KEYSPACE\s[^;]{0,300}?'class'\s*:\s*'([\w.]+)'\s*,
@@ -91,7 +91,7 @@ written-in:
 settings:
   - key: spec.allowMultipleNodesPerWorker
     scopes: [crd]
-    standard: 'false'
+    default: 'false'
     says: {node-spread: {'on': none}}
     safe: 'false'
     risk: availability
@@ -99,14 +99,14 @@ settings:
     source: repo:k8ssandra/cass-operator@d56972905:apis/cassandra/v1beta1/cassandradatacenter_types.go
   - key: basic.request.consistency
     scopes: [client]
-    standard: LOCAL_ONE
+    default: LOCAL_ONE
     safe: LOCAL_QUORUM
     risk: staleness
     why: 'R+W = 2 <= RF=3: reads may miss acknowledged writes; use the PBS calculator for the probability'
     source: repo:apache/cassandra-java-driver@f98e3433b:core/src/main/resources/reference.conf
   - key: replication_class
     scopes: [keyspace]
-    standard: '-'
+    default: '-'
     safe: NetworkTopologyStrategy
     risk: availability
     why: 'SimpleStrategy ignores racks/DCs: all replicas can share an AZ'
@@ -114,7 +114,7 @@ settings:
       (does not respect rack awareness)
   - key: endpoint_snitch
     scopes: [server]
-    standard: SimpleSnitch
+    default: SimpleSnitch
     safe: GossipingPropertyFileSnitch
     risk: availability
     why: no rack/DC awareness
@@ -124,7 +124,7 @@ settings:
       Config.java has no location provider'
   - key: gc_grace_seconds
     scopes: [table]
-    standard: '864000'
+    default: '864000'
     safe: repair every table within gc_grace
     risk: data-loss
     why: deleted rows resurrect if a replica misses the tombstone longer than gc_grace (hints only cover
@@ -133,7 +133,7 @@ settings:
       (864000) + config/Config.java (max_hint_window 3h)
   - key: commitlog_sync
     scopes: [server]
-    standard: periodic 10000 ms
+    default: periodic 10000 ms
     safe: batch/group for RF<3
     risk: data-loss
     why: acknowledges before fsync; correlated power loss loses up to 10 s on all replicas
@@ -141,7 +141,7 @@ settings:
       10000ms)'
   - key: unsynchronised clocks
     scopes: [server, client]
-    standard: client-side timestamps (AtomicTimestampGenerator)
+    default: client-side timestamps (AtomicTimestampGenerator)
     safe: NTP + alert; LWT for read-modify-write
     risk: data-loss
     why: 'last-write-wins by wall clock: a node ahead by s seconds makes later writes invisible for s
@@ -150,14 +150,14 @@ settings:
       = AtomicTimestampGenerator)
   - key: counter / list append retries
     scopes: [client]
-    standard: default-idempotence=false (no retry)
+    default: default-idempotence=false (no retry)
     safe: mark only truly idempotent statements
     risk: duplication
     why: setting default-idempotence=true retries counters and list appends
     source: repo:apache/cassandra-java-driver@f98e3433b:core/src/main/resources/reference.conf
   - key: replication_factor
     scopes: [keyspace]
-    standard: 1 in samples; system_auth RF = max(1, default_keyspace_rf)
+    default: 1 in samples; system_auth RF = max(1, default_keyspace_rf)
     safe: '3'
     risk: data-loss
     why: copies of each row; CREATE KEYSPACE must say it

@@ -29,7 +29,7 @@ cap:
 more-settings:
   - key: coordinator replicas
     scopes: [topology]
-    standard: '1'
+    default: '1'
     safe: '>=2 with Patroni'
     risk: availability
     why: single coordinator = SPOF
@@ -37,7 +37,7 @@ more-settings:
     unverified-part: default count
   - key: citus.shard_replication_factor
     scopes: [server]
-    standard: '1'
+    default: '1'
     safe: 1 + streaming replicas
     risk: data-loss
     why: statement-based shard replication is legacy; worker without standby loses its shards
@@ -46,7 +46,7 @@ more-settings:
     unverified-part: legacy wording
   - key: citus.shard_count
     scopes: [server]
-    standard: '32'
+    default: '32'
     safe: 2-4 x cores of the planned cluster
     risk: availability
     why: sets maximum worker parallelism; changed only by alter_distributed_table (or undistribute/redistribute)

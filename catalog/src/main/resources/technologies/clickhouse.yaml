@@ -59,14 +59,14 @@ pacelc:
 consistency:
   read:
     levels: [any replica, select_sequential_consistency=1 (requires insert_quorum_parallel=0)]
-    standard: any
+    default: any
   write:
     levels: [insert_quorum=0, insert_quorum>=2, auto]
-    standard: 0/1 = disabled
+    default: 0/1 = disabled
   unverified: true
 written-in:
   programs: [clickhouse-server]
-  clues:
+  patterns:
     - in: [cql, sh, sql, yml, yaml, java, kt, scala, groovy, py, js, ts, go, rb, php, cs]
       with: MergeTree
       value: (?i)CREATE\s+TABLE\s[^;]{1,20000}?\bENGINE\s*=\s*(\w*MergeTree)\b
@@ -74,7 +74,7 @@ written-in:
 settings:
   - key: insert_quorum
     scopes: [profile, session]
-    standard: '0'
+    default: '0'
     safe: auto
     risk: data-loss
     why: acknowledged on one replica; loss of it before fetch loses the block
@@ -85,7 +85,7 @@ settings:
       - https://clickhouse.com/docs/reference/settings/session-settings/insert-quorum
   - key: ENGINE=MergeTree (not Replicated*) in a multi-replica layout
     scopes: [ddl]
-    standard: '-'
+    default: '-'
     safe: ReplicatedMergeTree
     risk: data-loss
     why: data not replicated at all (replication is per table, only Replicated* engines; Cloud adds the
@@ -93,21 +93,21 @@ settings:
     source: repo:ClickHouse/ClickHouse@067782ee3:docs/en/engines/table-engines/mergetree-family/replication.md
   - key: distributed_foreground_insert / insert_distributed_sync
     scopes: [profile]
-    standard: '0 (Cloud: 1)'
+    default: '0 (Cloud: 1)'
     safe: '1'
     risk: data-loss
     why: 'background mode: Distributed table acknowledges before the data reached any shard'
     source: https://clickhouse.com/docs/reference/settings/session-settings/distributed
   - key: fsync_after_insert
     scopes: [mergetree]
-    standard: '0'
+    default: '0'
     safe: 1 or >=2 replicas in independent power domains
     risk: data-loss
     why: no fsync of inserted parts
     source: https://clickhouse.com/docs/reference/settings/merge-tree-settings/fsync
   - key: single Keeper
     scopes: [topology]
-    standard: '-'
+    default: '-'
     safe: '3'
     risk: availability
     why: all replicated tables become read-only

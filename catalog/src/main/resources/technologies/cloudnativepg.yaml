@@ -10,7 +10,7 @@ fingerprints:
     - api: postgresql.cnpg.io/v1
       kind: Cluster
       members: spec.instances
-      members-standard: '1'
+      members-default: '1'
       paths:
         sync: spec.postgresql.synchronous.{method,number,dataDurability,failoverQuorum}
       note: 'deprecated: spec.minSyncReplicas, spec.maxSyncReplicas'
@@ -18,7 +18,7 @@ fingerprints:
     - api: postgresql.cnpg.io/v1
       kind: Pooler
       members: spec.instances
-      members-standard: '1'
+      members-default: '1'
       source: repo:cloudnative-pg/cloudnative-pg@a95a534db:config/crd/bases/postgresql.cnpg.io_poolers.yaml
 quorums:
   - of: members
@@ -49,14 +49,14 @@ pacelc:
 settings:
   - key: spec.enablePDB
     scopes: [crd]
-    standard: 'true'
+    default: 'true'
     safe: 'true, and false for a single instance'
     risk: availability
     why: with one instance its budget refuses every drain of the node
     source: repo:cloudnative-pg/cloudnative-pg@a95a534db:docs/src/kubernetes_upgrade.md
   - key: spec.affinity.enablePodAntiAffinity
     scopes: [crd]
-    standard: 'true'
+    default: 'true'
     says: {node-spread: {'off': none}}
     safe: 'true'
     risk: availability
@@ -64,7 +64,7 @@ settings:
     source: repo:cloudnative-pg/cloudnative-pg@a95a534db:docs/src/scheduling.md
   - key: spec.affinity.podAntiAffinityType
     scopes: [crd]
-    standard: preferred
+    default: preferred
     says: {node-spread: {required: one-each, preferred: preferred}}
     safe: required
     risk: availability
@@ -72,14 +72,14 @@ settings:
     source: repo:cloudnative-pg/cloudnative-pg@a95a534db:docs/src/scheduling.md
   - key: spec.instances
     scopes: [crd]
-    standard: '1'
+    default: '1'
     safe: '3'
     risk: availability
     why: single instance, no standby to promote
     source: repo:cloudnative-pg/cloudnative-pg@a95a534db:config/crd/bases/postgresql.cnpg.io_clusters.yaml
   - key: spec.postgresql.synchronous
     scopes: [crd]
-    standard: not defined (async)
+    default: not defined (async)
     safe: method any, number 1
     risk: data-loss
     why: failover promotes an async replica
@@ -87,14 +87,14 @@ settings:
       is disabled by default'''
   - key: spec.postgresql.synchronous.dataDurability
     scopes: [crd]
-    standard: required
+    default: required
     safe: required
     risk: data-loss
     why: preferred silently degrades to fewer sync standbys
     source: repo:cloudnative-pg/cloudnative-pg@a95a534db:docs/src/replication.md
   - key: spec.postgresql.synchronous.failoverQuorum
     scopes: [crd]
-    standard: unset (off)
+    default: unset (off)
     safe: 'true'
     risk: data-loss
     why: with ANY n the operator may promote a replica that lacks acknowledged commits when primary and
@@ -103,7 +103,7 @@ settings:
     source: repo:cloudnative-pg/cloudnative-pg@a95a534db:docs/src/failover.md
   - key: spec.postgresql.synchronous.number
     scopes: [crd]
-    standard: '-'
+    default: '-'
     safe: < instances
     risk: availability
     why: number >= instances blocks writes permanently (required mode pauses writes until enough standbys
@@ -111,14 +111,14 @@ settings:
     source: repo:cloudnative-pg/cloudnative-pg@a95a534db:docs/src/replication.md
   - key: spec.failoverDelay
     scopes: [crd]
-    standard: '0'
+    default: '0'
     safe: '0'
     risk: none
     why: documented
     source: repo:cloudnative-pg/cloudnative-pg@a95a534db:docs/src/failover.md
   - key: spec.probes.liveness.isolationCheck.enabled
     scopes: [crd]
-    standard: 'true'
+    default: 'true'
     safe: 'true'
     risk: split-brain
     why: primary that reaches neither the API server nor any peer is shut down by the liveness probe;

@@ -57,7 +57,7 @@ pacelc:
 consistency:
   read:
     levels: [follower/stale (AS OF SYSTEM TIME), READ COMMITTED (opt-in), SERIALIZABLE]
-    standard: SERIALIZABLE
+    default: SERIALIZABLE
     note: serializable + single-key linearizable, NOT strict serializable
   unverified: true
 written-in:
@@ -65,7 +65,7 @@ written-in:
 settings:
   - key: --max-offset
     scopes: [server]
-    standard: 500ms
+    default: 500ms
     safe: same on all nodes; NTP/chrony
     risk: staleness
     why: clock skew beyond it can break single-key linearizability; a node crashes when it is off by 80%
@@ -74,21 +74,21 @@ settings:
     source: repo:cockroachdb/docs@79e9a5d03:src/current/v26.1/architecture/transaction-layer.md + cockroach-start.md
   - key: start-single-node
     scopes: [command]
-    standard: '-'
+    default: '-'
     safe: start --join
     risk: availability
     why: replication disabled
     source: repo:cockroachdb/docs@79e9a5d03:src/current/v26.1/cockroach-start-single-node.md
   - key: client-side transaction retries (SQLSTATE 40001)
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: retry loop with backoff, idempotent body
     risk: availability
     why: serializable conflicts surface as retryable errors
     source: repo:cockroachdb/docs@79e9a5d03:src/current/v26.1/transaction-retry-error-reference.md
   - key: --locality
     scopes: [server]
-    standard: empty
+    default: empty
     safe: region,zone
     risk: availability
     why: replicas are spread over as diverse a set of localities as possible, so without localities they

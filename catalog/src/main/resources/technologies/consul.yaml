@@ -66,11 +66,11 @@ pacelc:
 consistency:
   read:
     levels: [stale, default, consistent]
-    standard: default
+    default: default
     note: '''default'' can be stale for a short window when a new leader is elected under partition'
   write:
     levels: [raft-committed, 'CAS (?cas=ModifyIndex)']
-    standard: raft-committed
+    default: raft-committed
   unverified: true
 written-in:
   files: [consul.json, consul.hcl, server.hcl]
@@ -79,7 +79,7 @@ written-in:
 settings:
   - key: -dev
     scopes: [server]
-    standard: '-'
+    default: '-'
     safe: server + data_dir
     risk: data-loss
     why: single in-memory server (dev source sets server=true, raft_multiplier=1)
@@ -87,7 +87,7 @@ settings:
     unverified-part: in-memory storage not visible in that file
   - key: bootstrap_expect
     scopes: [server]
-    standard: 0 (unset)
+    default: 0 (unset)
     says: peers
     safe: 3 or 5
     risk: availability
@@ -97,21 +97,21 @@ settings:
     unverified-part: independent-bootstrap consequence
   - key: server.replicas
     scopes: [helm]
-    standard: '1'
+    default: '1'
     safe: 3 or 5
     risk: availability
     why: 'official consul-k8s chart starts a single server: no quorum redundancy'
     source: repo:hashicorp/consul-k8s@a507b1d1e:charts/consul/values.yaml
   - key: dns_config.allow_stale
     scopes: [agent]
-    standard: true (max_stale 87600h)
+    default: true (max_stale 87600h)
     safe: lower max_stale, or false where a stale endpoint is harmful
     risk: staleness
     why: DNS lookups are answered by any server, arbitrarily behind the leader
     source: repo:hashicorp/consul@00ca99bf6:agent/config/default.go
   - key: performance.raft_multiplier
     scopes: [server]
-    standard: '5'
+    default: '5'
     safe: '1'
     risk: availability
     why: 'default tuned for a minimal server (three t2.micro): leader-failure detection and election run
@@ -122,7 +122,7 @@ settings:
       - https://developer.hashicorp.com/consul/docs/reference/architecture/server
   - key: session lock-delay
     scopes: [client]
-    standard: 15s (0-60 s)
+    default: 15s (0-60 s)
     safe: keep; 0 disables protection
     risk: split-brain
     why: lock-delay keeps a possibly-alive old holder from overlapping the new one
@@ -131,7 +131,7 @@ settings:
       - https://developer.hashicorp.com/consul/docs/automate/session
   - key: session TTL
     scopes: [client]
-    standard: none (10s-86400s)
+    default: none (10s-86400s)
     safe: TTL + renew at TTL/2
     risk: availability
     why: TTL is a lower bound of invalidation (may take up to 2x); too short = flapping leader; without
@@ -139,7 +139,7 @@ settings:
     source: repo:hashicorp/consul@0a3b9c373:website/content/api-docs/session.mdx
   - key: bootstrap
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     says: {bootstrap-setting: {'true': bootstrap}}
     safe: 'false'
     risk: split-brain

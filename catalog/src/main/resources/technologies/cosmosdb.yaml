@@ -39,15 +39,15 @@ pacelc:
 consistency:
   read:
     levels: [eventual, consistent prefix, session, bounded staleness, strong]
-    standard: session
+    default: session
   write:
     levels: [single write region, multi-region writes (LWW on _ts or custom merge procedure)]
-    standard: single
+    default: single
   unverified: true
 settings:
   - key: session token not propagated between service instances
     scopes: [client]
-    standard: token per client instance
+    default: token per client instance
     safe: pass x-ms-session-token or use bounded staleness/strong
     risk: staleness
     why: a client without the token (other instance, re-created client) reads with eventual consistency,
@@ -55,7 +55,7 @@ settings:
     source: repo:MicrosoftDocs/azure-databases-docs@1763fa5d1:articles/cosmos-db/consistency-levels.md
   - key: conflictResolutionPolicy
     scopes: [container]
-    standard: LastWriterWins on _ts
+    default: LastWriterWins on _ts
     safe: custom stored procedure / conflict feed
     risk: data-loss
     why: silent overwrite with multi-region writes

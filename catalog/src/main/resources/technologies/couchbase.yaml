@@ -64,36 +64,36 @@ pacelc:
 consistency:
   read:
     levels: [getAnyReplica, get, scan_consistency=not_bounded|request_plus]
-    standard: get active; queries not_bounded
+    default: get active; queries not_bounded
   write:
     levels: [none, majority, majorityAndPersistToActive, persistToMajority]
-    standard: none
+    default: none
   unverified: true
 settings:
   - key: durabilityLevel
     scopes: [client, bucket]
-    standard: none
+    default: none
     safe: majority
     risk: data-loss
     why: acknowledged from memory of one node; failover loses it; a bucket can enforce a floor with durabilityMinLevel
     source: https://docs.couchbase.com/java-sdk/current/concept-docs/durability-replication-failure-considerations.html
   - key: scan_consistency
     scopes: [client]
-    standard: not_bounded
+    default: not_bounded
     safe: request_plus
     risk: staleness
     why: index lag
     source: maven:com.couchbase.client:java-client:3.8.0:sources!/com/couchbase/client/java/query/QueryScanConsistency.java
   - key: auto-failover with 2 nodes
     scopes: [cluster]
-    standard: Data Service on >=3 nodes and a majority of all nodes required; on after 120 s, max 1 event
+    default: Data Service on >=3 nodes and a majority of all nodes required; on after 120 s, max 1 event
     safe: '>= 3 Data Service nodes'
     risk: availability
     why: two nodes cannot form the failover quorum
     source: repo:couchbase/docs-server@45f51c5d9:modules/learn/pages/clusters-and-availability/automatic-failover.adoc
   - key: XDCR conflict resolution
     scopes: [bucket]
-    standard: 'sequence number (rev: most updates win)'
+    default: 'sequence number (rev: most updates win)'
     safe: timestamp (Enterprise, synchronised clocks), decided at creation
     risk: data-loss
     why: bi-directional XDCR silently drops one side; policy cannot be changed after bucket creation

@@ -45,22 +45,22 @@ consistency:
   read:
     levels: [eventually consistent, 'strongly consistent (ConsistentRead=true; not on GSI, streams)',
       transactional]
-    standard: eventually consistent
+    default: eventually consistent
   write:
     levels: [unconditional, ConditionExpression, TransactWriteItems]
-    standard: unconditional
+    default: unconditional
   unverified: true
 settings:
   - key: ConsistentRead
     scopes: [client]
-    standard: 'false'
+    default: 'false'
     safe: true for read-modify-write, locks
     risk: staleness
     why: may miss the last write; GSIs and streams are always eventual (ConsistentRead on a GSI fails)
     source: https://docs.amazonaws.cn/en_us/amazondynamodb/latest/developerguide/HowItWorks.ReadConsistency.md
   - key: global tables consistency mode
     scopes: [table]
-    standard: MREC
+    default: MREC
     safe: MRSC (3 regions) or single-writer region
     risk: data-loss
     why: last-writer-wins by timestamp; conflicts are not logged; transactions are not replicated atomically;
@@ -68,14 +68,14 @@ settings:
     source: https://docs.aws.amazon.com/prescriptive-guidance/latest/dynamodb-global-tables/overview.html
   - key: PutItem without ConditionExpression
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: attribute_not_exists / version condition
     risk: data-loss
     why: lost update
     unverified: true
   - key: SDK retries
     scopes: [client]
-    standard: retries enabled
+    default: retries enabled
     safe: idempotent expressions / ClientRequestToken
     risk: duplication
     why: ADD/SET x=x+1 retried after timeout double-counts

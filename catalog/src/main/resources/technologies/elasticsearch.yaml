@@ -72,10 +72,10 @@ pacelc:
 consistency:
   read:
     levels: ['search (after refresh_interval 1s, any copy)', GET by id (realtime), preference]
-    standard: near real time
+    default: near real time
   write:
     levels: [wait_for_active_shards=1, =quorum-like n, =all]
-    standard: 1 (a pre-check, not a durability guarantee)
+    default: 1 (a pre-check, not a durability guarantee)
   unverified: true
 written-in:
   programs: [elasticsearch]
@@ -83,7 +83,7 @@ written-in:
   environment: ['{key}']
   options: ['-E{key}={value}']
   joins: [discovery.seed_hosts, discovery.zen.ping.unicast.hosts, cluster.initial_master_nodes]
-  clues:
+  patterns:
     - in: [json, yml, yaml, sh]
       with: number_of_replicas
       value: 'number_of_replicas\\?"?\s*:\s*\\?"?(0)\b'
@@ -99,7 +99,7 @@ written-in:
 settings:
   - key: node.master
     scopes: [server]
-    standard: 'true'
+    default: 'true'
     safe: false on one of two nodes
     risk: availability
     why: with two of them an election needs both
@@ -107,7 +107,7 @@ settings:
     source: repo:elastic/docs-content:deploy-manage/production-guidance/availability-and-resilience/resilience-in-small-clusters.md
   - key: node.roles
     scopes: [server]
-    standard: all roles
+    default: all roles
     also: [ELASTICSEARCH_NODE_TYPE, ELASTICSEARCH_NODE_ROLES]
     safe: master on one or three nodes
     risk: availability
@@ -116,7 +116,7 @@ settings:
   - key: discovery.zen.minimum_master_nodes
     scopes: [server]
     also: [ELASTICSEARCH_MINIMUM_MASTER_NODES]
-    standard: '-1 (unset: no quorum check)'
+    default: '-1 (unset: no quorum check)'
     says: election-quorum
     safe: floor(n/2)+1
     risk: split-brain
@@ -127,7 +127,7 @@ settings:
       - https://aphyr.com/posts/323-jepsen-elasticsearch-1-5-0
   - key: cluster.initial_master_nodes
     scopes: [server]
-    standard: '-'
+    default: '-'
     also: [cluster.initial_cluster_manager_nodes]
     says: peers
     safe: set for first bootstrap only, remove afterwards
@@ -137,28 +137,28 @@ settings:
     source: https://elastic.co/docs/deploy-manage/distributed-architecture/discovery-cluster-formation/modules-discovery-bootstrap-cluster
   - key: index.number_of_replicas
     scopes: [index]
-    standard: '1'
+    default: '1'
     safe: '>=1 (0 = data loss on node failure)'
     risk: data-loss
     why: 0 copies
     source: maven:org.elasticsearch:elasticsearch:8.18.0:sources!/org/elasticsearch/cluster/metadata/IndexMetadata.java
   - key: index.translog.durability
     scopes: [index]
-    standard: request
+    default: request
     safe: request
     risk: data-loss
     why: async loses index.translog.sync_interval (5 s)
     source: maven:org.elasticsearch:elasticsearch:8.18.0:sources!/org/elasticsearch/index/IndexSettings.java
   - key: Elasticsearch as system of record
     scopes: [design]
-    standard: '-'
+    default: '-'
     safe: rebuildable index fed from a durable store
     risk: data-loss
     why: Jepsen 2014/2015 acknowledged-write loss; use only as derived data
     source: https://aphyr.com/posts/323-jepsen-elasticsearch-1-5-0
   - key: external versioning by timestamp
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: if_seq_no/if_primary_term or source version
     risk: ordering
     why: clock-based overwrites

@@ -26,14 +26,14 @@ cap:
 settings:
   - key: route timeout
     scopes: [route]
-    standard: 15s
+    default: 15s
     safe: explicit budget
     risk: availability
     why: unexpected cut-offs / too long; the 15 s include all retries, 0 disables
     source: maven:io.envoyproxy.controlplane:api:1.0.49:sources!/envoy/config/route/v3/route_components.proto
   - key: Istio default retries
     scopes: [mesh]
-    standard: 2 retries on connect-failure,refused-stream,unavailable,cancelled (retriable-status-codes
+    default: 2 retries on connect-failure,refused-stream,unavailable,cancelled (retriable-status-codes
       with an empty list)
     safe: explicit; attempts 0 for non-idempotent routes
     risk: duplication
@@ -43,7 +43,7 @@ settings:
     source: repo:istio/istio@86c9f01fd:pilot/pkg/networking/core/route/retry/retry.go + releasenotes/notes/50506.yaml
   - key: circuit_breakers
     scopes: [cluster]
-    standard: max_connections/pending/requests 1024, max_retries 3
+    default: max_connections/pending/requests 1024, max_retries 3
     safe: sized
     risk: availability
     why: defaults rarely match

@@ -35,7 +35,7 @@ fingerprints:
     - api: controlplane.cluster.x-k8s.io/v1*
       kind: KubeadmControlPlane
       members: spec.replicas
-      members-standard: '1'
+      members-default: '1'
       note: the machines of a control plane run etcd, unless it is external
       source: https://cluster-api.sigs.k8s.io/tasks/control-plane/kubeadm-control-plane
       unverified: true
@@ -71,11 +71,11 @@ pacelc:
 consistency:
   read:
     levels: ['serializable (stale, local)', linearizable]
-    standard: linearizable
+    default: linearizable
     note: 'Java: GetOption.newBuilder().withSerializable(true)'
   write:
     levels: [linearizable]
-    standard: linearizable
+    default: linearizable
   unverified: true
 written-in:
   programs: [etcd]
@@ -86,7 +86,7 @@ written-in:
 settings:
   - key: unsafe-no-fsync
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     says: {flush: {'true': never}}
     safe: 'false'
     risk: data-loss
@@ -95,7 +95,7 @@ settings:
       loss)
   - key: quota-backend-bytes
     scopes: [server]
-    standard: 0 = 2 GiB
+    default: 0 = 2 GiB
     safe: set (suggested max 8 GiB) + alert
     risk: availability
     why: 'one member over quota raises a cluster-wide NOSPACE alarm: only reads and deletes are accepted
@@ -103,7 +103,7 @@ settings:
     source: repo:etcd-io/etcd@c34dc7ee0:server/storage/quota.go + etcd-io/website@82459793 op-guide/maintenance.md
   - key: force-new-cluster
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     says: {quorum-override: {'true': force-new-cluster}}
     safe: 'false'
     risk: split-brain
@@ -112,7 +112,7 @@ settings:
       started; unsafe)
   - key: initial-cluster-state=new on all restarts with empty data dir
     scopes: [server]
-    standard: new
+    default: new
     safe: existing after bootstrap
     risk: split-brain
     why: a member that lost its disk must be removed and re-added, never rejoin with the same id
@@ -120,7 +120,7 @@ settings:
     unverified-part: rejoin consequence
   - key: jetcd automatic retry
     scopes: [client]
-    standard: jetcd <= 0.8.4 retries non-idempotent requests (retryMaxAttempts=2)
+    default: jetcd <= 0.8.4 retries non-idempotent requests (retryMaxAttempts=2)
     safe: '>= 0.8.5, or retryMaxAttempts(0)'
     risk: duplication
     why: transactions may execute twice or appear failed but succeed
@@ -131,7 +131,7 @@ settings:
       - https://jepsen.io/analyses/jetcd-0.8.2
   - key: auto-compaction-retention
     scopes: [server]
-    standard: '0'
+    default: '0'
     environment: ETCD_AUTO_COMPACTION_RETENTION
     safe: 1h or revision based
     risk: availability
@@ -139,7 +139,7 @@ settings:
     source: repo:etcd-io/website@82459793:content/en/docs/v3.6/op-guide/maintenance.md
   - key: initial-cluster
     scopes: [server]
-    standard: default=http://localhost:2380
+    default: default=http://localhost:2380
     says: peers
     safe: every member, the same on all of them
     risk: availability
@@ -147,7 +147,7 @@ settings:
     source: repo:etcd-io/website@82459793:content/en/docs/v3.6/op-guide/configuration.md
   - key: heartbeat-interval
     scopes: [server]
-    standard: '100'
+    default: '100'
     unit: ms
     says: heartbeat
     safe: about the round trip between members
@@ -156,7 +156,7 @@ settings:
     source: repo:etcd-io/website@82459793:content/en/docs/v3.6/tuning.md
   - key: election-timeout
     scopes: [server]
-    standard: '1000'
+    default: '1000'
     unit: ms
     says: election-timeout
     safe: ten heartbeats, the same on all members
@@ -165,7 +165,7 @@ settings:
     source: repo:etcd-io/website@82459793:content/en/docs/v3.6/tuning.md
   - key: auto-compaction-mode
     scopes: [server]
-    standard: periodic
+    default: periodic
     environment: ETCD_AUTO_COMPACTION_MODE
     safe: periodic
     risk: availability

@@ -52,14 +52,14 @@ pacelc:
 settings:
   - key: eureka.server.enable-self-preservation
     scopes: [server]
-    standard: 'true'
+    default: 'true'
     safe: true in production (false only in dev)
     risk: staleness
     why: 'keeps dead instances after mass loss: clients need retry + circuit breaker'
     source: repo:spring-cloud/spring-cloud-netflix@5ad0371e9:spring-cloud-netflix-eureka-server/src/main/java/org/springframework/cloud/netflix/eureka/server/EurekaServerConfigBean.java
   - key: eureka.client.service-url.defaultZone with one URL
     scopes: [client]
-    standard: http://localhost:8761/eureka/
+    default: http://localhost:8761/eureka/
     safe: '>=2 peers'
     risk: availability
     why: single registry
@@ -67,7 +67,7 @@ settings:
       (DEFAULT_URL)
   - key: register-with-eureka=false and fetch-registry=false on a peer
     scopes: [server]
-    standard: true/true (samples set false/false)
+    default: true/true (samples set false/false)
     safe: true for peers
     risk: availability
     why: 'stand-alone mode: peers do not replicate'

@@ -52,7 +52,7 @@ pacelc:
 settings:
   - key: redundancy_mode
     scopes: [db]
-    standard: 'single when created by ''configure new single''; Kubernetes operator: double when unset'
+    default: 'single when created by ''configure new single''; Kubernetes operator: double when unset'
     safe: double/triple
     risk: data-loss
     why: 'single keeps one copy: any process failure can lose data'
@@ -61,7 +61,7 @@ settings:
     unverified-part: that packages run configure new single
   - key: commit_unknown_result
     scopes: [client]
-    standard: retry loop re-executes
+    default: retry loop re-executes
     safe: 'idempotent transactions: write and check a unique id; the automatic_idempotency option is still
       marked experimental, not for production'
     risk: duplication
@@ -70,7 +70,7 @@ settings:
     source: https://apple.github.io/foundationdb/automatic-idempotency.html
   - key: transaction limits
     scopes: [client]
-    standard: 5 s, 10 MB
+    default: 5 s, 10 MB
     safe: chunk
     risk: availability
     why: transaction_too_old after 5 s from the first read; size limit 10,000,000 bytes

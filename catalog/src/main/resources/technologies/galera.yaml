@@ -24,7 +24,7 @@ fingerprints:
     - api: k8s.mariadb.com/v1alpha1
       kind: MariaDB
       members: spec.replicas
-      members-standard: '1'
+      members-default: '1'
       note: 'spec.galera.enabled=true; unsafe: spec.replicasAllowEvenNumber (default false)'
       source: repo:mariadb-operator/mariadb-operator@8970edf8:config/crd/bases/k8s.mariadb.com_mariadbs.yaml
 quorums:
@@ -59,10 +59,10 @@ pacelc:
 consistency:
   read:
     levels: [wsrep_sync_wait=0, 1 (READ), 7 (READ|UPDATE|INSERT)]
-    standard: '0'
+    default: '0'
   write:
     levels: ['certified, async apply']
-    standard: certified
+    default: certified
   unverified: true
 written-in:
   files: [my.cnf, galera.cnf]
@@ -72,21 +72,21 @@ written-in:
 settings:
   - key: wsrep_sync_wait
     scopes: [server, session]
-    standard: '0'
+    default: '0'
     safe: '1'
     risk: staleness
     why: read on another node right after commit may be stale
     source: repo:codership/documentation@49dffcc07:galeracluster/source/documentation/mysql-wsrep-options.rst
   - key: pc.bootstrap
     scopes: [server]
-    standard: n/a (runtime signal, dynamic)
+    default: n/a (runtime signal, dynamic)
     safe: SET GLOBAL on one node, only in manual recovery; never in my.cnf
     risk: split-brain
     why: 'turns a NON-PRIMARY component into PRIMARY: used on both halves it makes two clusters'
     source: repo:codership/documentation@49dffcc07:galeracluster/source/documentation/galera-parameters.rst
   - key: MARIADB_GALERA_FORCE_SAFETOBOOTSTRAP
     scopes: [image]
-    standard: 'no'
+    default: 'no'
     says: {bootstrap-setting: {'on': MARIADB_GALERA_FORCE_SAFETOBOOTSTRAP}}
     safe: 'no'
     risk: split-brain
@@ -94,7 +94,7 @@ settings:
     source: repo:bitnami/containers:bitnami/mariadb-galera/README.md
   - key: innodb_flush_log_at_trx_commit
     scopes: [server]
-    standard: 1 (docs often recommend 0/2 with Galera)
+    default: 1 (docs often recommend 0/2 with Galera)
     says: {flush: {'0': each-second, '1': each-write, '2': each-second}}
     safe: '1'
     risk: data-loss
@@ -105,7 +105,7 @@ settings:
       - https://jepsen.io/analyses/mariadb-galera-12.1.2
   - key: writing to several nodes
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: single-writer proxy (haproxy/ProxySQL/MaxScale)
     risk: ordering
     why: lost updates and certification deadlocks

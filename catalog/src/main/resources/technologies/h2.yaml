@@ -24,14 +24,14 @@ cap:
 settings:
   - key: jdbc:h2:mem:*
     scopes: [client]
-    standard: Spring Boot auto-config default when H2 is on the classpath
+    default: Spring Boot auto-config default when H2 is on the classpath
     safe: external database in non-test profiles
     risk: data-loss
     why: state disappears on restart and every replica has its own database
     unverified: true
   - key: jdbc:h2:file + replicas>1
     scopes: [topology]
-    standard: '-'
+    default: '-'
     safe: server database
     risk: split-brain
     why: each pod diverges, or file lock blocks the second

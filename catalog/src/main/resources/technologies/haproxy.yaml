@@ -13,7 +13,7 @@ cap:
 settings:
   - key: option httpchk / check
     scopes: [backend]
-    standard: TCP or no check
+    default: TCP or no check
     safe: role-aware check (Patroni /primary, Galera clustercheck)
     risk: split-brain
     why: TCP check routes writes to a replica or demoted primary; without check a server is always considered
@@ -21,7 +21,7 @@ settings:
     source: repo:haproxy/haproxy@50872daa6:doc/configuration.txt
   - key: retries + retry-on
     scopes: [backend]
-    standard: 'retries 3, retry-on conn-failure (request not sent yet: safe)'
+    default: 'retries 3, retry-on conn-failure (request not sent yet: safe)'
     safe: L7 retry only idempotent
     risk: duplication
     why: retry-on all-retryable-errors (or empty-response, response-timeout, 5xx) re-sends POST

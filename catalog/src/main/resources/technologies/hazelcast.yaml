@@ -24,13 +24,13 @@ fingerprints:
     - api: hazelcast.com/v1alpha1
       kind: Hazelcast
       members: spec.clusterSize
-      members-standard: '3'
+      members-default: '3'
       paths:
         cp: spec.cpSubsystem
       source: repo:hazelcast/hazelcast-platform-operator@0f13b8d4:config/crd/bases/hazelcast.com_hazelcasts.yaml
     - api: hazelcast.com/v1alpha1
       kind: Map
-      members-standard: '1'
+      members-default: '1'
       paths:
         backups: spec.backupCount
       source: repo:hazelcast/hazelcast-platform-operator@0f13b8d4:config/crd/bases/hazelcast.com_maps.yaml
@@ -60,13 +60,13 @@ pacelc:
 consistency:
   read:
     levels: [read-backup-data=true (stale), owner]
-    standard: owner
+    default: owner
   write:
     levels: [async-backup-count, backup-count=1 sync (default), CP]
-    standard: 1 sync backup
+    default: 1 sync backup
   unverified: true
 written-in:
-  clues:
+  patterns:
     - {in: [java, kt], with: getCPSubsystem, value: '\.(getCPSubsystem)\(', says: {cp-user: $1}}
     # Another file or a variable may protect what this file does not. Before version 4 a protection was called a quorum.
     - key: 'hazelcast\.(?:split-brain-protection|quorum)\..*enabled'
@@ -96,7 +96,7 @@ written-in:
 settings:
   - key: cp-member-count
     scopes: [server]
-    standard: 0 (UNSAFE mode)
+    default: 0 (UNSAFE mode)
     safe: 3, 5 or 7
     risk: split-brain
     why: 'CP structures (locks, atomics) lose strong consistency silently: ''only suitable for development
@@ -105,7 +105,7 @@ settings:
     source: repo:hazelcast/hz-docs@0836104c:docs/modules/cp-subsystem/pages/cp-subsystem.adoc + configuration.adoc
   - key: CP Subsystem edition
     scopes: [license]
-    standard: Enterprise only since 5.5.0
+    default: Enterprise only since 5.5.0
     safe: check licence before upgrading to 5.5
     risk: availability
     why: 'Community 5.5+: getCPSubsystem().getLock()/getAtomicLong()/... throw UnsupportedOperationException
@@ -116,21 +116,21 @@ settings:
       sources contain cp/internal/RaftService.java
   - key: merge-policy
     scopes: [map]
-    standard: PutIfAbsentMergePolicy
+    default: PutIfAbsentMergePolicy
     safe: explicit; CRDT (PNCounter) or custom
     risk: data-loss
     why: after heal the smaller sub-cluster's updates to existing keys are discarded
     source: maven:com.hazelcast:hazelcast:5.5.0:sources!/com/hazelcast/config/MergePolicyConfig.java
   - key: split-brain-protection
     scopes: [server]
-    standard: none
+    default: none
     safe: minimum-cluster-size majority
     risk: split-brain
     why: both halves accept writes (a configured entry starts with enabled=false, minimumClusterSize=2)
     source: maven:com.hazelcast:hazelcast:5.5.0:sources!/com/hazelcast/config/SplitBrainProtectionConfig.java
   - key: LatestUpdateMergePolicy without per-entry-stats-enabled
     scopes: [map]
-    standard: 'false'
+    default: 'false'
     safe: 'true'
     risk: data-loss
     why: policy has no timestamps to compare
@@ -138,7 +138,7 @@ settings:
       = false) + hz-docs@0836104c network-partitioning/pages/split-brain-recovery.adoc
   - key: backup-count
     scopes: [map]
-    standard: '1'
+    default: '1'
     safe: '>=1 (2 for 2 failures)'
     risk: data-loss
     why: 0 loses the partition with the member
@@ -146,7 +146,7 @@ settings:
       = 1)
   - key: network.join.auto-detection.enabled
     scopes: [server]
-    standard: 'true'
+    default: 'true'
     safe: false + explicit kubernetes/aws/azure/gcp/tcp-ip join
     risk: split-brain
     why: 'runtime environment is guessed (AWS, Azure, GCP, Kubernetes); vendor: not recommended for production;

@@ -38,21 +38,21 @@ pacelc:
 settings:
   - key: dfs.replication
     scopes: [server]
-    standard: '3'
+    default: '3'
     safe: '3'
     risk: data-loss
     why: samples set 1; dfs.namenode.replication.min (minimal block replication) is 1
     source: maven:org.apache.hadoop:hadoop-hdfs:3.4.1:sources!/hdfs-default.xml
   - key: single NameNode
     scopes: [topology]
-    standard: '-'
+    default: '-'
     safe: HA with QJM + ZKFC fencing
     risk: availability
     why: SPOF
     unverified: true
   - key: dfs.ha.fencing.methods
     scopes: [server]
-    standard: empty
+    default: empty
     safe: sshfence (QJM itself admits one writer)
     risk: availability
     why: 'with automatic failover an empty value is not a silent split brain: ZKFC refuses to start (ERR_CODE_NO_FENCER);

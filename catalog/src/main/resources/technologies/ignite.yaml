@@ -47,7 +47,7 @@ pacelc:
 settings:
   - key: backups
     scopes: [cache]
-    standard: '0'
+    default: '0'
     safe: '>=1'
     risk: data-loss
     why: node loss = data loss
@@ -55,7 +55,7 @@ settings:
       (DFLT_BACKUPS = 0)
   - key: partitionLossPolicy
     scopes: [cache]
-    standard: IGNORE
+    default: IGNORE
     safe: READ_WRITE_SAFE
     risk: data-loss
     why: lost partitions are silently ignored and read as empty, no loss event
@@ -65,7 +65,7 @@ settings:
       (DFLT_PARTITION_LOSS_POLICY = IGNORE) + cache/PartitionLossPolicy.java
   - key: writeSynchronizationMode
     scopes: [cache]
-    standard: PRIMARY_SYNC
+    default: PRIMARY_SYNC
     safe: FULL_SYNC
     risk: data-loss
     why: write returns when the primary is done, backups are not waited for
@@ -73,7 +73,7 @@ settings:
       + internal/processors/cache/GridCacheUtils.java
   - key: readFromBackup
     scopes: [cache]
-    standard: 'true'
+    default: 'true'
     safe: false, or FULL_SYNC
     risk: staleness
     why: together with PRIMARY_SYNC a read on a backup node can miss an acknowledged write
@@ -82,7 +82,7 @@ settings:
     unverified-part: staleness is derived from the two defaults
   - key: atomicityMode
     scopes: [cache]
-    standard: ATOMIC
+    default: ATOMIC
     safe: TRANSACTIONAL for multi-key
     risk: ordering
     why: no multi-key atomicity
@@ -90,7 +90,7 @@ settings:
       (DFLT_CACHE_ATOMICITY_MODE = ATOMIC)
   - key: DataStorageConfiguration.walMode
     scopes: [storage]
-    standard: LOG_ONLY
+    default: LOG_ONLY
     safe: FSYNC
     risk: data-loss
     why: 'commit is forced only to the OS buffer cache: survives a process crash, power loss loses recent

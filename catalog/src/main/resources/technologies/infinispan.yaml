@@ -53,7 +53,7 @@ pacelc:
     - derived
   unverified-part: label (derived; PA confirmed)
 written-in:
-  clues:
+  patterns:
     - key: '(?i)infinispan\.cache-?container\..*partition-?handling\.when-?split'
       value: ^(?!(?:ALLOW_READ_WRITES|DENY_READ_WRITES|ALLOW_READS)$)
       says: {partition-handling: '?'}
@@ -78,7 +78,7 @@ written-in:
 settings:
   - key: partition-handling when-split
     scopes: [cache]
-    standard: ALLOW_READ_WRITES
+    default: ALLOW_READ_WRITES
     safe: DENY_READ_WRITES
     risk: split-brain
     why: 'both sides diverge; merge-policy default NONE resolves nothing: after the merge nodes drop segments
@@ -87,14 +87,14 @@ settings:
       + documentation/src/main/asciidoc/topics/ref_partition_handling_merge_policies.adoc
   - key: owners
     scopes: [cache]
-    standard: '2'
+    default: '2'
     safe: '>=2'
     risk: data-loss
     why: 1 loses data with the node
     source: repo:infinispan/infinispan@1d96eb972:core/src/main/java/org/infinispan/configuration/cache/HashConfiguration.java
   - key: mode=ASYNC
     scopes: [cache]
-    standard: SYNC
+    default: SYNC
     safe: SYNC
     risk: data-loss
     why: acknowledges before backups
@@ -102,7 +102,7 @@ settings:
       (clustered cache attribute mode default SYNC)
   - key: JGroups discovery by IP multicast (MPING / UDP PING)
     scopes: [jgroups]
-    standard: 'server: tcp stack with MPING; embedded: default-jgroups-udp.xml'
+    default: 'server: tcp stack with MPING; embedded: default-jgroups-udp.xml'
     safe: kubernetes/DNS_PING or JDBC_PING
     risk: split-brain
     why: MPING needs IP multicast; where it is filtered (most clouds) nodes do not find each other and

@@ -37,14 +37,14 @@ cap:
 settings:
   - key: OSS with replicas>1
     scopes: [topology]
-    standard: '-'
+    default: '-'
     safe: 1 + backups, or Enterprise/Clustered
     risk: split-brain
     why: 'replicas do not replicate: each pod has its own data'
     unverified: true
   - key: write consistency (Enterprise)
     scopes: [client]
-    standard: one
+    default: one
     safe: quorum
     risk: data-loss
     why: acknowledged by one data node; quorum equals all when the replication factor is <= 2

@@ -18,7 +18,7 @@ fingerprints:
     - api: kafka.strimzi.io/v*
       kind: KafkaConnect
       members: spec.replicas
-      members-standard: 3 in v1beta2; required in v1
+      members-default: 3 in v1beta2; required in v1
       paths:
         config: spec.config
         bootstrap.servers: spec.bootstrapServers
@@ -53,7 +53,7 @@ written-in:
 settings:
   - key: offset.storage.replication.factor
     scopes: [server]
-    standard: '3'
+    default: '3'
     says: internal-topics-replication-factor
     safe: '3'
     risk: data-loss
@@ -64,14 +64,14 @@ settings:
       - repo:apache/kafka@1eb7644349c:config/connect-distributed.properties (1)
   - key: exactly.once.source.support
     scopes: [server]
-    standard: disabled
+    default: disabled
     safe: enabled when duplicates are not tolerated
     risk: duplication
     why: crash between produce and offset commit replays events
     source: repo:apache/kafka@1eb7644349c:connect/runtime/src/main/java/org/apache/kafka/connect/runtime/distributed/DistributedConfig.java
   - key: errors.tolerance
     scopes: [connector]
-    standard: none
+    default: none
     safe: none, or all + DLQ
     risk: data-loss
     why: '''all'' without errors.deadletterqueue.topic.name silently drops records (sink connectors; source
@@ -80,7 +80,7 @@ settings:
     unverified-part: source connectors have no DLQ
   - key: PostgreSQL replication slot
     scopes: [server]
-    standard: unbounded WAL retention
+    default: unbounded WAL retention
     safe: max_slot_wal_keep_size + heartbeat.interval.ms + monitoring
     risk: availability
     why: a stopped connector pins WAL until the database disk fills
@@ -88,7 +88,7 @@ settings:
       -1)
   - key: config.storage.replication.factor
     scopes: [server]
-    standard: '3'
+    default: '3'
     says: internal-topics-replication-factor
     safe: '3'
     risk: data-loss
@@ -96,7 +96,7 @@ settings:
     source: repo:apache/kafka@1eb7644349c:connect/runtime/src/main/java/org/apache/kafka/connect/runtime/distributed/DistributedConfig.java
   - key: status.storage.replication.factor
     scopes: [server]
-    standard: '3'
+    default: '3'
     says: internal-topics-replication-factor
     safe: '3'
     risk: availability

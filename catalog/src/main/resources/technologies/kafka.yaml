@@ -127,10 +127,10 @@ pacelc:
 consistency:
   read:
     levels: [isolation.level=read_uncommitted, isolation.level=read_committed]
-    standard: read_uncommitted
+    default: read_uncommitted
   write:
     levels: [acks=0, acks=1, acks=all]
-    standard: acks=all (clients >= 3.0) + enable.idempotence=true (effective from 3.0.1, 3.1.1, 3.2.0)
+    default: acks=all (clients >= 3.0) + enable.idempotence=true (effective from 3.0.1, 3.1.1, 3.2.0)
   unverified: true
 written-in:
   programs: [kafka-server-start.sh, kafka-server-start]
@@ -142,7 +142,7 @@ written-in:
 settings:
   - key: min.insync.replicas
     scopes: [server, topic]
-    standard: '1'
+    default: '1'
     environment: KAFKA_MIN_INSYNC_REPLICAS
     says: min-insync-replicas
     safe: '2'
@@ -151,7 +151,7 @@ settings:
     source: repo:apache/kafka@1eb7644349c:server-common/src/main/java/org/apache/kafka/server/config/ServerLogConfigs.java
   - key: default.replication.factor
     scopes: [server]
-    standard: '1'
+    default: '1'
     environment: KAFKA_DEFAULT_REPLICATION_FACTOR
     says: replication-factor
     safe: '3'
@@ -160,14 +160,14 @@ settings:
     source: repo:apache/kafka@1eb7644349c:server/src/main/java/org/apache/kafka/server/config/ReplicationConfigs.java
   - key: auto.create.topics.enable
     scopes: [server]
-    standard: 'true'
+    default: 'true'
     safe: 'false'
     risk: data-loss
     why: a typo or early consumer creates a topic with num.partitions=1, RF=default.replication.factor=1
     source: repo:apache/kafka@1eb7644349c:ServerLogConfigs.java AUTO_CREATE_TOPICS_ENABLE_DEFAULT=true
   - key: unclean.leader.election.enable
     scopes: [server, topic]
-    standard: 'false'
+    default: 'false'
     says: unclean-leader-election
     safe: 'false'
     risk: data-loss
@@ -177,7 +177,7 @@ settings:
     unverified-part: since 0.11
   - key: acks
     scopes: [producer]
-    standard: all (>=3.0), 1 (<3.0)
+    default: all (>=3.0), 1 (<3.0)
     safe: all
     risk: data-loss
     why: acks=1 loses acknowledged records when the leader dies before replication
@@ -185,7 +185,7 @@ settings:
       docs/upgrade.html
   - key: enable.idempotence
     scopes: [producer]
-    standard: true (effective from 3.0.1, 3.1.1 and 3.2.0); in 3.0.0 and 3.1.0 a bug left it false; false
+    default: true (effective from 3.0.1, 3.1.1 and 3.2.0); in 3.0.0 and 3.1.0 a bug left it false; false
       before 3.0
     safe: 'true'
     risk: duplication
@@ -194,7 +194,7 @@ settings:
     source: repo:apache/kafka@1eb7644349c:docs/upgrade.html (KAFKA-13598), ProducerConfig.java
   - key: log.flush.interval.messages
     scopes: [server]
-    standard: Long.MAX (no fsync per message)
+    default: Long.MAX (no fsync per message)
     safe: leave, but spread replicas over power domains
     risk: data-loss
     why: acks=all acknowledges from page cache; correlated power loss of all ISR members can lose acknowledged
@@ -202,7 +202,7 @@ settings:
     source: repo:apache/kafka@1eb7644349c:server-common/src/main/java/org/apache/kafka/server/config/ServerLogConfigs.java
   - key: offsets.topic.replication.factor
     scopes: [server]
-    standard: '3'
+    default: '3'
     environment: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR
     says: offsets-topic-replication-factor
     safe: '3'
@@ -213,7 +213,7 @@ settings:
       (3), config/server.properties (1)
   - key: transaction.state.log.replication.factor
     scopes: [server]
-    standard: '3'
+    default: '3'
     says: transaction-log-replication-factor
     safe: '3'
     risk: data-loss
@@ -223,7 +223,7 @@ settings:
       config/server.properties
   - key: enable.auto.commit
     scopes: [consumer]
-    standard: 'true'
+    default: 'true'
     safe: false, or process synchronously inside the poll loop
     risk: data-loss
     why: the Java consumer commits offsets of the PREVIOUS poll on the next poll(), so synchronous processing
@@ -235,21 +235,21 @@ settings:
         data)
   - key: isolation.level
     scopes: [consumer]
-    standard: read_uncommitted
+    default: read_uncommitted
     safe: read_committed when upstream uses transactions
     risk: duplication
     why: reads aborted transactional records
     source: repo:apache/kafka@1eb7644349c:clients/src/main/java/org/apache/kafka/clients/consumer/ConsumerConfig.java
   - key: spring-kafka DefaultErrorHandler
     scopes: [client]
-    standard: 10 deliveries, 0 ms back-off, then LOG AND SKIP
+    default: 10 deliveries, 0 ms back-off, then LOG AND SKIP
     safe: DeadLetterPublishingRecoverer + ExponentialBackOff
     risk: data-loss
     why: without a recoverer the failed record is only logged and its offset committed
     source: repo:spring-projects/spring-kafka@3f3cf7d88:SeekUtils.java FixedBackOff(0, 9)
   - key: linger.ms
     scopes: [producer]
-    standard: 0 (<4.0), 5 (>=4.0)
+    default: 0 (<4.0), 5 (>=4.0)
     safe: n/a
     risk: none
     why: latency only
@@ -259,7 +259,7 @@ settings:
       - https://cwiki.apache.org/confluence/pages/diffpagesbyversion.action?pageId=296290836&selectedPageVersions=29&selectedPageVersions=30
   - key: controller.quorum.voters
     scopes: [server]
-    standard: '-'
+    default: '-'
     says: peers
     safe: every controller, the same on all of them
     risk: availability
@@ -267,7 +267,7 @@ settings:
     source: repo:apache/kafka@1eb7644349c:docs/ops.html
   - key: process.roles
     scopes: [server]
-    standard: '-'
+    default: '-'
     safe: controllers of their own in critical environments
     risk: availability
     why: load on brokers disturbs elections, and controllers cannot be restarted alone

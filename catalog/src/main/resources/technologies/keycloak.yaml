@@ -22,7 +22,7 @@ fingerprints:
     - api: k8s.keycloak.org/v2*
       kind: Keycloak
       members: spec.instances
-      members-standard: '1'
+      members-default: '1'
       source: repo:datreeio/CRDs-catalog@7b1e26ef:k8s.keycloak.org/keycloak_v2alpha1.json, keycloak_v2beta1.json
   java-imports: [org.keycloak.admin.client.]
 quorums:
@@ -52,7 +52,7 @@ written-in:
 settings:
   - key: start-dev
     scopes: [command]
-    standard: '-'
+    default: '-'
     safe: start
     risk: data-loss
     why: 'H2 (dev-file) database and local caches: replicas do not share sessions'
@@ -61,21 +61,21 @@ settings:
     unverified-part: sessions (persisted in the database in recent versions)
   - key: db
     scopes: [server]
-    standard: '-'
+    default: '-'
     safe: postgres
     risk: data-loss
     why: 'state in container (in production mode the dev-file default is deprecated: set db explicitly)'
     source: repo:keycloak/keycloak@0de3c1a52107:quarkus/config-api/src/main/java/org/keycloak/config/DatabaseOptions.java
   - key: KC_CACHE=local with replicas>1
     scopes: [env]
-    standard: ispn with start
+    default: ispn with start
     safe: ispn
     risk: availability
     why: logouts and brute-force counters are per pod
     source: repo:keycloak/keycloak@0275439c5d43:quarkus/config-api/src/main/java/org/keycloak/config/CachingOptions.java
   - key: issuer reachable only through one Keycloak pod
     scopes: [topology]
-    standard: '-'
+    default: '-'
     safe: '>=2'
     risk: availability
     why: every service's login and token introspection depends on it

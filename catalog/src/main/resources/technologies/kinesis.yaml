@@ -34,21 +34,21 @@ pacelc:
 settings:
   - key: PutRecords partial failure
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: retry only failed entries
     risk: data-loss
     why: HTTP 200 with FailedRecordCount>0 is silently ignored
     source: https://docs.aws.amazon.com/amazonq/detector-library/jsx/kinesis-failed-record-check
   - key: KCL checkpoint before processing
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: after side effect
     risk: data-loss
     why: at-most-once
     unverified: true
   - key: KPL/producer retries
     scopes: [client]
-    standard: 'true'
+    default: 'true'
     safe: idempotent consumer
     risk: duplication
     why: producer retries duplicate records

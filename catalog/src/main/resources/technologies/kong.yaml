@@ -20,7 +20,7 @@ cap:
 settings:
   - key: retries
     scopes: [service]
-    standard: '5'
+    default: '5'
     safe: 0 for non-idempotent routes
     risk: duplication
     why: upstream retries on connection failure/timeouts; amplifies overload
@@ -28,14 +28,14 @@ settings:
     unverified-part: conditions
   - key: connect/read/write_timeout
     scopes: [service]
-    standard: '60000'
+    default: '60000'
     safe: route budget
     risk: availability
     why: 60 s pins workers
     source: repo:Kong/kong@22246ef28c:kong/db/schema/entities/services.lua
   - key: replicas
     scopes: [topology]
-    standard: '1'
+    default: '1'
     safe: '>=2'
     risk: availability
     why: SPOF

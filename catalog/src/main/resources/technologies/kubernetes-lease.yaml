@@ -39,7 +39,7 @@ pacelc:
 settings:
   - key: Deployment used for a singleton
     scopes: [k8s]
-    standard: RollingUpdate maxSurge 25%
+    default: RollingUpdate maxSurge 25%
     safe: StatefulSet (at-most-one per identity) or strategy Recreate + fencing
     risk: split-brain
     why: two pods run during every rollout; Deployment never guarantees at most one (deleting a pod starts
@@ -47,7 +47,7 @@ settings:
     source: repo:kubernetes/website@0008cd26e:content/en/docs/concepts/workloads/controllers/deployment.md
   - key: force delete of StatefulSet pod / terminationGracePeriodSeconds=0
     scopes: [k8s]
-    standard: '30'
+    default: '30'
     safe: '>= drain time'
     risk: split-brain
     why: violates at-most-one semantics
@@ -57,7 +57,7 @@ settings:
         (default 30)
   - key: leader election callback onStoppedLeading not exiting
     scopes: [java]
-    standard: '-'
+    default: '-'
     safe: System.exit / cancel work
     risk: split-brain
     why: old leader keeps working

@@ -15,7 +15,7 @@ written-in:
   below: [common, commonConfig, loki.commonConfig, loki.structuredConfig.common]
   options: ['-common.{key}={value}']
   joins: [memberlist.join_members, common.ring.kvstore.store]
-  clues:
+  patterns:
     # The schema decides where chunks go; a leftover filesystem block does not.
     - key: '(?:.*\.)?configs\.object_store'
       value: ^filesystem$
@@ -24,21 +24,21 @@ written-in:
 settings:
   - key: compactor.retention_enabled
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     safe: 'true'
     risk: availability
     why: without it no log is ever deleted
     source: repo:grafana/loki@0353c70dd:docs/sources/operations/storage/retention.md
   - key: table_manager.retention_deletes_enabled
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     safe: 'true, with the table manager'
     risk: availability
     why: the older way to delete logs
     source: repo:grafana/loki@0353c70dd:docs/sources/operations/storage/retention.md
   - key: replication_factor
     scopes: [server]
-    standard: '3'
+    default: '3'
     safe: '3'
     risk: data-loss
     why: copies of each log line, on as many ingesters

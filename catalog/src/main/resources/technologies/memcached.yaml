@@ -35,15 +35,15 @@ cap:
 consistency:
   read:
     levels: [get]
-    standard: get
+    default: get
   write:
     levels: [set, cas (gets/cas unique)]
-    standard: set
+    default: set
   unverified: true
 settings:
   - key: client hash
     scopes: [client]
-    standard: modulo in spymemcached (ARRAY_MOD, the default); npm memcached already uses ketama-style
+    default: modulo in spymemcached (ARRAY_MOD, the default); npm memcached already uses ketama-style
       consistent hashing
     safe: ketama consistent hashing
     risk: availability
@@ -54,7 +54,7 @@ settings:
       - repo:3rd-Eden/memcached@5438a03:README.md
   - key: add() as a lock
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: do not
     risk: split-brain
     why: LRU eviction or restart silently releases it

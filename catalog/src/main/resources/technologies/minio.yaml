@@ -51,7 +51,7 @@ pacelc:
 settings:
   - key: server with one path
     scopes: [command]
-    standard: '-'
+    default: '-'
     safe: distributed erasure
     risk: data-loss
     why: single drive, no redundancy
@@ -59,7 +59,7 @@ settings:
       0)'
   - key: MINIO_STORAGE_CLASS_STANDARD
     scopes: [server]
-    standard: 'by erasure set size: 1 drive EC:0, 2-3 EC:1, 4-5 EC:2, 6-7 EC:3, 8+ EC:4'
+    default: 'by erasure set size: 1 drive EC:0, 2-3 EC:1, 4-5 EC:2, 6-7 EC:3, 8+ EC:4'
     safe: EC >= 2
     risk: data-loss
     why: EC:0/1 tolerates 0/1 drive
@@ -67,7 +67,7 @@ settings:
       docs/erasure/storage-class/README.md
   - key: MINIO_ROOT_USER=minioadmin
     scopes: [env]
-    standard: minioadmin
+    default: minioadmin
     safe: secret
     risk: security
     why: default credentials

@@ -86,17 +86,17 @@ pacelc:
 consistency:
   read:
     levels: [available, local, majority, snapshot, linearizable]
-    standard: local (may be rolled back)
+    default: local (may be rolled back)
   write:
     levels: ['w:0', 'w:1', 'w:majority', 'w:majority j:true']
-    standard: w:majority since 5.0, EXCEPT w:1 when arbiters>0 and non-arbiters <= majority(voting)
+    default: w:majority since 5.0, EXCEPT w:1 when arbiters>0 and non-arbiters <= majority(voting)
   source: https://www.mongodb.com/docs/manual/reference/mongodb-defaults/ (formula quoted there)
 written-in:
   programs: [mongod]
   files: [mongod.conf]
   options: ['--{key} {value}']
   joins: [replication.replSetName, replSet]
-  clues:
+  patterns:
     - value: '(?:rs\.initiate|replSetInitiate|\G(?!\A)).*?\bhost[''"]?\s*:\s*\\?[''"]([^''"\\]+)'
       says: {peers: $1}
     - value: '(?:rs\.initiate|replSetInitiate|\G(?!\A)).*?(?:arbiterOnly[''"]?\s*:\s*true|rs\.addArb\()'
@@ -108,7 +108,7 @@ written-in:
 settings:
   - key: nojournal
     scopes: [server]
-    standard: 'off'
+    default: 'off'
     says: {flush: {'on': never}}
     safe: 'off'
     risk: data-loss
@@ -118,7 +118,7 @@ settings:
     unverified: true
   - key: MONGODB_REPLICA_SET_MODE
     scopes: [image]
-    standard: '-'
+    default: '-'
     says: {arbiters: {arbiter: '1'}}
     safe: no arbiter
     risk: data-loss
@@ -126,21 +126,21 @@ settings:
     source: repo:bitnami/containers:bitnami/mongodb/README.md
   - key: implicit write concern with arbiters
     scopes: [server]
-    standard: w:1 in PSA (2 data + 1 arbiter)
+    default: w:1 in PSA (2 data + 1 arbiter)
     safe: no arbiter, or setDefaultRWConcern majority
     risk: data-loss
     why: acknowledged writes roll back on failover
     source: https://www.mongodb.com/docs/manual/reference/mongodb-defaults/
   - key: readConcern
     scopes: [client]
-    standard: local
+    default: local
     safe: majority (linearizable for locks/balances)
     risk: staleness
     why: reads data that may be rolled back; causal sessions need majority on both sides
     source: https://jepsen.io/analyses/mongodb-4.2.6
   - key: transaction read/write concern
     scopes: [client]
-    standard: inherits client (local / default w)
+    default: inherits client (local / default w)
     safe: snapshot + majority set on the TransactionOptions
     risk: data-loss
     why: collection-level concerns are ignored inside transactions; snapshot without majority is not a
@@ -148,14 +148,14 @@ settings:
     source: https://jepsen.io/analyses/mongodb-4.2.6
   - key: readPreference
     scopes: [client]
-    standard: primary
+    default: primary
     safe: primary
     risk: staleness
     why: secondary/nearest reads are stale and non-monotonic
     source: repo:mongodb/mongo-java-driver@9af9be1fa1:driver-core/src/main/com/mongodb/MongoClientSettings.java
   - key: wtimeoutMS
     scopes: [client]
-    standard: 0 (infinite)
+    default: 0 (infinite)
     safe: set; and treat timeout as UNKNOWN, not failed
     risk: availability
     why: w:majority blocks forever without majority; a wtimeout error does not undo the write
@@ -165,7 +165,7 @@ settings:
       - https://www.mongodb.com/docs/manual/reference/write-concern/
   - key: socketTimeoutMS
     scopes: [client]
-    standard: 0 (infinite)
+    default: 0 (infinite)
     safe: timeoutMS (CSOT) or socketTimeoutMS
     risk: availability
     why: hung thread on black-holed primary
@@ -173,7 +173,7 @@ settings:
       (readTimeoutMS 0; connectTimeoutMS 10000)
   - key: spring.data.mongodb single host without replicaSet
     scopes: [client]
-    standard: standalone
+    default: standalone
     safe: replicaSet=rs0
     risk: availability
     why: 'standalone: no failover, no transactions, no change streams'

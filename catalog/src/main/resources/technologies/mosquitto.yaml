@@ -15,7 +15,7 @@ written-in:
 settings:
   - key: persistence
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     says: {storage: {'false': memory}}
     safe: 'true'
     risk: data-loss

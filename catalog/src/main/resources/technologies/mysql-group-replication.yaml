@@ -13,7 +13,7 @@ fingerprints:
     - api: mysql.oracle.com/v2
       kind: InnoDBCluster
       members: spec.instances
-      members-standard: '1'
+      members-default: '1'
       paths:
         routers: spec.router.instances (default 1)
       source: repo:mysql/mysql-operator@aec777a:deploy/deploy-crds.yaml
@@ -54,26 +54,26 @@ pacelc:
 consistency:
   read:
     levels: [EVENTUAL, BEFORE_ON_PRIMARY_FAILOVER, BEFORE, AFTER, BEFORE_AND_AFTER]
-    standard: BEFORE_ON_PRIMARY_FAILOVER (>=8.4), EVENTUAL (8.0)
+    default: BEFORE_ON_PRIMARY_FAILOVER (>=8.4), EVENTUAL (8.0)
   unverified: true
 settings:
   - key: group_replication_consistency
     scopes: [server]
-    standard: EVENTUAL (8.0) / BEFORE_ON_PRIMARY_FAILOVER (8.4+)
+    default: EVENTUAL (8.0) / BEFORE_ON_PRIMARY_FAILOVER (8.4+)
     safe: BEFORE or AFTER where reads follow writes
     risk: staleness
     why: reads on secondaries or a fresh primary go back in time
     source: https://dev.mysql.com/doc/mysql-shell/8.4/en/mysql-innodb-cluster-failover-consistency.html
   - key: group_replication_unreachable_majority_timeout
     scopes: [server]
-    standard: 0 (wait forever)
+    default: 0 (wait forever)
     safe: bounded + exit_state_action
     risk: availability
     why: minority members hang writes instead of failing
     source: https://dev.mysql.com/doc/refman/9.5/en/group-replication-responses-failure-partition.html
   - key: group_replication_single_primary_mode
     scopes: [server]
-    standard: 'ON'
+    default: 'ON'
     safe: 'ON'
     risk: ordering
     why: 'multi-primary: first-committer-wins, DDL hazards'

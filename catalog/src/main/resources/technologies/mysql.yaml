@@ -38,7 +38,7 @@ fingerprints:
     - api: k8s.mariadb.com/v1alpha1
       kind: MariaDB
       members: spec.replicas
-      members-standard: '1'
+      members-default: '1'
       paths:
         galera: spec.galera.enabled
         replication: spec.replication.enabled
@@ -52,12 +52,12 @@ fingerprints:
     - api: mysql.presslabs.org/v1alpha1
       kind: MysqlCluster
       members: spec.replicas
-      members-standard: '1'
+      members-default: '1'
       source: repo:datreeio/CRDs-catalog:mysql.presslabs.org/mysqlcluster_v1alpha1.json
     - api: moco.cybozu.com/v1beta2
       kind: MySQLCluster
       members: spec.replicas
-      members-standard: '1'
+      members-default: '1'
       source: repo:cybozu-go/moco@cdfed8a9:config/crd/bases/moco.cybozu.com_mysqlclusters.yaml
   java-imports: [com.mysql.cj., org.mariadb.jdbc.]
 quorums:
@@ -85,11 +85,11 @@ pacelc:
 consistency:
   read:
     levels: [replica (stale), READ COMMITTED, REPEATABLE READ (default), SERIALIZABLE]
-    standard: 'REPEATABLE READ - weaker than the name: no PL-2.99, lost updates possible (MySQL, MariaDB
+    default: 'REPEATABLE READ - weaker than the name: no PL-2.99, lost updates possible (MySQL, MariaDB
       <11.6.2; from MariaDB 11.6.2 innodb_snapshot_isolation=ON aborts such writes with error 1020)'
   write:
     levels: [async, semi-sync AFTER_SYNC, group replication, galera]
-    standard: async
+    default: async
   unverified: true
 written-in:
   programs: [mysqld, mysqld_safe, mariadbd]
@@ -101,7 +101,7 @@ written-in:
 settings:
   - key: group_replication_bootstrap_group
     scopes: [server]
-    standard: 'OFF'
+    default: 'OFF'
     says: {quorum-override: {'on': group_replication_bootstrap_group}}
     safe: OFF in persisted config
     risk: split-brain
@@ -109,7 +109,7 @@ settings:
     source: https://dev.mysql.com/doc/refman/8.4/en/group-replication-bootstrap.html
   - key: innodb_flush_log_at_trx_commit
     scopes: [server]
-    standard: '1'
+    default: '1'
     says: {flush: {'0': each-second, '1': each-write, '2': each-second}, buffered-commits: {'0': 'true'}}
     safe: '1'
     risk: data-loss
@@ -118,7 +118,7 @@ settings:
     unverified-part: MySQL page itself not read (MariaDB page read)
   - key: sync_binlog
     scopes: [server]
-    standard: 1 (MySQL >=5.7.7), 0 (MariaDB, all versions)
+    default: 1 (MySQL >=5.7.7), 0 (MariaDB, all versions)
     safe: '1'
     risk: data-loss
     why: '0 lets source and replica diverge after a crash: on MariaDB this is the default'
@@ -127,14 +127,14 @@ settings:
       5.7.7 not read'
   - key: read_only / super_read_only on replicas
     scopes: [server]
-    standard: 'OFF'
+    default: 'OFF'
     safe: super_read_only=ON
     risk: split-brain
     why: writes to a replica diverge it
     unverified: true
   - key: Connector/J socketTimeout
     scopes: [client]
-    standard: 0 (infinite)
+    default: 0 (infinite)
     safe: bounded
     risk: availability
     why: hung threads after silent failover
@@ -142,14 +142,14 @@ settings:
       (connectTimeout 0 too)
   - key: autoReconnect=true
     scopes: [client]
-    standard: 'false'
+    default: 'false'
     safe: 'false'
     risk: duplication
     why: silently loses transaction state
     source: repo:mysql/mysql-connector-j@cf2917ea:src/main/core-api/java/com/mysql/cj/conf/PropertyDefinitions.java
   - key: transaction_isolation
     scopes: [server]
-    standard: REPEATABLE-READ
+    default: REPEATABLE-READ
     safe: SERIALIZABLE or SELECT ... FOR UPDATE for invariants
     risk: ordering
     why: 'Jepsen 2023: repeatable read violates internal consistency and monotonic atomic view'
@@ -158,7 +158,7 @@ settings:
     source: https://jepsen.io/analyses/mysql-8.0.34
   - key: rpl_semi_sync_source_wait_for_replica_count
     scopes: [server]
-    standard: '1'
+    default: '1'
     safe: fewer than there are replicas that acknowledge
     risk: availability
     why: how many replicas must have a transaction before its commit returns
@@ -166,7 +166,7 @@ settings:
     source: https://dev.mysql.com/doc/refman/8.4/en/replication-semisync.html
   - key: rpl_semi_sync_replica_enabled
     scopes: [server]
-    standard: 'OFF'
+    default: 'OFF'
     safe: 'ON'
     risk: availability
     why: only a replica with it acknowledges
@@ -174,7 +174,7 @@ settings:
     source: https://dev.mysql.com/doc/refman/8.4/en/replication-semisync.html
   - key: rpl_semi_sync_source_enabled
     scopes: [server]
-    standard: 'OFF'
+    default: 'OFF'
     safe: 'ON'
     risk: data-loss
     why: whether commits wait for a replica
@@ -182,7 +182,7 @@ settings:
     source: https://dev.mysql.com/doc/refman/8.4/en/replication-semisync.html
   - key: rpl_semi_sync_source_timeout
     scopes: [server]
-    standard: '10000'
+    default: '10000'
     unit: ms
     safe: very large (block) or alert on Rpl_semi_sync_source_status
     risk: data-loss
@@ -191,7 +191,7 @@ settings:
     source: https://dev.mysql.com/doc/refman/8.4/en/replication-semisync.html
   - key: pc.ignore_sb
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     says: {quorum-override: {'on': pc.ignore_sb}}
     safe: 'false'
     risk: split-brain
@@ -199,7 +199,7 @@ settings:
     source: repo:codership/documentation@49dffcc07:galeracluster/source/documentation/galera-parameters.rst
   - key: pc.ignore_quorum
     scopes: [server]
-    standard: 'false'
+    default: 'false'
     says: {quorum-override: {'on': pc.ignore_quorum}}
     safe: 'false'
     risk: split-brain
@@ -207,7 +207,7 @@ settings:
     source: repo:codership/documentation@49dffcc07:galeracluster/source/documentation/galera-parameters.rst
   - key: wsrep_cluster_address
     scopes: [server]
-    standard: '-'
+    default: '-'
     also: [MARIADB_GALERA_CLUSTER_ADDRESS]
     says: {bootstrap-setting: {'gcomm://': 'gcomm:// without an address'}}
     safe: list of peers
@@ -217,7 +217,7 @@ settings:
       (warning: never use an empty gcomm:// in the configuration file)'
   - key: wsrep_new_cluster
     scopes: [server]
-    standard: 'off'
+    default: 'off'
     says: {bootstrap-setting: {'on': wsrep_new_cluster}}
     safe: only by hand, for the first start
     risk: split-brain
@@ -225,7 +225,7 @@ settings:
     source: repo:codership/documentation@49dffcc07:galeracluster/source/documentation/mysql-wsrep-options.rst
   - key: rpl_semi_sync_source_wait_no_replica
     scopes: [server]
-    standard: '-'
+    default: '-'
     formerly: rpl_semi_sync_master_wait_no_slave
     safe: 'ON'
     risk: data-loss
@@ -233,7 +233,7 @@ settings:
     source: https://dev.mysql.com/doc/refman/8.0/en/replication-semisync-interface.html
   - key: group_replication_group_name
     scopes: [server]
-    standard: '-'
+    default: '-'
     safe: the same UUID on all members
     risk: availability
     why: only servers with the same name form a group

@@ -47,7 +47,7 @@ written-in:
 settings:
   - key: mode
     scopes: [env]
-    standard: cluster
+    default: cluster
     note: the default of the image; its samples set standalone
     safe: cluster
     risk: availability
@@ -55,7 +55,7 @@ settings:
     source: ['repo:nacos-group/nacos-docker@b47f96f:build/Dockerfile, README.md', 'repo:alibaba/nacos@486e198486:distribution/bin/startup.sh']
   - key: embedded Derby storage
     scopes: [server]
-    standard: standalone default
+    default: standalone default
     safe: external MySQL HA
     risk: data-loss
     why: config in container
@@ -63,7 +63,7 @@ settings:
       (embedded when standalone and no spring.sql.init.platform)
   - key: NACOS_SERVERS
     scopes: [env]
-    standard: '-'
+    default: '-'
     says: peers
     safe: every member
     risk: availability

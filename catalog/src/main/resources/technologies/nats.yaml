@@ -25,19 +25,19 @@ fingerprints:
     - api: jetstream.nats.io/v1beta2
       kind: Stream
       members: spec.replicas
-      members-standard: '1'
+      members-default: '1'
       source:
         - repo:nats-io/nack@f6dad096:deploy/crds.yml
         - repo:datreeio/CRDs-catalog@7b1e26ef:jetstream.nats.io/stream_v1beta2.json
     - api: jetstream.nats.io/v1beta2
       kind: KeyValue
       members: spec.replicas
-      members-standard: '1'
+      members-default: '1'
       source: repo:datreeio/CRDs-catalog@7b1e26ef:jetstream.nats.io/keyvalue_v1beta2.json
     - api: jetstream.nats.io/v1beta2
       kind: ObjectStore
       members: spec.replicas
-      members-standard: '1'
+      members-default: '1'
       source: repo:datreeio/CRDs-catalog@7b1e26ef:jetstream.nats.io/objectstore_v1beta2.json
     - api: jetstream.nats.io/v1beta2
       kind: Consumer
@@ -74,10 +74,10 @@ pacelc:
 consistency:
   read:
     levels: ['direct get from replica (allow_direct, may be stale)', leader]
-    standard: depends on stream allow_direct
+    default: depends on stream allow_direct
   write:
     levels: [core publish (no ack), JetStream publish (PubAck), 'PubAck + sync_interval: always']
-    standard: PubAck from leader+quorum, not fsynced
+    default: PubAck from leader+quorum, not fsynced
   unverified: true
 written-in:
   programs: [nats-server]
@@ -86,7 +86,7 @@ written-in:
 settings:
   - key: sync_interval
     scopes: [server]
-    standard: 2m
+    default: 2m
     safe: always (or shorter + replicas in independent power domains)
     risk: data-loss
     why: publishes are acknowledged before fsync; OS crash/power loss loses up to 2 minutes and can cause
@@ -97,21 +97,21 @@ settings:
       - https://jepsen.io/analyses/nats-2.12.1
   - key: num_replicas
     scopes: [stream]
-    standard: '1'
+    default: '1'
     safe: '3'
     risk: data-loss
     why: stream has a single copy
     source: repo:nats-io/nats-server@1787eee03:server/stream.go (Replicas 0 -> 1, max 5)
   - key: duplicate_window
     scopes: [stream]
-    standard: 2m
+    default: 2m
     safe: '>= max client retry horizon'
     risk: duplication
     why: Nats-Msg-Id dedup only inside the window
     source: repo:nats-io/nats-server@1787eee03:server/stream.go (StreamDefaultDuplicatesWindow)
   - key: core NATS for durable events
     scopes: [client]
-    standard: at-most-once
+    default: at-most-once
     safe: JetStream
     risk: data-loss
     why: messages published with no subscriber are dropped

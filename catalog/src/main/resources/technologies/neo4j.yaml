@@ -49,26 +49,26 @@ pacelc:
 consistency:
   read:
     levels: [any member (may miss own write), causal with bookmarks]
-    standard: bookmarks automatic inside one driver Session only
+    default: bookmarks automatic inside one driver Session only
   unverified: true
 settings:
   - key: initial.dbms.default_primaries_count
     scopes: [server]
-    standard: '1'
+    default: '1'
     safe: '3'
     risk: data-loss
     why: a 3-server cluster still keeps ONE copy of the default database
     source: repo:neo4j/docs-operations@711c81b1:modules/ROOT/pages/configuration/configuration-settings.adoc
   - key: dbms.cluster.minimum_initial_system_primaries_count
     scopes: [server]
-    standard: '3'
+    default: '3'
     safe: '3'
     risk: availability
     why: 2-server clusters must lower it and tolerate 0 failures
     source: repo:neo4j/docs-operations@711c81b1:modules/ROOT/pages/configuration/configuration-settings.adoc
   - key: bolt:// URL in a cluster
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: neo4j://
     risk: availability
     why: 'no routing: writes fail after leader change'
@@ -76,7 +76,7 @@ settings:
       do not route with bolt://)
   - key: new Session per request without passing bookmarks
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: BookmarkManager
     risk: staleness
     why: read-your-writes lost across sessions
@@ -84,7 +84,7 @@ settings:
       must be presented by the next transaction)
   - key: clustering in Community Edition
     scopes: [license]
-    standard: not available
+    default: not available
     safe: Enterprise
     risk: availability
     why: replicas>1 are independent databases

@@ -15,21 +15,21 @@ cap:
 settings:
   - key: proxy_next_upstream
     scopes: [location]
-    standard: error timeout (non_idempotent excluded since 1.9.13)
+    default: error timeout (non_idempotent excluded since 1.9.13)
     safe: never add non_idempotent for POST
     risk: duplication
     why: re-sends requests
     source: repo:nginx/nginx.org@3924a7f8:xml/en/docs/http/ngx_http_proxy_module.xml
   - key: single upstream server
     scopes: [upstream]
-    standard: '-'
+    default: '-'
     safe: '>=2'
     risk: availability
     why: no failover; max_fails ignored
     source: repo:nginx/nginx.org@3924a7f8:xml/en/docs/http/ngx_http_upstream_module.xml
   - key: static upstream host name
     scopes: [upstream]
-    standard: resolved once at start
+    default: resolved once at start
     safe: resolver + variable / zone resolve
     risk: availability
     why: stale IP after container restart

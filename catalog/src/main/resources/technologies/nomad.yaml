@@ -39,14 +39,14 @@ written-in:
 settings:
   - key: bootstrap_expect
     scopes: [server]
-    standard: '-'
+    default: '-'
     safe: 3/5
     risk: availability
     why: 1 = SPOF
     unverified: true
   - key: disconnect / max_client_disconnect
     scopes: [job]
-    standard: allocation replaced when client is lost
+    default: allocation replaced when client is lost
     safe: disconnect block with reconcile strategy
     risk: split-brain
     why: 'old allocation keeps running in a partition while the replacement starts: singleton runs twice'

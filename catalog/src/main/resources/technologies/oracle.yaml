@@ -45,7 +45,7 @@ pacelc:
 settings:
   - key: Data Guard protection mode
     scopes: [server]
-    standard: MAXIMUM PERFORMANCE (async)
+    default: MAXIMUM PERFORMANCE (async)
     safe: MAXIMUM AVAILABILITY (zero loss only while a standby is synchronized) or MAXIMUM PROTECTION
     risk: data-loss
     why: failover may lose committed transactions
@@ -53,21 +53,21 @@ settings:
     unverified-part: default mode
   - key: SERIALIZABLE
     scopes: [session]
-    standard: READ COMMITTED; SERIALIZABLE is snapshot isolation
+    default: READ COMMITTED; SERIALIZABLE is snapshot isolation
     safe: SELECT FOR UPDATE
     risk: ordering
     why: write skew
     unverified: true
   - key: COMMIT NOWAIT / BATCH
     scopes: [session]
-    standard: WAIT
+    default: WAIT
     safe: WAIT
     risk: data-loss
     why: acknowledges before redo is on disk
     unverified: true
   - key: oracle.jdbc.ReadTimeout
     scopes: [client]
-    standard: 0 (infinite)
+    default: 0 (infinite)
     safe: bounded
     risk: availability
     why: hung threads

@@ -47,14 +47,14 @@ written-in:
   environment: ['PATRONI_{KEY}']
   below: [bootstrap.dcs, bootstrap.dcs.postgresql, postgresql, patroni, patroni.dynamicConfiguration]
   joins: [scope]
-  clues:
+  patterns:
     # A leader that cannot reach the store gives up after loop_wait + 2 * retry_timeout.
     - {key: '(.*\.)?ttl', value: '^(\d+)$', with: ['(?:[^=]*\.)?loop_wait=\d+$', '(?:[^=]*\.)?retry_timeout=\d+$'], says: {election-timeout: $1}}
     - {key: '(.*\.)?retry_timeout', value: '^(\d+)$', with: ['(?:[^=]*\.)?loop_wait=(\d+)$', '(?:[^=]*\.)?ttl=\d+$'], says: {heartbeat: $2 $1 $1}}
 settings:
   - key: synchronous_mode
     scopes: [dcs]
-    standard: 'off'
+    default: 'off'
     says: {replication-mode: {'on': synchronous, quorum: synchronous, 'off': asynchronous}}
     safe: on or quorum
     risk: data-loss
@@ -63,7 +63,7 @@ settings:
     source: repo:patroni/patroni@de6b22c8:docs/replication_modes.rst, patroni/config.py
   - key: synchronous_mode_strict
     scopes: [dcs]
-    standard: 'false'
+    default: 'false'
     says: {synchronous-copies: {'true': '1'}}
     safe: true when zero loss is required
     risk: data-loss
@@ -72,42 +72,42 @@ settings:
     source: repo:patroni/patroni@de6b22c8:docs/replication_modes.rst
   - key: maximum_lag_on_failover
     scopes: [dcs]
-    standard: '1048576'
+    default: '1048576'
     safe: sized to RPO
     risk: data-loss
     why: bytes of WAL a promoted replica may miss
     source: repo:patroni/patroni@de6b22c8:patroni/global_config.py
   - key: watchdog.mode
     scopes: [yaml]
-    standard: automatic (used only if /dev/watchdog is accessible)
+    default: automatic (used only if /dev/watchdog is accessible)
     safe: required
     risk: split-brain
     why: a paused/hung Patroni cannot demote PostgreSQL; only the watchdog does
     source: repo:patroni/patroni@de6b22c8:patroni/watchdog/base.py, docs/watchdog.rst
   - key: watchdog.safety_margin
     scopes: [yaml]
-    standard: '5'
+    default: '5'
     safe: -1 (ttl//2)
     risk: split-brain
     why: suspension at the wrong instant can exceed the margin
     source: repo:patroni/patroni@de6b22c8:patroni/watchdog/base.py, docs/watchdog.rst
   - key: failsafe_mode
     scopes: [dcs]
-    standard: 'false'
+    default: 'false'
     safe: true only with understanding
     risk: availability
     why: 'default: DCS outage demotes the primary everywhere'
     source: repo:patroni/patroni@de6b22c8:docs/dynamic_configuration.rst, docs/dcs_failsafe_mode.rst
   - key: check_timeline
     scopes: [dcs]
-    standard: 'false'
+    default: 'false'
     safe: 'true'
     risk: data-loss
     why: elections ignore timelines by default
     source: repo:patroni/patroni@de6b22c8:docs/replication_modes.rst
   - key: use_pg_rewind
     scopes: [dcs]
-    standard: 'false'
+    default: 'false'
     also: [postgresql.use_pg_rewind]
     safe: 'true'
     risk: availability
@@ -115,7 +115,7 @@ settings:
     source: repo:patroni/patroni@de6b22c8:docs/dynamic_configuration.rst
   - key: ttl
     scopes: [dcs]
-    standard: '30'
+    default: '30'
     unit: s
     says: failover-time
     safe: at least loop_wait + 2 * retry_timeout
@@ -124,7 +124,7 @@ settings:
     source: repo:patroni/patroni@0a7a3e88fc:docs/dynamic_configuration.rst
   - key: loop_wait
     scopes: [dcs]
-    standard: '10'
+    default: '10'
     unit: s
     safe: '10'
     risk: availability
@@ -132,7 +132,7 @@ settings:
     source: repo:patroni/patroni@0a7a3e88fc:docs/dynamic_configuration.rst
   - key: etcd.hosts
     scopes: [yaml]
-    standard: '-'
+    default: '-'
     also: [etcd.host, etcd.url, etcd.proxy, etcd.srv]
     safe: the section etcd3
     risk: availability
@@ -140,7 +140,7 @@ settings:
     source: repo:patroni/patroni@de6b22c8:docs/yaml_configuration.rst
   - key: retry_timeout
     scopes: [dcs]
-    standard: '10'
+    default: '10'
     unit: s
     safe: '10'
     risk: availability

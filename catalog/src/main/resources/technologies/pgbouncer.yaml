@@ -10,7 +10,7 @@ fingerprints:
 written-in:
   files: [pgbouncer.ini]
   environment: ['PGBOUNCER_{KEY}', '{KEY}']
-  clues:
+  patterns:
     - in: [sql, java, kt, py, js, ts, go, rb, php, cs]
       with: advisory_lock
       value: '\b(pg_(?:try_)?advisory_lock)\s*\('
@@ -18,14 +18,14 @@ written-in:
 settings:
   - key: max_prepared_statements
     scopes: [server]
-    standard: {'<1.24': '0', '>=1.24': '200'}
+    default: {'<1.24': '0', '>=1.24': '200'}
     safe: '200'
     risk: availability
     why: with 0 prepared statements are unknown to the next connection
     source: repo:pgbouncer/pgbouncer@13a344f26:NEWS.md, doc/config.md
   - key: query_wait_timeout
     scopes: [server]
-    standard: '120'
+    default: '120'
     unit: s
     safe: below the time-out of the clients
     risk: availability

@@ -44,7 +44,7 @@ fingerprints:
     - api: postgres-operator.crunchydata.com/v1*
       kind: PostgresCluster
       members: spec.instances[].replicas
-      members-standard: '1'
+      members-default: '1'
       paths:
         patroni: spec.patroni.dynamicConfiguration
       source: repo:CrunchyData/postgres-operator@0fbac3062:config/crd/bases/postgres-operator.crunchydata.com_postgresclusters.yaml,
@@ -52,13 +52,13 @@ fingerprints:
     - api: postgresql.cnpg.io/v1
       kind: Cluster
       members: spec.instances
-      members-standard: '1'
+      members-default: '1'
       note: 'see: cloudnativepg'
       source: repo:cloudnative-pg/cloudnative-pg@a95a534db:api/v1/cluster_types.go
     - api: pgv2.percona.com/v2
       kind: PerconaPGCluster
       members: spec.instances[].replicas
-      members-standard: '1'
+      members-default: '1'
       source: repo:percona/percona-postgresql-operator@adafb34ff:config/crd/bases/pgv2.percona.com_perconapgclusters.yaml
     - api: stackgres.io/v1
       kind: SGCluster
@@ -97,10 +97,10 @@ consistency:
   read:
     levels: [replica (stale; can be non-monotonic across replicas), primary READ COMMITTED, REPEATABLE
         READ (= snapshot isolation), SERIALIZABLE (SSI)]
-    standard: READ COMMITTED
+    default: READ COMMITTED
   write:
     levels: [synchronous_commit=off, local, remote_write, 'on', remote_apply]
-    standard: on (but with empty synchronous_standby_names = local fsync only)
+    default: on (but with empty synchronous_standby_names = local fsync only)
   unverified: true
 written-in:
   programs: [postgres]
@@ -109,7 +109,7 @@ written-in:
   options: ['-c {key}={value}']
   below: [postgresql.parameters, bootstrap.dcs.postgresql.parameters, parameters]
   joins: [primary_conninfo, synchronous_standby_names, promote_command]
-  clues:
+  patterns:
     - key: synchronous_standby_names
       value: '^(?i:ANY\s+|FIRST\s+)?(\d{1,3})\s*\('
       says: {replication-mode: synchronous, synchronous-copies: $1}
@@ -122,7 +122,7 @@ written-in:
 settings:
   - key: repmgr_partner_nodes
     scopes: [image]
-    standard: '-'
+    default: '-'
     also: [REPMGR_PARTNER_NODES]
     says: peers
     safe: three nodes, or two and a witness
@@ -131,14 +131,14 @@ settings:
     source: repo:bitnami/containers:bitnami/postgresql-repmgr/README.md
   - key: synchronous_standby_names
     scopes: [server]
-    standard: ''''''
+    default: ''''''
     safe: ANY 1 (...) with >= 2 standbys
     risk: data-loss
     why: 'asynchronous: failover loses committed transactions'
     source: repo:postgres/postgres@011bbdb4273f:src/backend/utils/misc/guc_parameters.dat
   - key: fsync
     scopes: [server]
-    standard: 'on'
+    default: 'on'
     says: {flush: {'off': never}}
     safe: 'on'
     risk: data-loss
@@ -146,14 +146,14 @@ settings:
     source: repo:postgres/postgres@011bbdb4273f:src/backend/utils/misc/guc_parameters.dat
   - key: full_page_writes
     scopes: [server]
-    standard: 'on'
+    default: 'on'
     safe: 'on'
     risk: data-loss
     why: off allows torn pages, unless the file system prevents them, as ZFS does
     source: repo:postgres/postgres@011bbdb4273f:src/backend/utils/misc/guc_parameters.dat
   - key: synchronous_commit
     scopes: [server]
-    standard: 'on'
+    default: 'on'
     says:
       flush: {'on': each-write, local: each-write, remote_write: each-write, remote_apply: each-write, 'off': each-second}
       buffered-commits: {'off': 'true'}
@@ -164,28 +164,28 @@ settings:
     unverified-part: 3 x wal_writer_delay
   - key: default_transaction_isolation
     scopes: [server, client]
-    standard: read committed
+    default: read committed
     safe: repeatable read / serializable for read-modify-write invariants
     risk: ordering
     why: lost update and write skew are possible
     source: repo:postgres/postgres@011bbdb4273f:src/backend/utils/misc/guc_parameters.dat
   - key: idle_in_transaction_session_timeout
     scopes: [server]
-    standard: 0 (off)
+    default: 0 (off)
     safe: 60s
     risk: availability
     why: leaked transactions hold locks and block vacuum
     source: repo:postgres/postgres@011bbdb4273f:src/backend/utils/misc/guc_parameters.dat
   - key: statement_timeout
     scopes: [server]
-    standard: 0 (off)
+    default: 0 (off)
     safe: per role
     risk: availability
     why: unbounded queries exhaust the pool
     source: repo:postgres/postgres@011bbdb4273f:src/backend/utils/misc/guc_parameters.dat
   - key: pgjdbc socketTimeout
     scopes: [client]
-    standard: 0 (infinite)
+    default: 0 (infinite)
     safe: '> longest query, e.g. 30'
     risk: availability
     why: failover with silent TCP drop hangs pool threads
@@ -193,14 +193,14 @@ settings:
     source: repo:pgjdbc/pgjdbc@3a699d57d:pgjdbc/src/main/java/org/postgresql/PGProperty.java
   - key: max_slot_wal_keep_size
     scopes: [server]
-    standard: -1 (unlimited)
+    default: -1 (unlimited)
     safe: bounded
     risk: availability
     why: an abandoned replication slot fills the disk
     source: repo:postgres/postgres@011bbdb4273f:src/backend/utils/misc/guc_parameters.dat
   - key: image tag postgres with no volume
     scopes: [compose]
-    standard: '-'
+    default: '-'
     safe: named volume on /var/lib/postgresql/data for image tags <=17, on /var/lib/postgresql for >=18
       (PGDATA is /var/lib/postgresql/18/docker)
     risk: data-loss

@@ -8,14 +8,14 @@ fingerprints:
 settings:
   - key: ackDeadlineSeconds
     scopes: [subscription]
-    standard: '10'
+    default: '10'
     safe: at least the request timeout of a push endpoint
     risk: duplication
     why: a message that is not acknowledged within the deadline is delivered again
     source: https://cloud.google.com/pubsub/docs/reference/rest/v1/projects.subscriptions
   - key: consumer-timeout
     scopes: [subscription]
-    standard: '-'
+    default: '-'
     safe: at most ackDeadlineSeconds
     risk: duplication
     why: the request timeout of the push endpoint in seconds

@@ -52,10 +52,10 @@ pacelc:
 consistency:
   read:
     levels: [last-add-confirmed]
-    standard: LAC
+    default: LAC
   write:
     levels: [Qa of Qw bookies fsynced]
-    standard: E=2 Qw=2 Qa=2
+    default: E=2 Qw=2 Qa=2
   unverified: true
 written-in:
   files: [broker.conf, standalone.conf]
@@ -63,7 +63,7 @@ written-in:
 settings:
   - key: managedLedgerDefaultWriteQuorum
     scopes: [server]
-    standard: '2'
+    default: '2'
     safe: '3'
     risk: data-loss
     why: 'two copies: one bookie loss leaves a single copy and, with Qa=2, blocks new writes if no spare
@@ -72,21 +72,21 @@ settings:
       (EnsembleSize, WriteQuorum and AckQuorum are all 2)
   - key: managedLedgerDefaultAckQuorum
     scopes: [server]
-    standard: '2'
+    default: '2'
     safe: '2'
     risk: data-loss
     why: Qa=1 acknowledges on one bookie
     source: repo:apache/pulsar@0023b9371b30:pulsar-broker-common/src/main/java/org/apache/pulsar/broker/ServiceConfiguration.java
   - key: journalSyncData
     scopes: [server]
-    standard: 'true'
+    default: 'true'
     safe: 'true'
     risk: data-loss
     why: false acknowledges before fsync
     source: repo:apache/bookkeeper@9590a97f67:bookkeeper-server/src/main/java/org/apache/bookkeeper/conf/ServerConfiguration.java
   - key: ackTimeout / negativeAck
     scopes: [client]
-    standard: ackTimeout 0 (disabled), negativeAckRedeliveryDelay 1 min, no DeadLetterPolicy
+    default: ackTimeout 0 (disabled), negativeAckRedeliveryDelay 1 min, no DeadLetterPolicy
     safe: set + DeadLetterPolicy
     risk: availability
     why: unacked messages are not redelivered until reconnect

@@ -34,7 +34,7 @@ fingerprints:
     - api: rabbitmq.com/v1beta1
       kind: RabbitmqCluster
       members: spec.replicas
-      members-standard: '1'
+      members-default: '1'
       sets: {cluster_partition_handling: pause_minority, disk_free_limit.absolute: 2GB, total_memory_available_override_value: limit of the container}
       paths:
         config: spec.rabbitmq.additionalConfig
@@ -78,11 +78,11 @@ pacelc:
 consistency:
   read:
     levels: [automatic ack (at-most-once), manual ack (at-least-once)]
-    standard: 'Java client: autoAck argument; Spring AMQP AUTO = container acks after listener returns'
+    default: 'Java client: autoAck argument; Spring AMQP AUTO = container acks after listener returns'
   write:
     levels: [fire-and-forget (no confirm), publisher confirm, publisher confirm + quorum queue, mandatory
         + confirm (unroutable detection)]
-    standard: no confirm
+    default: no confirm
   unverified: true
 written-in:
   programs: [rabbitmq-server]
@@ -92,7 +92,7 @@ written-in:
 settings:
   - key: x-queue-type
     scopes: [client, queue]
-    standard: classic
+    default: classic
     safe: quorum
     risk: data-loss
     why: 'classic queues are not replicated since 4.0 (mirroring removed): the node''s loss loses the
@@ -100,7 +100,7 @@ settings:
     source: repo:rabbitmq/rabbitmq-website@0acf2a429:docs/quorum-queues/index.md, docs/classic-queues.md
   - key: ha-mode / ha-params policy
     scopes: [server]
-    standard: '-'
+    default: '-'
     safe: remove; use quorum queues
     risk: data-loss
     why: 'mirrored classic queues were removed in 4.0: the policy is silently useless'
@@ -108,7 +108,7 @@ settings:
     source: repo:rabbitmq/rabbitmq-website@0acf2a429:docs/classic-queues.md
   - key: cluster_partition_handling
     scopes: [server]
-    standard: ignore
+    default: ignore
     says: partition-handling
     safe: pause_minority
     risk: split-brain
@@ -117,7 +117,7 @@ settings:
     source: repo:rabbitmq/rabbitmq-website@0acf2a429:versioned_docs/version-4.1/partitions.md, docs/partitions.md
   - key: publisher-confirms
     scopes: [client]
-    standard: 'false'
+    default: 'false'
     safe: correlated/simple
     risk: data-loss
     why: without confirms a publish may vanish on connection loss or failover
@@ -127,7 +127,7 @@ settings:
       - repo:spring-projects/spring-boot@c329ffa25dc:module/spring-boot-rabbitmq/src/main/java/org/springframework/boot/rabbitmq/autoconfigure/RabbitProperties.java
   - key: autoAck
     scopes: [client]
-    standard: false in Channel.basicConsume(queue, consumer)
+    default: false in Channel.basicConsume(queue, consumer)
     safe: 'false'
     risk: data-loss
     why: automatic acknowledgement 'should be considered unsafe'
@@ -136,7 +136,7 @@ settings:
       - repo:rabbitmq/rabbitmq-website@0acf2a429:docs/confirms.md
   - key: spring.rabbitmq.listener.simple.default-requeue-rejected
     scopes: [client]
-    standard: 'true'
+    default: 'true'
     safe: false + DLX, or retry interceptor
     risk: availability
     why: 'a poison message is redelivered forever on classic queues. Quorum queues 4.0-4.2 cap at 20 deliveries,
@@ -149,7 +149,7 @@ settings:
       - repo:rabbitmq/rabbitmq-website@0acf2a429:docs/quorum-queues/index.md (delivery-count vs acquired-count)
   - key: dead-letter-strategy
     scopes: [queue]
-    standard: at-most-once
+    default: at-most-once
     safe: at-least-once (with overflow=reject-publish)
     risk: data-loss
     why: dead lettering itself can lose messages
@@ -157,7 +157,7 @@ settings:
     source: repo:rabbitmq/rabbitmq-website@0acf2a429:docs/quorum-queues/index.md
   - key: spring.rabbitmq.listener.*.prefetch
     scopes: [client]
-    standard: '250'
+    default: '250'
     safe: size by Little's law
     risk: availability
     why: large unacked windows are redelivered on crash
@@ -165,7 +165,7 @@ settings:
       (DEFAULT_PREFETCH_COUNT)
   - key: disk_free_limit.absolute
     scopes: [server]
-    standard: 50MB
+    default: 50MB
     safe: 2GB, or about the memory threshold
     risk: data-loss
     why: below it publishers are stopped; 50 MB are written faster than the disk is checked
@@ -173,7 +173,7 @@ settings:
     source: https://www.rabbitmq.com/docs/disk-alarms
   - key: cluster_formation.classic_config.nodes.*
     scopes: [server]
-    standard: '-'
+    default: '-'
     says: peers
     safe: every node
     risk: availability
@@ -181,7 +181,7 @@ settings:
     source: repo:rabbitmq/rabbitmq-website@0acf2a429:docs/cluster-formation.md
   - key: cluster_nodes
     scopes: [server]
-    standard: '-'
+    default: '-'
     says: peers
     safe: every node
     risk: availability
@@ -189,7 +189,7 @@ settings:
     source: https://www.rabbitmq.com/docs/cluster-formation
   - key: default_queue_type
     scopes: [server]
-    standard: classic
+    default: classic
     safe: quorum
     risk: data-loss
     why: classic queues are not replicated

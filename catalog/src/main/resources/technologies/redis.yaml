@@ -59,11 +59,11 @@ fingerprints:
     - api: redis.redis.opstreelabs.in/v1beta*
       kind: RedisSentinel
       members: spec.clusterSize
-      members-standard: '3'
+      members-default: '3'
       source: repo:datreeio/CRDs-catalog@7b1e26ef:redis.redis.opstreelabs.in/redissentinel_v1beta2.json
     - api: redis.redis.opstreelabs.in/v1beta*
       kind: Redis
-      members-standard: '1'
+      members-default: '1'
       source: repo:datreeio/CRDs-catalog:redis.redis.opstreelabs.in/redis_v1beta2.json
     - api: dragonflydb.io/v1alpha1
       kind: Dragonfly
@@ -110,11 +110,11 @@ pacelc:
 consistency:
   read:
     levels: [master, replica (READONLY / ReadFrom.REPLICA*)]
-    standard: master
+    default: master
   write:
     levels: [async (default), WAIT n timeout, WAITAOF, min-replicas-to-write n + min-replicas-max-lag
         s]
-    standard: async
+    default: async
     note: WAIT 'does not make Redis a strongly consistent store' (commands/wait.md)
   unverified: true
 written-in:
@@ -126,7 +126,7 @@ written-in:
     queue: [bullmq, bull, bee-queue, rq, celery, huey, arq, dramatiq, sidekiq, resque, github.com/hibiken/asynq, Hangfire.Redis.StackExchange,
       'org.jobrunr:jobrunr']
   joins: [replicaof, slaveof, cluster-enabled, sentinel]
-  clues:
+  patterns:
     - {key: sentinel, value: '^monitor\s+\S+\s+\S+\s+\S+\s+(\S+)$', says: {sentinel-quorum: $1}}
     - {key: sentinel, value: '^down-after-milliseconds\s+\S+\s+(\d+)$', says: {failover-time: $1ms}}
     - {key: appendfsync, value: ^always$, with: 'appendonly=(?!no|false|off|0)', says: {flush: each-write}}
@@ -138,7 +138,7 @@ written-in:
 settings:
   - key: appendonly
     scopes: [server]
-    standard: 'no'
+    default: 'no'
     also: [REDIS_AOF_ENABLED, VALKEY_AOF_ENABLED]
     safe: yes when used as a store, lock or queue
     risk: data-loss
@@ -147,14 +147,14 @@ settings:
     source: repo:redis/redis@4f8cdc2a1:src/config.c, redis.conf
   - key: appendfsync
     scopes: [server]
-    standard: everysec
+    default: everysec
     safe: always for lock/ledger data
     risk: data-loss
     why: up to ~1 s of acknowledged writes lost on crash; a lost lock key means two holders
     source: repo:redis/redis@4f8cdc2a1:src/config.c, redis.conf
   - key: min-replicas-to-write
     scopes: [server]
-    standard: '0'
+    default: '0'
     also: [min-slaves-to-write]
     says: min-replicas-to-write
     safe: 1 (with min-replicas-max-lag 10) for 1+ replicas
@@ -164,35 +164,35 @@ settings:
         (example 2)']
   - key: cluster-require-full-coverage
     scopes: [server]
-    standard: 'yes'
+    default: 'yes'
     safe: decide explicitly
     risk: availability
     why: one uncovered slot stops the whole cluster
     source: repo:redis/redis@4f8cdc2a1:src/config.c, redis.conf
   - key: cluster-allow-reads-when-down
     scopes: [server]
-    standard: 'no'
+    default: 'no'
     safe: 'no'
     risk: staleness
     why: yes serves stale reads in the minority
     source: repo:redis/redis@4f8cdc2a1:src/config.c
   - key: cluster-node-timeout
     scopes: [server]
-    standard: '15000'
+    default: '15000'
     safe: keep; lower = false failovers
     risk: availability
     why: window in which an isolated master still accepts writes that will be lost
     source: ['repo:redis/redis@4f8cdc2a1:src/config.c', 'repo:redis/redis-doc@10442244:docs/reference/cluster-spec.md']
   - key: sentinel down-after-milliseconds
     scopes: [server]
-    standard: '30000'
+    default: '30000'
     safe: 5000-30000
     risk: availability
     why: failover latency
     source: repo:redis/redis@4f8cdc2a1:sentinel.conf
   - key: lettuce command timeout
     scopes: [client]
-    standard: 60 s
+    default: 60 s
     safe: <= caller deadline
     risk: availability
     why: threads pinned for a minute when Redis is unreachable
@@ -202,14 +202,14 @@ settings:
       - repo:spring-projects/spring-boot@c329ffa25dc:module/spring-boot-data-redis/src/main/java/org/springframework/boot/data/redis/autoconfigure/DataRedisProperties.java
   - key: lettuce request queue
     scopes: [client]
-    standard: Integer.MAX_VALUE while disconnected
+    default: Integer.MAX_VALUE while disconnected
     safe: bounded or DisconnectedBehavior.REJECT_COMMANDS
     risk: availability
     why: commands pile up in heap during an outage
     source: repo:redis/lettuce@b0bcdd8143:src/main/java/io/lettuce/core/ClientOptions.java
   - key: maxmemory-policy
     scopes: [server]
-    standard: noeviction
+    default: noeviction
     says: eviction
     safe: noeviction for locks/queues/sessions; allkeys-* only for pure caches
     risk: data-loss
@@ -217,7 +217,7 @@ settings:
     source: repo:redis/redis@4f8cdc2a1:redis.conf
   - key: sentinel-quorum
     scopes: [sentinel]
-    standard: '-'
+    default: '-'
     also: [REDIS_SENTINEL_QUORUM, VALKEY_SENTINEL_QUORUM, SENTINEL_QUORUM]
     says: sentinel-quorum
     safe: a majority of the Sentinels
@@ -226,7 +226,7 @@ settings:
     source: repo:redis/docs@63f31f699:content/operate/oss_and_stack/management/sentinel.md
   - key: cluster-enabled
     scopes: [server]
-    standard: 'no'
+    default: 'no'
     safe: yes with 3 masters and 3 replicas
     risk: availability
     why: a cluster needs a majority of its masters, and by default all slots

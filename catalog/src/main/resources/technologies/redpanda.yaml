@@ -14,7 +14,7 @@ fingerprints:
     - api: cluster.redpanda.com/v1*
       kind: Redpanda
       members: spec.clusterSpec.statefulset.replicas
-      members-standard: '3'
+      members-default: '3'
       source: repo:datreeio/CRDs-catalog@7b1e26ef:cluster.redpanda.com/redpanda_v1alpha1.json, redpanda_v1alpha2.json
 quorums:
   - of: copies
@@ -50,15 +50,15 @@ pacelc:
 consistency:
   read:
     levels: [read_uncommitted, read_committed]
-    standard: read_uncommitted
+    default: read_uncommitted
   write:
     levels: [acks=0, acks=1, acks=all]
-    standard: client default
+    default: client default
   unverified: true
 settings:
   - key: default_topic_replications
     scopes: [server]
-    standard: '1'
+    default: '1'
     also: [redpanda.default_topic_replications, config.cluster.default_topic_replications]
     says: replication-factor
     safe: '3'
@@ -69,7 +69,7 @@ settings:
       - repo:redpanda-data/redpanda-operator@0ab80199c9:charts/redpanda/configmap.tpl.go
   - key: --mode dev-container / --unsafe-bypass-fsync
     scopes: [server]
-    standard: 'off'
+    default: 'off'
     safe: 'off'
     risk: data-loss
     why: dev-container mode disables fsync and turns write_caching_default on; acknowledged data lost

@@ -36,22 +36,22 @@ pacelc:
 consistency:
   read:
     levels: [r, pr]
-    standard: quorum
+    default: quorum
   write:
     levels: [w, dw, pw]
-    standard: quorum
+    default: quorum
   unverified: true
 settings:
   - key: allow_mult
     scopes: [bucket]
-    standard: false for the default bucket type, true for custom types
+    default: false for the default bucket type, true for custom types
     safe: true + sibling resolution, or CRDT types
     risk: data-loss
     why: last-write-wins drops concurrent updates
     source: https://aphyr.com/posts/285-jepsen-riak
   - key: sloppy quorum
     scopes: [bucket]
-    standard: pr=pw=0
+    default: pr=pw=0
     safe: pr/pw=quorum for stricter
     risk: staleness
     why: R+W>N does not guarantee overlap with fallbacks

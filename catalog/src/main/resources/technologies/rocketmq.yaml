@@ -41,14 +41,14 @@ pacelc:
 settings:
   - key: flushDiskType
     scopes: [server]
-    standard: ASYNC_FLUSH
+    default: ASYNC_FLUSH
     safe: SYNC_FLUSH or SYNC_MASTER
     risk: data-loss
     why: acknowledged before fsync
     source: repo:apache/rocketmq@8fc57f1468:store/src/main/java/org/apache/rocketmq/store/config/MessageStoreConfig.java
   - key: brokerRole
     scopes: [server]
-    standard: ASYNC_MASTER
+    default: ASYNC_MASTER
     safe: SYNC_MASTER
     risk: data-loss
     why: slave lags

@@ -42,15 +42,15 @@ pacelc:
 consistency:
   read:
     levels: [strong]
-    standard: strong
+    default: strong
   write:
     levels: [PUT (LWW), 'If-None-Match:* (create-once, 2024-08)', 'If-Match ETag (CAS, 2024-11)']
-    standard: PUT (LWW)
+    default: PUT (LWW)
   unverified: true
 settings:
   - key: read-modify-write without If-Match
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: conditional write
     risk: data-loss
     why: lost update
@@ -58,7 +58,7 @@ settings:
     unverified-part: feature dates
   - key: S3-compatible store assumed to have conditional writes
     scopes: [design]
-    standard: '-'
+    default: '-'
     safe: feature test
     risk: data-loss
     why: many clones ignore If-None-Match

@@ -35,7 +35,7 @@ written-in:
 more-settings:
   - key: developer_mode
     scopes: [server]
-    standard: '-'
+    default: '-'
     note: 1 (on) in the container image unless --developer-mode 0
     safe: '0'
     risk: data-loss
@@ -43,7 +43,7 @@ more-settings:
     source: repo:scylladb/scylladb@32f968b4d033:dist/docker/commandlineparser.py
   - key: commitlog_sync
     scopes: [server]
-    standard: periodic (10 s)
+    default: periodic (10 s)
     safe: batch
     risk: data-loss
     why: as Cassandra

@@ -31,14 +31,14 @@ cap:
 settings:
   - key: seata.store.mode
     scopes: [server]
-    standard: file
+    default: file
     safe: db or raft
     risk: data-loss
     why: 'coordinator state on a local file: losing it leaves branches in doubt'
     source: repo:apache/incubator-seata@0b9d7c9a49:server/src/main/resources/application.yml, common/src/main/java/org/apache/seata/common/DefaultValues.java
   - key: AT mode default isolation
     scopes: [client]
-    standard: read uncommitted between global transactions
+    default: read uncommitted between global transactions
     safe: '@GlobalLock / SELECT FOR UPDATE'
     risk: ordering
     why: dirty reads of branches that later roll back; between global transactions the global lock prevents
@@ -47,7 +47,7 @@ settings:
     unverified-part: writers outside Seata
   - key: TCC without fence (idempotence, empty rollback, suspension)
     scopes: [client]
-    standard: useTCCFence=false
+    default: useTCCFence=false
     safe: 'true'
     risk: duplication
     why: confirm/cancel are retried

@@ -14,7 +14,7 @@ fingerprints:
     - api: solr.apache.org/v1beta1
       kind: SolrCloud
       members: spec.replicas
-      members-standard: '3'
+      members-default: '3'
       source: repo:apache/solr-operator:api/v1beta1/solrcloud_types.go
   java-imports: [org.apache.solr.]
 sources: ['https://solr.apache.org/guide/']

@@ -36,15 +36,15 @@ pacelc:
 consistency:
   read:
     levels: [exact staleness, bounded staleness, strong]
-    standard: strong
+    default: strong
   write:
     levels: [external consistency (strict serializable)]
-    standard: same
+    default: same
   unverified: true
 settings:
   - key: monotonic primary key / index on commit timestamp
     scopes: [schema]
-    standard: '-'
+    default: '-'
     safe: UUIDv4, bit-reversed sequence, hash prefix
     risk: availability
     why: hot split

@@ -14,7 +14,7 @@ fingerprints:
 settings:
   - key: spring.datasource.hikari.max-lifetime
     scopes: [client]
-    standard: '1800000'
+    default: '1800000'
     unit: ms
     safe: some seconds below the shortest limit of database, proxy and network
     risk: availability

@@ -32,14 +32,14 @@ cap:
 settings:
   - key: spring.cloud.config.fail-fast
     scopes: [client]
-    standard: 'false'
+    default: 'false'
     safe: true + spring-retry
     risk: availability
     why: services start silently with default configuration
     unverified: true
   - key: single replica, discovery-first circularity
     scopes: [topology]
-    standard: '-'
+    default: '-'
     safe: 2+ and no cyclic bootstrap
     risk: availability
     why: nothing can (re)start while it is down

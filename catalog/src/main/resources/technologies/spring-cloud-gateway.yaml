@@ -16,7 +16,7 @@ cap:
 settings:
   - key: spring.cloud.gateway.server.webflux.httpclient.response-timeout
     scopes: [server]
-    standard: none
+    default: none
     safe: per route
     risk: availability
     why: hung upstream holds the exchange
@@ -26,14 +26,14 @@ settings:
     unverified-part: release in which the prefix changed
   - key: Retry filter
     scopes: [route]
-    standard: 3 retries, series 5xx, methods GET, exceptions IOException and TimeoutException
+    default: 3 retries, series 5xx, methods GET, exceptions IOException and TimeoutException
     safe: keep GET only
     risk: duplication
     why: adding POST duplicates
     source: repo:spring-cloud/spring-cloud-gateway@5227205c7:spring-cloud-gateway-server-webflux/src/main/java/org/springframework/cloud/gateway/filter/factory/RetryGatewayFilterFactory.java
   - key: RequestRateLimiter
     scopes: [route]
-    standard: none
+    default: none
     safe: per client
     risk: availability
     why: no load shedding

@@ -29,14 +29,14 @@ cap:
 settings:
   - key: SQLite file on a shared/network volume with replicas>1
     scopes: [topology]
-    standard: '-'
+    default: '-'
     safe: one writer, or client/server database
     risk: data-loss
     why: 'POSIX locks are unreliable on NFS/EFS: corruption'
     source: https://www.sqlite.org/howtocorrupt.html
   - key: PRAGMA synchronous=OFF
     scopes: [client]
-    standard: FULL (NORMAL in WAL)
+    default: FULL (NORMAL in WAL)
     safe: NORMAL + WAL
     risk: data-loss
     why: corruption on power loss

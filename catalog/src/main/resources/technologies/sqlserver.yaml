@@ -44,14 +44,14 @@ pacelc:
 settings:
   - key: READ_COMMITTED_SNAPSHOT
     scopes: [database]
-    standard: OFF (on-prem)
+    default: OFF (on-prem)
     safe: 'ON'
     risk: availability
     why: reader-writer blocking
     unverified: true
   - key: REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT
     scopes: [ag]
-    standard: '0'
+    default: '0'
     safe: '1'
     risk: data-loss
     why: 'a disconnected sync secondary is dropped from commit: primary continues alone'
@@ -59,7 +59,7 @@ settings:
     source: repo:MicrosoftDocs/sql-docs@00e01244edab:docs/t-sql/statements/create-availability-group-transact-sql.md
   - key: DELAYED_DURABILITY
     scopes: [database]
-    standard: DISABLED
+    default: DISABLED
     safe: DISABLED
     risk: data-loss
     why: acknowledges before log flush

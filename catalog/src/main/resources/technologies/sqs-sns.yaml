@@ -38,12 +38,12 @@ consistency:
     levels:
       - 'standard: at-least-once'
       - 'FIFO: exactly-once processing within 5-minute dedup window, ordered per MessageGroupId'
-    standard: standard
+    default: standard
   unverified: true
 settings:
   - key: VisibilityTimeout
     scopes: [queue]
-    standard: '30'
+    default: '30'
     safe: '>= 6 x handler p99 (Lambda rule) and extend while working'
     risk: duplication
     why: expired visibility = concurrent second processing
@@ -51,21 +51,21 @@ settings:
     unverified-part: 6 x rule
   - key: RedrivePolicy
     scopes: [queue]
-    standard: none
+    default: none
     safe: DLQ + maxReceiveCount
     risk: availability
     why: poison messages cycle until retention (4 d)
     unverified: true
   - key: FIFO deduplication window
     scopes: [queue]
-    standard: 5 minutes
+    default: 5 minutes
     safe: idempotent consumer
     risk: duplication
     why: retries after 5 min are duplicates
     unverified: true
   - key: MessageRetentionPeriod
     scopes: [queue]
-    standard: 4 days
+    default: 4 days
     safe: 14 d
     risk: data-loss
     why: outage longer than retention loses messages
@@ -73,14 +73,14 @@ settings:
       s)
   - key: consumer-timeout
     scopes: [queue]
-    standard: '-'
+    default: '-'
     safe: a sixth of VisibilityTimeout
     risk: duplication
     why: the timeout in seconds of the slowest Lambda function that consumes the queue
     source: https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html
   - key: recommended-timeout
     scopes: [queue]
-    standard: '-'
+    default: '-'
     safe: at most VisibilityTimeout
     risk: duplication
     why: six times that timeout plus the batching window, which leaves time to retry a throttled batch

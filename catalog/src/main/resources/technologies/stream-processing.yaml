@@ -19,7 +19,7 @@ fingerprints:
     - api: flinkoperator.k8s.io/v*
       kind: FlinkCluster
       members: spec.jobManager.replicas
-      members-standard: '1'
+      members-default: '1'
       paths:
         config: spec.flinkProperties
         restart-policy: spec.job.restartPolicy
@@ -27,7 +27,7 @@ fingerprints:
     - api: flink.apache.org/v*
       kind: FlinkDeployment
       members: spec.jobManager.replicas
-      members-standard: '1'
+      members-default: '1'
       sets: {upgrade-mode: stateless}
       paths:
         config: spec.flinkConfiguration
@@ -51,14 +51,14 @@ written-in:
 settings:
   - key: processing.guarantee
     scopes: [kafka-streams]
-    standard: at_least_once
+    default: at_least_once
     safe: exactly_once_v2
     risk: duplication
     why: duplicates after rebalance
     source: repo:apache/kafka@1eb7644349c:streams/src/main/java/org/apache/kafka/streams/StreamsConfig.java
   - key: execution.checkpointing.interval
     scopes: [flink]
-    standard: disabled
+    default: disabled
     safe: set + durable storage
     risk: data-loss
     why: 'no checkpoint: state lost on failure'
@@ -66,14 +66,14 @@ settings:
       (noDefaultValue)
   - key: num.standby.replicas
     scopes: [kafka-streams]
-    standard: '0'
+    default: '0'
     safe: '1'
     risk: availability
     why: full state restore on failover
     source: repo:apache/kafka@1eb7644349c:streams/src/main/java/org/apache/kafka/streams/StreamsConfig.java
   - key: high-availability
     scopes: [flink]
-    standard: NONE
+    default: NONE
     safe: kubernetes, with high-availability.storageDir
     risk: availability
     why: without it a job is gone with its job manager
@@ -81,14 +81,14 @@ settings:
     source: repo:apache/flink:docs/content/docs/ops/production_ready.md
   - key: upgrade-mode
     scopes: [operator]
-    standard: '-'
+    default: '-'
     safe: last-state or savepoint
     risk: data-loss
     why: stateless begins with empty state after each change
     source: repo:apache/flink-kubernetes-operator@6e9caeb4:flink-kubernetes-operator-api/src/main/java/org/apache/flink/kubernetes/operator/api/spec/JobSpec.java
   - key: execution.checkpointing.dir
     scopes: [flink]
-    standard: '-'
+    default: '-'
     formerly: state.checkpoints.dir
     safe: a place that all task managers and job managers reach
     risk: data-loss

@@ -47,7 +47,7 @@ pacelc:
 settings:
   - key: numHistoryShards
     scopes: [server]
-    standard: 4 in auto-setup / docker-compose
+    default: 4 in auto-setup / docker-compose
     also: [NUM_HISTORY_SHARDS, persistence.numHistoryShards]
     safe: 512-4096, decided at creation
     risk: availability
@@ -59,14 +59,14 @@ settings:
     unverified-part: still 4 in current images
   - key: Activity RetryPolicy
     scopes: [client]
-    standard: unlimited attempts, backoff 2.0, 1 s initial, maximum interval 100 x initial
+    default: unlimited attempts, backoff 2.0, 1 s initial, maximum interval 100 x initial
     safe: idempotent activities, maximumAttempts or scheduleToClose
     risk: duplication
     why: 'activities are at-least-once: a timeout re-executes the side effect'
     source: repo:temporalio/sdk-java@ee9abf08c:temporal-sdk/src/main/java/io/temporal/common/RetryOptions.java
   - key: startToCloseTimeout / heartbeatTimeout
     scopes: [client]
-    standard: one of startToClose/scheduleToClose mandatory; no heartbeat timeout
+    default: one of startToClose/scheduleToClose mandatory; no heartbeat timeout
     safe: heartbeat for long activities
     risk: availability
     why: worker death is only detected at startToClose
@@ -75,7 +75,7 @@ settings:
     unverified-part: no heartbeat timeout by default
   - key: auto-setup image in production
     scopes: [image]
-    standard: '-'
+    default: '-'
     safe: temporalio/server + schema job
     risk: availability
     why: development image

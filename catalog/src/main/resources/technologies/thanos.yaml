@@ -11,7 +11,7 @@ written-in:
 settings:
   - key: receive.replication-factor
     scopes: [server]
-    standard: '1'
+    default: '1'
     safe: '3'
     risk: data-loss
     why: on how many receivers each sample is

@@ -58,15 +58,15 @@ pacelc:
 consistency:
   read:
     levels: [stale read (AS OF TIMESTAMP), follower read (consistent via ReadIndex), leader]
-    standard: leader
+    default: leader
   isolation:
-    standard: snapshot isolation, named REPEATABLE-READ; pessimistic transactions by default since 3.0.8,
+    default: snapshot isolation, named REPEATABLE-READ; pessimistic transactions by default since 3.0.8,
       only for newly created clusters
   source: repo:pingcap/docs@0124d4479568:optimistic-transaction.md
 settings:
   - key: tidb_disable_txn_auto_retry
     scopes: [session]
-    standard: ON since 3.0 (auto-retry off); no effect from 8.0 (variable deprecated, auto-retry removed)
+    default: ON since 3.0 (auto-retry off); no effect from 8.0 (variable deprecated, auto-retry removed)
     safe: 'ON'
     risk: data-loss
     why: auto-retry in 2.1 caused lost updates
@@ -75,7 +75,7 @@ settings:
       'https://jepsen.io/analyses/tidb-2.1.7']
   - key: replication.max-replicas
     scopes: [pd]
-    standard: '3'
+    default: '3'
     also: [max-replicas]
     says: replication-factor
     safe: '3'
@@ -84,7 +84,7 @@ settings:
     source: repo:pingcap/docs@002c5a3abd17:pd-configuration-file.md
   - key: replication.location-labels
     scopes: [pd]
-    standard: empty
+    default: empty
     safe: zone,rack,host
     risk: availability
     why: replicas of a region may share a host

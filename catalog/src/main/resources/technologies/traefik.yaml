@@ -23,7 +23,7 @@ cap:
 settings:
   - key: forwardingTimeouts.responseHeaderTimeout
     scopes: [server]
-    standard: 0 (none); dialTimeout 30s, idleConnTimeout 90s
+    default: 0 (none); dialTimeout 30s, idleConnTimeout 90s
     safe: bounded
     risk: availability
     why: hung upstreams

@@ -53,28 +53,28 @@ written-in:
 settings:
   - key: server -dev
     scopes: [command]
-    standard: '-'
+    default: '-'
     safe: server -config
     risk: data-loss
     why: in-memory, auto-unsealed
     source: repo:hashicorp/vault@0101a21c4dd8:website/content/docs/concepts/dev-server.mdx
   - key: storage file / inmem
     scopes: [server]
-    standard: '-'
+    default: '-'
     safe: raft
     risk: availability
     why: no HA
     unverified: true
   - key: manual unseal with replicas
     scopes: [server]
-    standard: Shamir
+    default: Shamir
     safe: auto-unseal KMS
     risk: availability
     why: every pod restart needs humans
     unverified: true
   - key: lease renewal ignored
     scopes: [client]
-    standard: '-'
+    default: '-'
     safe: spring.cloud.vault.config.lifecycle.*
     risk: availability
     why: database credentials expire under a running pool

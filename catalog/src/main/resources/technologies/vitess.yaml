@@ -45,7 +45,7 @@ pacelc:
 settings:
   - key: durability_policy
     scopes: [keyspace]
-    standard: none
+    default: none
     safe: semi_sync or cross_cell
     risk: data-loss
     why: 'no semi-sync acks: emergency reparent may lose commits'
@@ -53,7 +53,7 @@ settings:
       ('none (default)')
   - key: transaction_mode
     scopes: [vtgate]
-    standard: MULTI
+    default: MULTI
     safe: SINGLE or TWOPC where cross-shard atomicity matters
     risk: data-loss
     why: 'MULTI commits shards one by one: partial commits'

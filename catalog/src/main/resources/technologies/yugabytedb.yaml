@@ -47,23 +47,23 @@ pacelc:
 consistency:
   read:
     levels: ['follower reads (yb_read_from_followers, stale <= 30 s default)', leader]
-    standard: leader
+    default: leader
   isolation:
-    standard: 'READ COMMITTED maps to snapshot while yb_enable_read_committed_isolation=false: that is
+    default: 'READ COMMITTED maps to snapshot while yb_enable_read_committed_isolation=false: that is
       the default before v2025.2 and for manually deployed universes; new universes on >=2025.2 made with
       yugabyted, YugabyteDB Anywhere or Aeon enable Read Committed'
   source: https://docs.yugabyte.com/stable/explore/transactions/isolation-levels.md
 settings:
   - key: --replication_factor
     scopes: [server]
-    standard: 1 with yugabyted single node
+    default: 1 with yugabyted single node
     safe: '3'
     risk: data-loss
     why: single copy
     unverified: true
   - key: max_clock_skew_usec
     scopes: [server]
-    standard: '500000'
+    default: '500000'
     safe: NTP
     risk: staleness
     why: isolation anomalies when clocks misbehave (by design)

@@ -41,7 +41,7 @@ pacelc:
 settings:
   - key: zeebe.broker.cluster.replicationFactor
     scopes: [server]
-    standard: '1'
+    default: '1'
     safe: '3'
     risk: data-loss
     why: single copy
@@ -49,7 +49,7 @@ settings:
     source: repo:camunda/camunda@006ef8822238:zeebe/broker/src/main/java/io/camunda/zeebe/broker/system/configuration/ClusterCfg.java
   - key: zeebe.broker.cluster.partitionsCount
     scopes: [server]
-    standard: '1'
+    default: '1'
     safe: '>= expected parallelism'
     risk: availability
     why: historically fixed at creation (scaling added in late 8.x)
@@ -57,7 +57,7 @@ settings:
     unverified-part: scaling added in late 8.x
   - key: job worker timeout
     scopes: [client]
-    standard: 5 min
+    default: 5 min
     safe: '> p99 of handler'
     risk: duplication
     why: 'job re-activated while still running: workers must be idempotent'

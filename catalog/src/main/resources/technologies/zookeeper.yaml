@@ -73,10 +73,10 @@ pacelc:
 consistency:
   read:
     levels: ['local (sequential, possibly stale)', sync()+read]
-    standard: local
+    default: local
   write:
     levels: [linearizable]
-    standard: linearizable
+    default: linearizable
   unverified: true
 written-in:
   programs: [zkServer.sh, zookeeper-server-start.sh, zookeeper-server-start, start-zookeeper]
@@ -86,7 +86,7 @@ written-in:
 settings:
   - key: forceSync
     scopes: [server]
-    standard: 'yes'
+    default: 'yes'
     also: [zookeeper.forceSync]
     says: {flush: {'no': never}}
     safe: 'yes'
@@ -95,7 +95,7 @@ settings:
     source: repo:apache/zookeeper@53a78e36f:zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnLog.java
   - key: autopurge.purgeInterval
     scopes: [server]
-    standard: '0'
+    default: '0'
     environment: ZOO_AUTOPURGE_PURGEINTERVAL
     also: [ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL, ZOO_AUTOPURGE_INTERVAL]
     safe: '24'
@@ -104,7 +104,7 @@ settings:
     source: repo:apache/zookeeper@53a78e36f:zookeeper-website/app/pages/_docs/docs/_mdx/admin-ops/administrators-guide/configuration-parameters.mdx
   - key: standaloneEnabled
     scopes: [server]
-    standard: 'true'
+    default: 'true'
     safe: 'false'
     risk: availability
     why: single-server mode cannot be grown dynamically
@@ -112,14 +112,14 @@ settings:
       admin-ops/dynamic-reconfiguration.mdx
   - key: leaderServes
     scopes: [server]
-    standard: 'yes'
+    default: 'yes'
     safe: yes for 3 nodes
     risk: none
     why: throughput only
     source: repo:apache/zookeeper@53a78e36f:zookeeper-website/app/pages/_docs/docs/_mdx/admin-ops/administrators-guide/configuration-parameters.mdx
   - key: 4lw.commands.whitelist
     scopes: [server]
-    standard: srvr
+    default: srvr
     safe: srvr,ruok,mntr for health checks
     risk: availability
     why: health probes using ruok/stat fail since 3.5.3
@@ -130,7 +130,7 @@ settings:
       - repo:docker-library/docs@c4a9ba414:zookeeper/content.md
   - key: server.*
     scopes: [server]
-    standard: '-'
+    default: '-'
     also: [ZOO_SERVERS, ZOOKEEPER_SERVERS, servers]
     says: peers
     safe: every member, the same on all of them

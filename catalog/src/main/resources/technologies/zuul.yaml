@@ -17,7 +17,7 @@ cap:
 settings:
   - key: ribbon.ReadTimeout / hystrix timeout
     scopes: [client]
-    standard: 1000 ms each, hystrix may cut retries
+    default: 1000 ms each, hystrix may cut retries
     safe: hystrix >= (connect+read)*(retries+1)*(servers+1)
     risk: availability
     why: inverted timeouts

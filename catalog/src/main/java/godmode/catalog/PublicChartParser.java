@@ -32,8 +32,8 @@ final class PublicChartParser {
         in.textByWord("settings"),
         in.texts("texts"),
         in.optionalFlag("plain").orElse(false),
-        in.texts("called"),
-        in.textByWord("brings"),
+        in.texts("aliases"),
+        in.textByWord("subcharts"),
         in.list(
             "facts",
             one -> new PublicChart.ConditionalFacts(one.texts("when"), one.textByWord("says"))),

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * as Patroni runs PostgreSQL.
  */
 final class TechnologyInheritance {
-  private static final List<String> SPELLINGS = List.of("environment", "options", "below", "clues");
+  private static final List<String> SPELLINGS =
+      List.of("environment", "options", "below", "patterns");
 
   private TechnologyInheritance() {}
 

@@ -87,7 +87,7 @@ final class TechnologyParser {
         in.optionalText("voter"),
         in.texts("joins"),
         in.textsByWord("used-as"),
-        in.list("clues", TechnologyParser::clue));
+        in.list("patterns", TechnologyParser::clue));
   }
 
   private static FactExtractionPattern clue(YamlSection in) {
@@ -129,7 +129,7 @@ final class TechnologyParser {
         in.text("api"),
         in.text("kind"),
         in.optionalText("members"),
-        in.optionalText("members-standard"),
+        in.optionalText("members-default"),
         in.textByWord("sets"),
         in.textByWord("paths"),
         in.optionalText("note"),
@@ -182,7 +182,7 @@ final class TechnologyParser {
 
   private static ConsistencyOptions.Levels levels(YamlSection in) {
     return new ConsistencyOptions.Levels(
-        in.texts("levels"), in.text("standard"), in.optionalText("note"));
+        in.texts("levels"), in.text("default"), in.optionalText("note"));
   }
 
   private static DocumentedSetting setting(YamlSection in) {
@@ -222,23 +222,23 @@ final class TechnologyParser {
 
   /** The default as display text: {@code 1 (<3.0), all (>=3.0)}. */
   private static String standard(YamlSection in) {
-    return in.isMapping("standard")
-        ? in.textByWord("standard").entrySet().stream()
+    return in.isMapping("default")
+        ? in.textByWord("default").entrySet().stream()
             .map(entry -> entry.getValue() + " (" + entry.getKey() + ")")
             .collect(Collectors.joining(", "))
-        : in.text("standard");
+        : in.text("default");
   }
 
   /** Only plain values. A default that needs a sentence is display text. */
   private static List<DocumentedSetting.Default> defaults(YamlSection in) {
-    if (in.isMapping("standard")) {
-      return in.textByWord("standard").entrySet().stream()
+    if (in.isMapping("default")) {
+      return in.textByWord("default").entrySet().stream()
           .map(
               entry ->
                   new DocumentedSetting.Default(VersionRange.of(entry.getKey()), entry.getValue()))
           .toList();
     }
-    String text = in.text("standard");
+    String text = in.text("default");
     return PLAIN.matcher(text).matches()
         ? List.of(new DocumentedSetting.Default(VersionRange.all(), text))
         : List.of();

@@ -145,14 +145,14 @@ class CatalogTest {
     Set<String> said = new TreeSet<>();
     KNOWN.all().stream()
         .flatMap(technology -> technology.settings().stream())
-        .forEach(setting -> said.addAll(setting.says().keySet()));
+        .forEach(setting -> said.addAll(setting.mappings().keySet()));
     assertThat(said).isNotEmpty().allMatch(name -> Attributes.named(name).isPresent());
   }
 
   @Test
   void clues_are_patterns_and_say_what_our_vocabulary_has() {
     List<FactExtractionPattern> clues =
-        KNOWN.all().stream().flatMap(one -> one.spelling().clues().stream()).toList();
+        KNOWN.all().stream().flatMap(one -> one.spelling().patterns().stream()).toList();
     assertThat(clues).isNotEmpty();
     List<String> judged =
         KNOWN.all().stream()
@@ -187,7 +187,7 @@ class CatalogTest {
     assertThat(kafka.setting("min.insync.replicas").orElseThrow())
         .satisfies(
             setting -> {
-              assertThat(setting.standard()).isEqualTo("1");
+              assertThat(setting.defaultValue()).isEqualTo("1");
               assertThat(setting.safe()).isEqualTo("2");
               assertThat(setting.risk()).isEqualTo(DefaultSettingRisk.DATA_LOSS);
               assertThat(setting.provenance().verified()).isTrue();

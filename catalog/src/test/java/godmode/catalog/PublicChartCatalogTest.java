@@ -37,7 +37,7 @@ class PublicChartCatalogTest {
   @Test
   void each_runs_a_technology_of_the_catalog_and_names_what_was_read() throws IOException {
     for (PublicChart chart : all()) {
-      String name = chart.maker() + "/" + chart.name();
+      String name = chart.publisher() + "/" + chart.name();
       chart.technology().ifPresent(id -> assertThat(KNOWN.byId(id)).as(name).isPresent());
       assertThat(chart.servers().isEmpty()).as(name).isEqualTo(chart.technology().isEmpty());
       assertThat(chart.provenance().sources()).as(name).isNotEmpty();
@@ -61,7 +61,7 @@ class PublicChartCatalogTest {
           numbers++;
           boolean newest = servers.equals(chart.servers().get(0));
           if (newest && !path.matches("\\d+") && chart.defaultAt(path, chart.read()).isEmpty()) {
-            open.add(chart.maker() + "/" + chart.name() + " " + path);
+            open.add(chart.publisher() + "/" + chart.name() + " " + path);
           }
         }
       }

@@ -31,8 +31,8 @@ final class ArrowKeyPrompt implements Prompt {
     if (choice instanceof Menu.Choice.Typed typed) {
       return lines.typing("    > ", typed.text());
     }
-    return choice instanceof Menu.Choice.Command said
-        ? Input.command(said.command())
+    return choice instanceof Menu.Choice.Command given
+        ? Input.command(given.command())
         : Input.text("");
   }
 

@@ -37,8 +37,8 @@ final class ClassArchiveWarmup {
   /** Takes no arguments. */
   public static void main(String[] args) {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-    Godmode.Surroundings around =
-        new Godmode.Surroundings(Clock.systemUTC(), false, true, "", ReportRequest.COLUMNS, false);
+    Godmode.RunContext around =
+        new Godmode.RunContext(Clock.systemUTC(), false, true, "", ReportRequest.COLUMNS, false);
     for (String command : COMMANDS) {
       Godmode.run(nowhere, nowhere, around, command.split(" "));
     }

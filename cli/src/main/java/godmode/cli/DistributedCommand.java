@@ -61,7 +61,7 @@ import picocli.CommandLine.Spec;
     })
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class DistributedCommand implements Callable<Integer> {
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Spec private CommandSpec spec;
 
@@ -82,7 +82,7 @@ final class DistributedCommand implements Callable<Integer> {
   @ArgGroup(validate = false, heading = "%nFiles:%n")
   private OutputFileOptions files = new OutputFileOptions();
 
-  DistributedCommand(Godmode.Surroundings around) {
+  DistributedCommand(Godmode.RunContext around) {
     this.around = around;
   }
 
@@ -105,7 +105,7 @@ final class DistributedCommand implements Callable<Integer> {
     if (input.isPiped() && answers.isPiped()) {
       throw new UserError("standard input can be read only once; give the answers in a file");
     }
-    Engine engine = progress.during(Phase.LOAD, () -> Engine.standard(progress::enter));
+    Engine engine = progress.during(Phase.LOAD, () -> Engine.bundled(progress::enter));
     boolean designing = asked.stream().anyMatch(ReviewSection::isDesigned) || asked.isEmpty();
     boolean interactive =
         designing
@@ -192,11 +192,11 @@ final class DistributedCommand implements Callable<Integer> {
     outputs.write(
         review,
         request(session, asked, written)
-            .behind(gate)
-            .fixing(Fixer.forReport(session, gate.shown(review.findings())))
-            .comparing(check.changes())
+            .withGate(gate)
+            .withFixes(Fixer.forReport(session, gate.shown(review.findings())))
+            .withChanges(check.changes())
             .after(first)
-            .ending(ending.reason()),
+            .withExit(ending.reason()),
         out);
     out.flush();
     boolean whole = report.environment().isEmpty();
@@ -249,13 +249,13 @@ final class DistributedCommand implements Callable<Integer> {
     return ReportRequest.WHOLE
         .forParts(asked)
         .in(report.style(around.colours()))
-        .explaining(report.isExplained())
+        .withExplanation(report.isExplained())
         .with(choices)
         .afterReading(session.analysis().filesRead())
-        .having(written)
-        .wide(around.columns())
+        .withArtifacts(written)
+        .withColumns(around.columns())
         .inFolder(session.inRepository())
-        .quoting(session.sources());
+        .withSources(session.sources());
   }
 
   private void conversation(

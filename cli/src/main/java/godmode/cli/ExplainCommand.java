@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class ExplainCommand implements Callable<Integer> {
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Spec private CommandSpec spec;
 
@@ -65,13 +65,13 @@ final class ExplainCommand implements Callable<Integer> {
       description = "Show why the rule did or did not report this component.")
   private Optional<String> on = Optional.empty();
 
-  ExplainCommand(Godmode.Surroundings around) {
+  ExplainCommand(Godmode.RunContext around) {
     this.around = around;
   }
 
   @Override
   public Integer call() throws IOException {
-    RuleNameResolver names = RuleNameResolver.standard();
+    RuleNameResolver names = RuleNameResolver.bundled();
     boolean here = on.isPresent() || path.isPresent();
     Optional<String> other =
         names.find(name).isPresent() || here ? Optional.empty() : Optional.of(other(name));
@@ -94,7 +94,7 @@ final class ExplainCommand implements Callable<Integer> {
 
   /** The page of a technology or of a concept. */
   private static String other(String name) {
-    ExplainableNameIndex known = ExplainableNameIndex.standard();
+    ExplainableNameIndex known = ExplainableNameIndex.bundled();
     if (name.equals("concepts")) {
       return known.conceptTable();
     }
@@ -107,7 +107,7 @@ final class ExplainCommand implements Callable<Integer> {
 
   private String here(Rule rule, String subject) throws IOException {
     Session session =
-        new Session(Engine.standard(), SessionRequest.of(path.stream().toList(), around.clock()));
+        new Session(Engine.bundled(), SessionRequest.of(path.stream().toList(), around.clock()));
     List<String> judged = RuleTraceText.subjects(session.review(), Rules.name(rule));
     String text = RuleTraceText.of(session.review(), Rules.name(rule), subject);
     if (text.isEmpty()) {

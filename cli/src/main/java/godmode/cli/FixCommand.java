@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
     })
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class FixCommand implements Callable<Integer> {
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Spec private CommandSpec spec;
 
@@ -81,7 +81,7 @@ final class FixCommand implements Callable<Integer> {
       description = "Fix only the findings in this environment.")
   private Optional<String> environment = Optional.empty();
 
-  FixCommand(Godmode.Surroundings around) {
+  FixCommand(Godmode.RunContext around) {
     this.around = around;
   }
 
@@ -90,7 +90,7 @@ final class FixCommand implements Callable<Integer> {
     checkOptions();
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
-    Session session = new Session(Engine.standard(), input.request(around.clock()));
+    Session session = new Session(Engine.bundled(), input.request(around.clock()));
     Predicate<Finding> selected =
         FindingFilter.of(session, rules, environment.map(Environment::named), preview);
     if (session.analysis().topology().isEmpty()) {
@@ -100,7 +100,7 @@ final class FixCommand implements Callable<Integer> {
       StandardErrorMessages.notices(session.review(), err);
       return ExitCode.DEFECT.value();
     }
-    ReportRequest page = ReportRequest.WHOLE.wide(around.columns());
+    ReportRequest page = ReportRequest.WHOLE.withColumns(around.columns());
     PrintWriter messages = diff ? err : out;
     Fixer fixer = new Fixer(session);
     boolean asks = !apply && !diff && around.interactive() && !input.isPiped();

@@ -30,7 +30,7 @@ final class FixPrompts {
 
   /** Lets the fixer keep the edits that the person accepts. Nothing is written. */
   static Fixer.Result ask(
-      Fixer fixer, Predicate<Finding> wanted, Godmode.Surroundings around, ReportRequest page)
+      Fixer fixer, Predicate<Finding> wanted, Godmode.RunContext around, ReportRequest page)
       throws IOException {
     if (fixer.review().findings().stream().filter(wanted).noneMatch(fixer::hasEdit)) {
       return fixer.fix(wanted, proposal -> false);
@@ -42,8 +42,7 @@ final class FixPrompts {
   }
 
   /** After an interview: offers the edits for the gaps that it found, and writes those taken. */
-  static void offer(
-      Session session, Godmode.Surroundings around, ReportRequest page, PrintWriter out)
+  static void offer(Session session, Godmode.RunContext around, ReportRequest page, PrintWriter out)
       throws IOException {
     Fixer fixer = new Fixer(session);
     if (!ask(fixer, FindingFilter.of(session, List.of(), Optional.empty(), false), around, page)

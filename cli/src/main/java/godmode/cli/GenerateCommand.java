@@ -186,7 +186,7 @@ final class GenerateCommand implements Callable<Integer> {
       }
       printed.println((dryRun ? "would write " : "wrote ") + out.resolve(file.path()));
     }
-    printed.print(new StepsAfterGeneration(target, wanted(), patterns, files).told());
+    printed.print(new StepsAfterGeneration(target, wanted(), patterns, files).text());
   }
 
   private Optional<Path> recorded() throws IOException {

@@ -50,7 +50,7 @@ public final class Godmode implements Callable<Integer> {
   public static void main(String[] args) {
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-    int code = run(out, err, Surroundings.ofProcess(), args);
+    int code = run(out, err, RunContext.ofProcess(), args);
     out.flush();
     err.flush();
     System.exit(code);
@@ -63,7 +63,7 @@ public final class Godmode implements Callable<Integer> {
    * @param err progress and diagnostics
    * @return the exit code
    */
-  public static int run(PrintWriter out, PrintWriter err, Surroundings around, String... args) {
+  public static int run(PrintWriter out, PrintWriter err, RunContext around, String... args) {
     CommandLine line =
         commandLine(around, needed(args))
             .setOut(out)
@@ -77,7 +77,7 @@ public final class Godmode implements Callable<Integer> {
   }
 
   /** Every command with its options. */
-  static CommandLine commandLine(Surroundings around) {
+  static CommandLine commandLine(RunContext around) {
     return commandLine(around, COMMANDS);
   }
 
@@ -98,7 +98,7 @@ public final class Godmode implements Callable<Integer> {
     return type.getAnnotation(Command.class).name();
   }
 
-  private static CommandLine commandLine(Surroundings around, List<Class<?>> commands) {
+  private static CommandLine commandLine(RunContext around, List<Class<?>> commands) {
     CommandLine line = new CommandLine(new Godmode(), new Commands(around));
     commands.forEach(line::addSubcommand);
     return line.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
@@ -135,7 +135,7 @@ public final class Godmode implements Callable<Integer> {
   }
 
   /** Makes the commands, handing each what surrounds the process. */
-  private record Commands(Surroundings around) implements CommandLine.IFactory {
+  private record Commands(RunContext around) implements CommandLine.IFactory {
     @Override
     public <K> K create(Class<K> type) throws Exception {
       if (type == DistributedCommand.class) {
@@ -195,7 +195,7 @@ public final class Godmode implements Callable<Integer> {
    * @param automated whether this is a CI job, in which files of people's are not touched
    * @param terminals where a person is asked
    */
-  public record Surroundings(
+  public record RunContext(
       Clock clock,
       boolean interactive,
       boolean colours,
@@ -214,7 +214,7 @@ public final class Godmode implements Callable<Integer> {
     }
 
     /** On the terminal of the process. */
-    public Surroundings(
+    public RunContext(
         Clock clock,
         boolean interactive,
         boolean colours,
@@ -225,7 +225,7 @@ public final class Godmode implements Callable<Integer> {
     }
 
     /** On a terminal of the usual width, or on none. */
-    public Surroundings(Clock clock, boolean interactive, boolean colours, String user) {
+    public RunContext(Clock clock, boolean interactive, boolean colours, String user) {
       this(clock, interactive, colours, user, ReportRequest.COLUMNS, false);
     }
 
@@ -235,12 +235,12 @@ public final class Godmode implements Callable<Integer> {
     }
 
     /** The launcher tells what is a terminal: Java 17 cannot ask for each stream by itself. */
-    static Surroundings ofProcess() {
+    static RunContext ofProcess() {
       boolean input = Boolean.getBoolean("godmode.terminal.input");
       boolean output = Boolean.getBoolean("godmode.terminal.output");
       boolean automated = "true".equalsIgnoreCase(System.getenv("CI"));
       boolean plain = System.getenv("NO_COLOR") != null || "dumb".equals(System.getenv("TERM"));
-      return new Surroundings(
+      return new RunContext(
           Clock.systemUTC(),
           input && output && !automated,
           output && !plain,

@@ -40,7 +40,7 @@ final class InitCommand implements Callable<Integer> {
   /** Where what is said about a file begins. */
   private static final int COLUMN = 12;
 
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Spec private CommandSpec spec;
 
@@ -65,7 +65,7 @@ final class InitCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Write nothing; list what would be written.")
   private boolean dryRun;
 
-  InitCommand(Godmode.Surroundings around) {
+  InitCommand(Godmode.RunContext around) {
     this.around = around;
   }
 
@@ -89,7 +89,7 @@ final class InitCommand implements Callable<Integer> {
     Optional<PinnedRelease> release =
         BuildOrigin.ofProgram().release(from, Godmode.Version.number());
     Session session =
-        new Session(Engine.standard(), SessionRequest.of(path.stream().toList(), around.clock()));
+        new Session(Engine.bundled(), SessionRequest.of(path.stream().toList(), around.clock()));
     PrintWriter out = spec.commandLine().getOut();
     if (session.analysis().topology().isEmpty()) {
       return StandardErrorMessages.nothingFound(session, spec.commandLine().getErr()).value();

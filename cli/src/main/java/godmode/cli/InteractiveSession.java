@@ -18,14 +18,14 @@ final class InteractiveSession {
   private final Session session;
   private final List<ReviewSection> parts;
   private final AnswerOptions answers;
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
   private final ReportRequest page;
 
   InteractiveSession(
       Session session,
       List<ReviewSection> parts,
       AnswerOptions answers,
-      Godmode.Surroundings around,
+      Godmode.RunContext around,
       ReportRequest page) {
     this.session = session;
     this.parts = parts;

@@ -21,7 +21,7 @@ public final class ManPage {
   public static Map<String, String> all() {
     Map<String, String> pages = new TreeMap<>();
     CommandLine whole =
-        Godmode.commandLine(new Godmode.Surroundings(Clock.systemUTC(), false, false, ""));
+        Godmode.commandLine(new Godmode.RunContext(Clock.systemUTC(), false, false, ""));
     pages.put("godmode.1", page(whole.getCommandSpec()));
     whole
         .getSubcommands()

@@ -24,11 +24,11 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class McpCommand implements Callable<Integer> {
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Mixin private ServedDirectoryOptions root = new ServedDirectoryOptions();
 
-  McpCommand(Godmode.Surroundings around) {
+  McpCommand(Godmode.RunContext around) {
     this.around = around;
   }
 

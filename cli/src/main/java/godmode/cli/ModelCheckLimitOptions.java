@@ -50,7 +50,7 @@ final class ModelCheckLimitOptions {
   }
 
   /** What a search may take; it says now and then how far it is. */
-  Budget budget(InterruptSignal interrupt, Godmode.Surroundings around, PrintWriter err) {
+  Budget budget(InterruptSignal interrupt, Godmode.RunContext around, PrintWriter err) {
     long bytesMax =
         megabytesMax.map(n -> (long) n << 20).orElse(Runtime.getRuntime().maxMemory() / 4 * 3);
     return new Budget(statesMax, bytesMax, new Progress(interrupt, around, err, secondsMax));
@@ -62,7 +62,7 @@ final class ModelCheckLimitOptions {
     private static final long MILLIS_MAX = 60_000;
 
     private final InterruptSignal interrupt;
-    private final Godmode.Surroundings around;
+    private final Godmode.RunContext around;
     private final PrintWriter err;
     private final long end;
     private long last;
@@ -70,7 +70,7 @@ final class ModelCheckLimitOptions {
 
     Progress(
         InterruptSignal interrupt,
-        Godmode.Surroundings around,
+        Godmode.RunContext around,
         PrintWriter err,
         Optional<Integer> secondsMax) {
       this.interrupt = interrupt;

@@ -60,7 +60,7 @@ final class NewDesignPrompts {
    *
    * @param folder name of the empty directory
    */
-  static Plan ask(Godmode.Surroundings around, boolean plain, String folder) throws IOException {
+  static Plan ask(Godmode.RunContext around, boolean plain, String folder) throws IOException {
     try (Terminal terminal = around.terminals().open()) {
       NewDesignPrompts planning = new NewDesignPrompts(terminal);
       planning.say(
@@ -281,7 +281,7 @@ final class NewDesignPrompts {
     String names = names(text.toLowerCase(Locale.ROOT));
     for (String name : words(names)) {
       if (StoreProductNames.find(name).isEmpty()) {
-        throw new UserError(ExplainableNameIndex.standard().unknownStore(name));
+        throw new UserError(ExplainableNameIndex.bundled().unknownStore(name));
       }
     }
     return names;

@@ -111,11 +111,11 @@ final class ProtocolSimulationOptions {
 
   /** Whether somebody says how many servers there are, whatever a design says. */
   boolean isCounted() throws IOException {
-    Optional<OptionsFile> said = Optional.empty();
+    Optional<OptionsFile> given = Optional.empty();
     if (file.isPresent()) {
-      said = Optional.of(OptionsFile.read(file.get()));
+      given = Optional.of(OptionsFile.read(file.get()));
     }
-    return network.isCounted(nodes, said);
+    return network.isCounted(nodes, given);
   }
 
   /**
@@ -127,31 +127,31 @@ final class ProtocolSimulationOptions {
   SimulationRunner laboratory(
       String protocol, Map<String, String> with, Optional<DesignParameters> ofDesign)
       throws IOException {
-    Optional<OptionsFile> said = Optional.empty();
+    Optional<OptionsFile> given = Optional.empty();
     if (file.isPresent()) {
-      said = Optional.of(OptionsFile.read(file.get()));
+      given = Optional.of(OptionsFile.read(file.get()));
     }
     Map<String, String> numbers = new LinkedHashMap<>();
     ofDesign.ifPresent(known -> numbers.putAll(known.with()));
-    said.ifPresent(known -> numbers.putAll(known.with()));
+    given.ifPresent(known -> numbers.putAll(known.with()));
     numbers.putAll(network.numbers());
     numbers.putAll(with);
-    int often = runs.or(optional(said.flatMap(OptionsFile::runs))).orElse(100);
+    int often = runs.or(optional(given.flatMap(OptionsFile::runs))).orElse(100);
     if (often < 1 || often > RUNS_MAX) {
       throw new UserError(
           "--runs " + often + " is out of range; use a whole number from 1 to " + RUNS_MAX);
     }
-    Optional<String> lacking = mutant.or(optional(said.flatMap(OptionsFile::mutant)));
+    Optional<String> lacking = mutant.or(optional(given.flatMap(OptionsFile::mutant)));
     List<String> kinds =
-        faults.isEmpty() ? said.map(OptionsFile::faults).orElse(List.of()) : faults;
+        faults.isEmpty() ? given.map(OptionsFile::faults).orElse(List.of()) : faults;
     if (kinds.isEmpty() && lacking.isPresent() && schedule.isEmpty()) {
       kinds = List.of(FaultParser.ALL); // what is left out is missed when something fails
     }
     return SimulationRunner.of(
         new SimulationRequest(
             protocol,
-            network.where(nodes, said, ofDesign),
-            seed.or(optional(said.flatMap(OptionsFile::seed))).orElse(1L),
+            network.where(nodes, given, ofDesign),
+            seed.or(optional(given.flatMap(OptionsFile::seed))).orElse(1L),
             often,
             kinds,
             lacking,
@@ -167,7 +167,7 @@ final class ProtocolSimulationOptions {
   static ExitCode run(
       SimulationRunner laboratory,
       SimulateCommand.Format format,
-      Godmode.Surroundings around,
+      Godmode.RunContext around,
       PrintWriter out,
       PrintWriter err)
       throws IOException {
@@ -184,7 +184,7 @@ final class ProtocolSimulationOptions {
       if (interrupt.isHeard()) {
         return ExitCode.INTERRUPTED;
       }
-      return report.wrong() > 0 ? ExitCode.FINDINGS : ExitCode.OK;
+      return report.failedRuns() > 0 ? ExitCode.FINDINGS : ExitCode.OK;
     }
   }
 
@@ -193,12 +193,12 @@ final class ProtocolSimulationOptions {
     private static final long MILLIS_MIN = 2_000;
     private static final long MILLIS_MAX = 60_000;
 
-    private final Godmode.Surroundings around;
+    private final Godmode.RunContext around;
     private final PrintWriter err;
     private long last;
     private long pause = MILLIS_MIN;
 
-    Progress(Godmode.Surroundings around, PrintWriter err) {
+    Progress(Godmode.RunContext around, PrintWriter err) {
       this.around = around;
       this.err = err;
       this.last = around.clock().millis();
@@ -222,12 +222,12 @@ final class ProtocolSimulationOptions {
   }
 
   private static String printed(
-      SimulationReport report, SimulateCommand.Format format, Godmode.Surroundings around)
+      SimulationReport report, SimulateCommand.Format format, Godmode.RunContext around)
       throws IOException {
     ReportRequest page =
         ReportRequest.WHOLE
             .in(around.colours() ? TextStyle.ANSI : TextStyle.PLAIN)
-            .wide(around.columns());
+            .withColumns(around.columns());
     return switch (format) {
       case TEXT -> SimulationReportText.summary(report, page);
       case JSON -> SimulationReportJson.of(report);

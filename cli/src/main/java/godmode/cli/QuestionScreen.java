@@ -78,7 +78,7 @@ final class QuestionScreen {
       }
       at = Math.max(0, at + 1);
     }
-    return new Reply.Answered(answers.said());
+    return new Reply.Answered(answers.answers());
   }
 
   /** Hears one field; gives what the person does instead, if anything. */
@@ -229,7 +229,7 @@ final class QuestionScreen {
       Prompt.Input heard = heard(fields, missing, shown);
       if (heard.command().isPresent()) {
         if (heard.command().get() == Prompt.Command.NOT_KNOWN) {
-          return question.gate() ? new Reply.Answered(answers.said()) : Reply.NOT_KNOWN;
+          return question.gate() ? new Reply.Answered(answers.answers()) : Reply.NOT_KNOWN;
         }
         Optional<Reply> reply = command(heard.command().get(), question.fields().get(0));
         if (reply.isPresent()) {
@@ -332,6 +332,6 @@ final class QuestionScreen {
       }
       why = heard.text();
     }
-    answers.said().put(field.path(), new FieldValue(instead.text(), Provenance.ANSWERED, why));
+    answers.answers().put(field.path(), new FieldValue(instead.text(), Provenance.ANSWERED, why));
   }
 }

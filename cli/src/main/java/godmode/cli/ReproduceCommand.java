@@ -62,7 +62,7 @@ final class ReproduceCommand implements Callable<Integer> {
     JSON
   }
 
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Spec private CommandSpec spec;
 
@@ -114,7 +114,7 @@ final class ReproduceCommand implements Callable<Integer> {
       description = "Print text or json (default: ${DEFAULT-VALUE}).")
   private Format format;
 
-  ReproduceCommand(Godmode.Surroundings around) {
+  ReproduceCommand(Godmode.RunContext around) {
     this.around = around;
   }
 
@@ -179,7 +179,7 @@ final class ReproduceCommand implements Callable<Integer> {
   }
 
   private List<Experiment> plan() throws IOException {
-    RuleNameResolver names = RuleNameResolver.standard();
+    RuleNameResolver names = RuleNameResolver.bundled();
     // A single argument is the path if it is no rule and such a file exists.
     boolean isPath =
         second.isEmpty()
@@ -200,7 +200,7 @@ final class ReproduceCommand implements Callable<Integer> {
         SessionRequest.of(paths, around.clock())
             .in(environment.map(Environment::named))
             .withRemarks(true);
-    Review review = new Session(Engine.standard(), request).review();
+    Review review = new Session(Engine.bundled(), request).review();
     Planner planner = new Planner(review, store);
     if (store.isPresent() && planner.stores().isEmpty()) {
       List<String> known = new Planner(review, Optional.empty()).stores();

@@ -30,7 +30,7 @@ final class RulesCommand implements Callable<Integer> {
     MARKDOWN
   }
 
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Spec private CommandSpec spec;
 
@@ -46,7 +46,7 @@ final class RulesCommand implements Callable<Integer> {
       description = "List only the rules that match every word, such as 'pdb' or 'kafka isr'.")
   private List<String> words = List.of();
 
-  RulesCommand(Godmode.Surroundings around) {
+  RulesCommand(Godmode.RunContext around) {
     this.around = around;
   }
 
@@ -70,6 +70,6 @@ final class RulesCommand implements Callable<Integer> {
   private ReportRequest page() {
     return ReportRequest.WHOLE
         .in(around.colours() ? TextStyle.ANSI : TextStyle.PLAIN)
-        .wide(around.columns());
+        .withColumns(around.columns());
   }
 }

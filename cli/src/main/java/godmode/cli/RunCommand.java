@@ -47,7 +47,7 @@ final class RunCommand implements Callable<Integer> {
 
   private static final double NANOS_PER_MILLI = 1e6;
 
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Spec private CommandSpec spec;
 
@@ -105,7 +105,7 @@ final class RunCommand implements Callable<Integer> {
       description = "Print the request as it was understood, and the time it took.")
   private boolean debug;
 
-  RunCommand(Godmode.Surroundings around) {
+  RunCommand(Godmode.RunContext around) {
     this.around = around;
   }
 

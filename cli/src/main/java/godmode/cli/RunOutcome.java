@@ -110,15 +110,15 @@ record RunOutcome(
     List<String> wanted = DesignRecordKey.split(open.path());
     return review.declared().all().keySet().stream()
         .map(DesignRecordKey::split)
-        .anyMatch(said -> isBeside(said, wanted));
+        .anyMatch(given -> isBeside(given, wanted));
   }
 
   /** Whether two paths are in one group of fields, such as the replication of any store. */
-  private static boolean isBeside(List<String> said, List<String> wanted) {
-    boolean names = said.size() > 2 && said.get(2).equals("stores");
-    return said.get(0).equals(wanted.get(0))
+  private static boolean isBeside(List<String> given, List<String> wanted) {
+    boolean names = given.size() > 2 && given.get(2).equals("stores");
+    return given.get(0).equals(wanted.get(0))
         && !names
-        && (wanted.size() < 4 || (said.size() > 2 && said.get(2).equals(wanted.get(2))));
+        && (wanted.size() < 4 || (given.size() > 2 && given.get(2).equals(wanted.get(2))));
   }
 
   private boolean isUnreadFailing() {

@@ -28,7 +28,7 @@ final class ScreenAnswers {
   private final Prompt prompt;
   private final ReportRequest page;
   private final Consumer<String> out;
-  private final Map<String, FieldValue> said = new LinkedHashMap<>();
+  private final Map<String, FieldValue> stated = new LinkedHashMap<>();
   private final Map<String, String> refused = new LinkedHashMap<>();
 
   /** Where a choice was refused; what is proposed may be just that, so Enter takes nothing. */
@@ -48,17 +48,17 @@ final class ScreenAnswers {
   }
 
   /** Every answer by its path. */
-  Map<String, FieldValue> said() {
-    return said;
+  Map<String, FieldValue> answers() {
+    return stated;
   }
 
   boolean has(QuestionField field) {
-    return said.containsKey(field.path());
+    return stated.containsKey(field.path());
   }
 
   Map<String, String> texts() {
     Map<String, String> texts = new LinkedHashMap<>();
-    said.forEach((path, given) -> texts.put(path, given.text()));
+    stated.forEach((path, given) -> texts.put(path, given.text()));
     return texts;
   }
 
@@ -66,7 +66,7 @@ final class ScreenAnswers {
   Map<String, FieldValue> all(List<QuestionField> fields) {
     Map<String, FieldValue> all = new LinkedHashMap<>();
     for (QuestionField field : fields) {
-      FieldValue given = said.get(field.path());
+      FieldValue given = stated.get(field.path());
       if (given != null) {
         all.put(field.path(), given);
       } else {
@@ -81,7 +81,7 @@ final class ScreenAnswers {
 
   /** What there is to edit: what was refused, else what was said, else what is proposed. */
   String now(QuestionField field) {
-    FieldValue given = said.get(field.path());
+    FieldValue given = stated.get(field.path());
     String taken =
         given == null ? asked(field).proposal().map(Proposal::value).orElse("") : given.text();
     return refused.getOrDefault(field.path(), taken);
@@ -112,7 +112,7 @@ final class ScreenAnswers {
   /** Whether a text could be taken. */
   boolean take(QuestionField field, String text) {
     if (text.equals(NOTHING) && field.mayStayEmpty()) {
-      said.remove(field.path());
+      stated.remove(field.path());
       show(field);
       return true;
     }
@@ -181,7 +181,7 @@ final class ScreenAnswers {
       return take(field, asked(field).proposal().orElseThrow().value());
     }
     if (field.role() == Role.OPTIONAL) {
-      said.remove(field.path());
+      stated.remove(field.path());
       show(field);
       return true;
     }
@@ -208,7 +208,7 @@ final class ScreenAnswers {
   }
 
   private void take(QuestionField field, FieldValue given) {
-    said.put(field.path(), given);
+    stated.put(field.path(), given);
     progress.check().taken(field.path(), given);
   }
 

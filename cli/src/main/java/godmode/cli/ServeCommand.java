@@ -38,7 +38,7 @@ final class ServeCommand implements Callable<Integer> {
 
   private static final int PORT_MAX = 65_535;
 
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Spec private CommandSpec spec;
 
@@ -58,7 +58,7 @@ final class ServeCommand implements Callable<Integer> {
 
   @Mixin private ServedDirectoryOptions root = new ServedDirectoryOptions();
 
-  ServeCommand(Godmode.Surroundings around) {
+  ServeCommand(Godmode.RunContext around) {
     this.around = around;
   }
 

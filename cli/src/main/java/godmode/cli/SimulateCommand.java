@@ -72,7 +72,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   private static final int LIST_COLUMNS = 80;
 
-  private final Godmode.Surroundings around;
+  private final Godmode.RunContext around;
 
   @Spec private CommandSpec spec;
 
@@ -145,7 +145,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   @Mixin private ProtocolSimulationOptions lab = new ProtocolSimulationOptions();
 
-  SimulateCommand(Godmode.Surroundings around) {
+  SimulateCommand(Godmode.RunContext around) {
     this.around = around;
   }
 
@@ -174,7 +174,7 @@ final class SimulateCommand implements Callable<Integer> {
     if (RuleSimulator.named().containsKey(wanted)) {
       return named(wanted, out, err);
     }
-    Engine engine = Engine.standard();
+    Engine engine = Engine.bundled();
     String name = RuleSimulator.rule(engine, wanted);
     Session session = new Session(engine, request());
     if (session.analysis().topology().isEmpty()) {
@@ -198,7 +198,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   private static int list(PrintWriter out) {
     out.println("Rules with a model, which takes its values from a repository:");
-    Engine.standard().models().rules().forEach(rule -> out.println("  " + rule));
+    Engine.bundled().models().rules().forEach(rule -> out.println("  " + rule));
     out.println();
     out.println("Models that take their values from --with:");
     RuleSimulator.named()
@@ -222,7 +222,7 @@ final class SimulateCommand implements Callable<Integer> {
     }
     Optional<DesignParameters> numbers = Optional.empty();
     if (lab.isOfDesign()) {
-      Session session = new Session(Engine.standard(), request());
+      Session session = new Session(Engine.bundled(), request());
       if (session.analysis().topology().isEmpty()) {
         return StandardErrorMessages.nothingFound(session, err).value();
       }
@@ -272,7 +272,7 @@ final class SimulateCommand implements Callable<Integer> {
     ReportRequest page =
         ReportRequest.WHOLE
             .in(around.colours() ? TextStyle.ANSI : TextStyle.PLAIN)
-            .wide(around.columns());
+            .withColumns(around.columns());
     out.print(ModelCheckText.of(end, ReplayCommands.command(end, with, set), page));
   }
 

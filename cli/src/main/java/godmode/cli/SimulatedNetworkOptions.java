@@ -107,7 +107,7 @@ final class SimulatedNetworkOptions {
   }
 
   /** Servers and where they are: the command line, else a file of options, else a design. */
-  SimulationRequest.Where where(
+  SimulationRequest.Placement where(
       Optional<Integer> nodes, Optional<OptionsFile> said, Optional<DesignParameters> ofDesign) {
     Optional<String> asked =
         sites.or(() -> nodes.isPresent() ? Optional.empty() : said.flatMap(OptionsFile::sites));
@@ -116,7 +116,7 @@ final class SimulatedNetworkOptions {
     Optional<DesignParameters> design =
         ofDesign.filter(
             known -> asked.isEmpty() && (count.isEmpty() || count.equals(known.nodes())));
-    return new SimulationRequest.Where(
+    return new SimulationRequest.Placement(
         count.or(() -> design.flatMap(DesignParameters::nodes)),
         design.map(DesignParameters::names).orElse(List.of()),
         asked.or(() -> design.flatMap(DesignParameters::sites)),

@@ -108,7 +108,7 @@ final class SingleChoiceScreen {
       return refuse(problem.get());
     }
     out.accept(AnswerOptionsText.taken(option, page));
-    Map<String, Reply.FieldValue> said = new LinkedHashMap<>();
+    Map<String, Reply.FieldValue> given = new LinkedHashMap<>();
     Optional<String> path =
         question.fields().stream()
             .map(QuestionField::path)
@@ -125,18 +125,18 @@ final class SingleChoiceScreen {
       }
       problem = progress.check().problem(path.get(), heard.text());
       if (problem.isEmpty()) {
-        said.put(path.get(), new Reply.FieldValue(heard.text(), Reply.Provenance.ANSWERED, ""));
+        given.put(path.get(), new Reply.FieldValue(heard.text(), Reply.Provenance.ANSWERED, ""));
         out.accept(prompt.marks() ? QuestionText.plain("  > " + heard.text(), page) : "");
         break;
       }
       refuse(problem.get());
     }
     Reply.Provenance how =
-        isProposed && said.isEmpty() ? Reply.Provenance.CONFIRMED : Reply.Provenance.ANSWERED;
+        isProposed && given.isEmpty() ? Reply.Provenance.CONFIRMED : Reply.Provenance.ANSWERED;
     option
         .values()
-        .forEach((field, value) -> said.put(field, new Reply.FieldValue(value, how, "")));
-    return Optional.of(new Reply.Answered(said));
+        .forEach((field, value) -> given.put(field, new Reply.FieldValue(value, how, "")));
+    return Optional.of(new Reply.Answered(given));
   }
 
   /** Whether the person asked to finish after this answer. */

@@ -29,7 +29,7 @@ record StepsAfterGeneration(
   private static final int COLUMNS = 80;
 
   /** Libraries, tables, how to run it, and what must be known; a paragraph each. */
-  String told() throws IOException {
+  String text() throws IOException {
     List<String> parts = new ArrayList<>();
     libraries().ifPresent(parts::add);
     paths(path -> path.endsWith(".sql"))
@@ -59,16 +59,16 @@ record StepsAfterGeneration(
     BuildFiles needed = BuildFiles.of(code(), flavour);
     Optional<String> gradle = gradle();
     if (gradle.isPresent()) {
-      return told(
+      return text(
           needed.missingFrom(gradle.get()),
           "dependencies of your Gradle build",
           BuildFiles::gradle);
     }
     String pom = folder.text("pom.xml").orElse("");
-    return told(needed.missingFrom(pom), "<dependencies> of your pom.xml", BuildFiles::maven);
+    return text(needed.missingFrom(pom), "<dependencies> of your pom.xml", BuildFiles::maven);
   }
 
-  private static Optional<String> told(
+  private static Optional<String> text(
       BuildFiles lacked, String where, Function<BuildFiles, String> how) {
     return lacked.libraries().isEmpty()
         ? Optional.empty()

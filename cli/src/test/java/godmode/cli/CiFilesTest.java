@@ -59,7 +59,7 @@ class CiFilesTest {
   /** Our program takes these words: every command and option is one that we have. */
   private static void assertTaken(List<String> words) {
     var parsed =
-        Godmode.commandLine(new Godmode.Surroundings(Clock.systemUTC(), false, false, ""))
+        Godmode.commandLine(new Godmode.RunContext(Clock.systemUTC(), false, false, ""))
             .parseArgs(words.toArray(String[]::new));
     assertThat(parsed.hasSubcommand()).as("a command in %s", words).isTrue();
     assertThat(parsed.subcommand().unmatched()).isEmpty();

@@ -59,7 +59,7 @@ class CompletionTest {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.Surroundings(Clock.systemUTC(), false, false, ""),
+            new Godmode.RunContext(Clock.systemUTC(), false, false, ""),
             "completion",
             shell);
     assertThat(err.toString()).isEmpty();

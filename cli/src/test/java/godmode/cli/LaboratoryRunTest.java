@@ -30,7 +30,7 @@ class LaboratoryRunTest {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.Surroundings(Clock.systemUTC(), false, false, "team"),
+            new Godmode.RunContext(Clock.systemUTC(), false, false, "team"),
             args.toArray(String[]::new));
     return new Run(code, out.toString(), err.toString());
   }

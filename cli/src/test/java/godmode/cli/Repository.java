@@ -89,7 +89,7 @@ record Repository(Path root) {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.Surroundings(
+            new Godmode.RunContext(
                 Clock.fixed(now, ZoneOffset.UTC), false, false, "team", 80, automated),
             args.toArray(String[]::new));
     return new Run(code, out.toString(), err.toString());

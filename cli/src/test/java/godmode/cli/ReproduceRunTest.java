@@ -53,7 +53,7 @@ class ReproduceRunTest {
   void every_listed_rule_exists() {
     assertThat(Repository.run("reproduce", "--list").out().lines().filter(it -> it.startsWith(" ")))
         .hasSizeGreaterThan(15)
-        .allMatch(rule -> RuleNameResolver.standard().find(rule.strip()).isPresent());
+        .allMatch(rule -> RuleNameResolver.bundled().find(rule.strip()).isPresent());
   }
 
   @Test

@@ -50,7 +50,7 @@ class SimulateRunTest {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.Surroundings(Clock.systemUTC(), false, false, "team"),
+            new Godmode.RunContext(Clock.systemUTC(), false, false, "team"),
             args.toArray(String[]::new));
     return new Run(code, out.toString(), err.toString());
   }
@@ -132,7 +132,7 @@ class SimulateRunTest {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(new StringWriter()),
-            new Godmode.Surroundings(clock, false, false, "team"),
+            new Godmode.RunContext(clock, false, false, "team"),
             "simulate",
             "two-phase-commit",
             "--with",
@@ -235,7 +235,7 @@ class SimulateRunTest {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.Surroundings(Clock.systemUTC(), false, false, "team"),
+            new Godmode.RunContext(Clock.systemUTC(), false, false, "team"),
             args);
     return new Run(code, out.toString(), err.toString());
   }

@@ -35,7 +35,7 @@ record TypedSession(
           Godmode.run(
               new PrintWriter(out),
               new PrintWriter(err),
-              new Godmode.Surroundings(
+              new Godmode.RunContext(
                   Clock.fixed(Repository.NOW, ZoneOffset.UTC),
                   true,
                   false,

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 /** Runs experiments on real servers side by side; they mostly wait. */
 final class Experiments {
-  private static final Engine ENGINE = Engine.standard();
+  private static final Engine ENGINE = Engine.bundled();
 
   private Experiments() {}
 

@@ -37,7 +37,7 @@ public final class ManualPages {
   private static String explain(String name) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    Godmode.Surroundings plain = new Godmode.Surroundings(Clock.systemUTC(), false, false, "");
+    Godmode.RunContext plain = new Godmode.RunContext(Clock.systemUTC(), false, false, "");
     int code = Godmode.run(new PrintWriter(out), new PrintWriter(err), plain, "explain", name);
     if (code != 0 || !err.toString().isEmpty()) {
       throw new IllegalStateException("godmode explain " + name + " failed: " + err);

@@ -137,7 +137,7 @@ public final class Mutations {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.Surroundings(Clock.systemUTC(), false, false, ""),
+            new Godmode.RunContext(Clock.systemUTC(), false, false, ""),
             "distributed",
             repository.toString(),
             "--validate",

@@ -89,13 +89,13 @@ final class AcceptanceApplyingReviewer {
   }
 
   /** Reviews, and again where the files themselves accept what was found in them. */
-  Review of(Analysis analysis, String system, DeclaredValues said) {
-    Review first = noting(review(analysis, system, said, policy, List.of()));
+  Review of(Analysis analysis, String system, DeclaredValues given) {
+    Review first = noting(review(analysis, system, given, policy, List.of()));
     InlineAcceptances inline = InlineAcceptances.of(files, first.findings(), engine.rules());
     if (inline.acceptances().isEmpty() && inline.notices().isEmpty()) {
       return first;
     }
-    return noting(review(analysis, system, said, with(inline), inline.notices()));
+    return noting(review(analysis, system, given, with(inline), inline.notices()));
   }
 
   /** The severity that the configuration allows a finding of this rule. */
@@ -115,7 +115,7 @@ final class AcceptanceApplyingReviewer {
           .ifPresentOrElse(
               it -> accepted.add(new AcceptedFinding(finding, it)), () -> findings.add(finding));
     }
-    return review.adding(findings, accepted);
+    return review.withFindings(findings, accepted);
   }
 
   private FindingPolicy with(InlineAcceptances inline) {
@@ -127,7 +127,7 @@ final class AcceptanceApplyingReviewer {
         expired = true;
       }
     }
-    return policy.accepting(all);
+    return policy.withAcceptances(all);
   }
 
   /** Says which acceptances miss a finding only because it points at another file. */
@@ -144,7 +144,7 @@ final class AcceptanceApplyingReviewer {
     }
     return missed.isEmpty()
         ? found
-        : found.withModelChecks(found.findings(), found.tried(), missed);
+        : found.withModelChecks(found.findings(), found.modelChecks(), missed);
   }
 
   private static RunNotice missed(Acceptance acceptance, Finding finding) {
@@ -170,9 +170,9 @@ final class AcceptanceApplyingReviewer {
   private Review review(
       Analysis analysis,
       String system,
-      DeclaredValues said,
+      DeclaredValues given,
       FindingPolicy counting,
       List<RunNotice> further) {
-    return engine.review(analysis.withNotices(further), system, said, counting, scope);
+    return engine.review(analysis.withNotices(further), system, given, counting, scope);
   }
 }

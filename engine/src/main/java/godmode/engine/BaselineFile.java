@@ -78,7 +78,7 @@ public final class BaselineFile {
               + BYTES_MAX
               + " are read");
     }
-    Baseline.Reading reading = Baseline.read(name, text(file, name));
+    Baseline.ReadResult reading = Baseline.read(name, text(file, name));
     if (!reading.problems().isEmpty()) {
       throw new UserError(
           reading.problems().stream()

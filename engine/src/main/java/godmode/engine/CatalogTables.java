@@ -43,6 +43,6 @@ public final class CatalogTables {
 
   /** The concepts with their other names. */
   public static String concepts() {
-    return ExplainableNameIndex.standard().conceptTable();
+    return ExplainableNameIndex.bundled().conceptTable();
   }
 }

@@ -99,7 +99,7 @@ final class CounterexampleRunner {
 
   private List<PassedModelCheck> tried() {
     Map<Row, TreeSet<Environment>> rows = new LinkedHashMap<>();
-    for (RuleResult judgement : review.judgements()) {
+    for (RuleResult judgement : review.ruleResults()) {
       if (judgement.outcome() instanceof RuleOutcome.Holds && left > 0) {
         row(judgement)
             .ifPresent(

@@ -102,7 +102,7 @@ public record DotGodmodeFolder(Path root) {
    *
    * @throws UserError that lists every problem of the record
    */
-  DesignRecord.Reading recorded(String system) throws IOException {
+  DesignRecord.ReadResult recorded(String system) throws IOException {
     String path = recordPath(system);
     Optional<String> text = text(path);
     return text.isEmpty()
@@ -111,7 +111,7 @@ public record DotGodmodeFolder(Path root) {
   }
 
   /** A notice if the record has an older format version. */
-  List<RunNotice> upgrade(String system, DesignRecord.Reading record) {
+  List<RunNotice> upgrade(String system, DesignRecord.ReadResult record) {
     return record.schema() == DesignRecordSchema.VERSION
         ? List.of()
         : List.of(
@@ -134,8 +134,8 @@ public record DotGodmodeFolder(Path root) {
    *
    * @throws UserError that lists every problem
    */
-  static DesignRecord.Reading reading(String path, String text, DesignRecord.Kind kind) {
-    DesignRecord.Reading reading = DesignRecord.read(path, text, kind);
+  static DesignRecord.ReadResult reading(String path, String text, DesignRecord.Kind kind) {
+    DesignRecord.ReadResult reading = DesignRecord.read(path, text, kind);
     refuse(reading.problems());
     return reading;
   }
@@ -145,14 +145,14 @@ public record DotGodmodeFolder(Path root) {
     return read(
             "accepted.yaml",
             AcceptedFindingsFile::read,
-            AcceptedFindingsFile.Reading::problems,
-            AcceptedFindingsFile.Reading::acceptances)
+            AcceptedFindingsFile.ReadResult::problems,
+            AcceptedFindingsFile.ReadResult::acceptances)
         .orElse(List.of());
   }
 
   /** What is reviewed, and how strictly. */
   public Config config() throws IOException {
-    return read("config.yaml", Config::read, Config.Reading::problems, Config.Reading::config)
+    return read("config.yaml", Config::read, Config.ReadResult::problems, Config.ReadResult::config)
         .orElse(Config.NONE);
   }
 

@@ -52,12 +52,12 @@ public final class Engine {
   }
 
   /** With the catalog, the rules and the models on the class path. */
-  public static Engine standard() {
-    return standard(phase -> {});
+  public static Engine bundled() {
+    return bundled(phase -> {});
   }
 
   /** The same engine; it reports each phase that it begins. */
-  public static Engine standard(Consumer<Phase> progress) {
+  public static Engine bundled(Consumer<Phase> progress) {
     // The catalog is read while rules and models are loaded, and the repository is listed.
     return new Engine(
         CompletableFuture.supplyAsync(Catalog::load),
@@ -81,7 +81,7 @@ public final class Engine {
   }
 
   /** Runs all detectors. One that fails becomes a notice and does not stop the others. */
-  public Analysis analyse(RepositorySnapshot whole, Config config, String folder) {
+  public Analysis analyze(RepositorySnapshot whole, Config config, String folder) {
     RepositorySnapshot snapshot = new IgnoreFilteredSnapshot(whole, config);
     progress.accept(Phase.READ);
     ParsedRepository units = ParsedRepository.of(snapshot);

@@ -27,8 +27,8 @@ public final class ExplainableNameIndex {
   }
 
   /** The rules, technologies and concepts on the class path. */
-  public static ExplainableNameIndex standard() {
-    return new ExplainableNameIndex(RuleNameResolver.standard(), Catalog.load(), Concepts.load());
+  public static ExplainableNameIndex bundled() {
+    return new ExplainableNameIndex(RuleNameResolver.bundled(), Catalog.load(), Concepts.load());
   }
 
   /**

@@ -163,7 +163,7 @@ public final class FailureRegression implements RuleProvider, Rule.OfDesign, Dat
   }
 
   @Override
-  public RuleMetadata card() {
+  public RuleMetadata metadata() {
     return FailureRegression.class.getAnnotation(RuleMetadata.class);
   }
 

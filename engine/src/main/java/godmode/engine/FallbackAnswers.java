@@ -39,16 +39,16 @@ final class FallbackAnswers {
     List<RunNotice> notices = new ArrayList<>();
     List<Question> open = Questionnaire.open(review, path -> false);
     notKnown.forEach(
-        (path, said) -> {
+        (path, given) -> {
           Optional<QuestionField> field =
               open.stream().flatMap(q -> q.field(path).stream()).findFirst();
           if (field.filter(QuestionField::isNeeded).isPresent()) {
             throw new UserError(
-                said + " has no safe value to assume; write an answer, or leave it out");
+                given + " has no safe value to assume; write an answer, or leave it out");
           }
           if (field.isEmpty() && !review.declared().has(path)) {
             notices.add(
-                new RunNotice(said + " is not asked here, so nothing was assumed for it", false));
+                new RunNotice(given + " is not asked here, so nothing was assumed for it", false));
           }
         });
     return notices;

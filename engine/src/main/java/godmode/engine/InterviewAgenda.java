@@ -81,14 +81,14 @@ final class InterviewAgenda {
     Set<String> decisions = open().stream().map(OpenDecision::path).collect(Collectors.toSet());
     List<QuestionField> fields = new ArrayList<>();
     for (Question question : questions()) {
-      Map<String, String> said = new LinkedHashMap<>();
+      Map<String, String> given = new LinkedHashMap<>();
       for (QuestionField field : question.fields()) {
-        session.declared().text(field.path()).ifPresent(text -> said.put(field.path(), text));
+        session.declared().text(field.path()).ifPresent(text -> given.put(field.path(), text));
         boolean waits =
             field.isNeeded()
                 && !LAST.contains(question.topic())
                 && (question.topic() != QuestionTopic.SURVIVAL || needsSurvival())
-                && question.applies(field, said)
+                && question.applies(field, given)
                 && field.paths().stream().noneMatch(decisions::contains);
         if (waits) {
           fields.add(field);

@@ -29,19 +29,19 @@ record NonInteractiveAnswers(
    *
    * @throws UserError that says what cannot be used, and what to write instead
    */
-  static NonInteractiveAnswers of(Optional<Path> file, Map<String, String> said)
+  static NonInteractiveAnswers of(Optional<Path> file, Map<String, String> given)
       throws IOException {
     DeclaredValues fromFile = DeclaredValues.NONE;
     Map<String, String> notKnown = new LinkedHashMap<>();
     if (file.isPresent()) {
-      DesignRecord.Reading reading = reading(file.get());
+      DesignRecord.ReadResult reading = reading(file.get());
       fromFile = reading.declarations();
       for (Map.Entry<String, SourceLocation> unsure : reading.notKnown().entrySet()) {
         notKnown.put(unsure.getKey(), unsure.getValue() + ": " + unsure.getKey());
       }
     }
     Map<String, String> settings = new LinkedHashMap<>();
-    said.forEach(
+    given.forEach(
         (path, text) -> {
           if (Reply.isNotKnown(text) && DesignRecordSchema.isField(path)) {
             notKnown.put(path, "--set " + path + "=" + text);
@@ -54,7 +54,7 @@ record NonInteractiveAnswers(
     return new NonInteractiveAnswers(fromFile, settings, notKnown);
   }
 
-  private static DesignRecord.Reading reading(Path file) throws IOException {
+  private static DesignRecord.ReadResult reading(Path file) throws IOException {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new UserError(
           "the answers file "
@@ -75,7 +75,7 @@ record NonInteractiveAnswers(
   }
 
   /** CAP has no safe default, so a person must decide it before anything is designed. */
-  private static void refuseGate(String path, String said) {
+  private static void refuseGate(String path, String given) {
     List<String> names = DesignRecordKey.split(path);
     boolean gate =
         names.size() == 3
@@ -83,7 +83,7 @@ record NonInteractiveAnswers(
             && (names.get(2).equals("reads") || names.get(2).equals("partition"));
     if (gate) {
       throw new UserError(
-          said
+          given
               + " cannot be left to a safe value: CAP is what everything else rests on. "
               + (names.get(2).equals("reads")
                   ? "Write latest, any, or 'stale-at-most 5s'"

@@ -71,7 +71,7 @@ final class ProposedAnswersFile {
 
   /** Adds what is open now and says it; whether there was anything. */
   private boolean round() {
-    Map<String, String> said = new LinkedHashMap<>();
+    Map<String, String> given = new LinkedHashMap<>();
     Map<String, Note> notes = new LinkedHashMap<>();
     for (Question question : open.get()) {
       for (QuestionField field : question.fields()) {
@@ -89,15 +89,15 @@ final class ProposedAnswersFile {
               question,
               field.path(),
               new FieldValue(proposal.get().value(), Provenance.CONFIRMED, ""),
-              said,
+              given,
               notes);
         }
       }
     }
-    if (!said.isEmpty()) {
-      session.answer(said, notes);
+    if (!given.isEmpty()) {
+      session.answer(given, notes);
     }
-    return !said.isEmpty();
+    return !given.isEmpty();
   }
 
   /** What this session has answered is not proposed again, even if a rule still asks for it. */

@@ -48,7 +48,7 @@ final class RejectedAnswers {
   /** The answers that a finding depends on or was introduced by; empty if it was already shown. */
   List<String> refusedBy(Finding finding) {
     List<String> paths =
-        finding.grounds().stream()
+        finding.supportingFacts().stream()
             .flatMap(ground -> answeredAt(ground.origin()).stream())
             .distinct()
             .toList();

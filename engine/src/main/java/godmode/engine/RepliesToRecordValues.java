@@ -22,15 +22,15 @@ final class RepliesToRecordValues {
 
   /** The safe values of what a screen asks; open risks. */
   static Map<String, FieldValue> safe(Question question) {
-    Map<String, FieldValue> said = new LinkedHashMap<>();
+    Map<String, FieldValue> given = new LinkedHashMap<>();
     Map<String, String> texts = new LinkedHashMap<>();
     for (QuestionField field : question.fields()) {
       if (!field.safe().isEmpty() && question.applies(field, texts)) {
-        said.put(field.path(), new FieldValue(field.safe(), Provenance.ASSUMED, ""));
+        given.put(field.path(), new FieldValue(field.safe(), Provenance.ASSUMED, ""));
         texts.put(field.path(), field.safe());
       }
     }
-    return said;
+    return given;
   }
 
   /**
@@ -41,7 +41,7 @@ final class RepliesToRecordValues {
       Question question,
       String path,
       FieldValue value,
-      Map<String, String> said,
+      Map<String, String> given,
       Map<String, Note> notes) {
     QuestionField field = question.field(path).orElseThrow();
     Optional<Recommendation> advice = question.advice(field);
@@ -58,7 +58,7 @@ final class RepliesToRecordValues {
             .or(() -> field.proposal().map(Question.Proposal::value).filter(v -> isOther(v, value)))
             .orElse("");
     for (String place : field.paths()) {
-      said.put(place, value.text());
+      given.put(place, value.text());
       if (!place.endsWith(".because") || place.startsWith("consensus.")) {
         notes.put(
             place, new Note(value.how().word(), evidence(question), instead, value.because()));
@@ -66,12 +66,12 @@ final class RepliesToRecordValues {
       ImpliedAnswers.of(place, value.text())
           .forEach(
               (implied, text) -> {
-                said.put(implied, text);
+                given.put(implied, text);
                 notes.put(implied, IMPLIED);
               });
     }
     if (advice.isPresent() && !value.because().isEmpty()) {
-      said.put(path.replaceFirst("chosen$", "because"), value.because());
+      given.put(path.replaceFirst("chosen$", "because"), value.because());
     }
   }
 
@@ -91,16 +91,16 @@ final class RepliesToRecordValues {
 
   /** What is proposed; where nothing is, the safe value, or any. */
   static Map<String, FieldValue> likely(Question question) {
-    Map<String, FieldValue> said = new LinkedHashMap<>();
+    Map<String, FieldValue> given = new LinkedHashMap<>();
     for (QuestionField field : question.fields()) {
       String example = field.isNeeded() ? field.example() : "";
       String any = field.choices().isEmpty() ? example : field.choices().get(0).value();
       String safe = field.safe().isEmpty() ? any : field.safe();
       String text = field.proposal().map(Question.Proposal::value).orElse(safe);
       if (!text.isEmpty()) {
-        said.put(field.path(), new FieldValue(text, Provenance.CONFIRMED, ""));
+        given.put(field.path(), new FieldValue(text, Provenance.CONFIRMED, ""));
       }
     }
-    return said;
+    return given;
   }
 }

@@ -83,7 +83,7 @@ record RevisionComparison(
   private static Change atChangedLine(Change change, Review now, ChangedLines lines) {
     List<SourceLocation> sightings =
         now.topology().component(change.component()).stream()
-            .flatMap(component -> component.sightings().stream())
+            .flatMap(component -> component.detectionSites().stream())
             .map(DetectionSite::at)
             .toList();
     return new Change(

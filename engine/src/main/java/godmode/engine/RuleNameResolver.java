@@ -22,7 +22,7 @@ public record RuleNameResolver(List<Rule> rules) {
   }
 
   /** Of the rules on the class path. */
-  public static RuleNameResolver standard() {
+  public static RuleNameResolver bundled() {
     return new RuleNameResolver(Rules.onClassPath());
   }
 

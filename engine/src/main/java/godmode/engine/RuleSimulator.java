@@ -197,9 +197,9 @@ public final class RuleSimulator {
     if (changed.isEmpty()) {
       return subject;
     }
-    Facts.Collector said = Facts.about(subject.id());
-    changed.forEach((name, text) -> said(said, name, text));
-    Facts facts = said.facts().over(subject.facts());
+    Facts.Collector given = Facts.about(subject.id());
+    changed.forEach((name, text) -> given(given, name, text));
+    Facts facts = given.facts().over(subject.facts());
     if (subject instanceof Cluster it) {
       return new Cluster(
           it.id(),
@@ -225,7 +225,7 @@ public final class RuleSimulator {
     return subject;
   }
 
-  private static void said(Facts.Collector said, String name, String text) {
+  private static void given(Facts.Collector given, String name, String text) {
     Attribute<?> attribute =
         Attributes.named(name)
             .orElseThrow(
@@ -239,14 +239,14 @@ public final class RuleSimulator {
                                 .collect(Collectors.joining(", "))));
     FactOrigin origin = new FactOrigin.Answered("--with " + name);
     if (attribute.type() == Integer.class) {
-      add(said, attribute, number(name, text), origin);
+      add(given, attribute, number(name, text), origin);
     } else if (attribute.type() == Boolean.class) {
       if (!text.equals("true") && !text.equals("false")) {
         throw new UserError("--with " + name + "=" + text + ": use true or false");
       }
-      add(said, attribute, Boolean.valueOf(text), origin);
+      add(given, attribute, Boolean.valueOf(text), origin);
     } else if (attribute.type() == String.class) {
-      add(said, attribute, text, origin);
+      add(given, attribute, text, origin);
     } else {
       throw new UserError("--with " + name + ": no model uses it");
     }
@@ -262,8 +262,8 @@ public final class RuleSimulator {
 
   @SuppressWarnings("unchecked") // the caller has looked at the type
   private static <T> void add(
-      Facts.Collector said, Attribute<T> attribute, Object value, FactOrigin origin) {
-    said.add(attribute, (T) value, origin);
+      Facts.Collector given, Attribute<T> attribute, Object value, FactOrigin origin) {
+    given.add(attribute, (T) value, origin);
   }
 
   /** Finds invalid parameters: no nodes, or a quorum larger than the number of replicas. */

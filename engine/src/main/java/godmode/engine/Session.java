@@ -75,7 +75,7 @@ public final class Session {
     this.config = piped ? project.config().forAllPaths() : project.config();
     this.files =
         SnapshotFactory.of(request.roots(), request.standardInput(), request.valuesFiles());
-    Analysis seen = engine.analyse(files, config, folder(root));
+    Analysis seen = engine.analyze(files, config, folder(root));
     this.answers = NonInteractiveAnswers.of(request.answers(), request.settings());
     Optional<String> asked = request.system().or(() -> answers.fromFile().text("system.name"));
     this.system =
@@ -83,12 +83,12 @@ public final class Session {
             piped
                 ? asked.orElse(seen.suggestedName())
                 : project.system(asked, seen.suggestedName()));
-    DesignRecord.Reading record =
+    DesignRecord.ReadResult record =
         piped ? DotGodmodeFolder.reading("", "", DesignRecord.Kind.PART) : project.recorded(system);
-    DeclaredValues said = answers.fromFile().overriddenBy(settings());
+    DeclaredValues given = answers.fromFile().overriddenBy(settings());
     Analysis found =
         seen.topology().isEmpty()
-            ? engine.planned(seen, system, record.declarations().overriddenBy(said))
+            ? engine.planned(seen, system, record.declarations().overriddenBy(given))
             : seen;
     this.analysis =
         found
@@ -100,9 +100,12 @@ public final class Session {
     this.reviewing =
         AcceptanceApplyingReviewer.of(engine, request, project, config, inRepository, files);
     this.declared =
-        record.declarations().overriddenBy(said).overriddenBy(stores(record.declarations(), said));
+        record
+            .declarations()
+            .overriddenBy(given)
+            .overriddenBy(stores(record.declarations(), given));
     this.review = reviewed(declared);
-    complete(record.declarations(), said);
+    complete(record.declarations(), given);
   }
 
   static String folder(Path root) {
@@ -131,15 +134,15 @@ public final class Session {
   }
 
   private DeclaredValues settings() {
-    Map<String, DeclaredValues.Declared> said = new LinkedHashMap<>();
-    answers.settings().forEach((path, text) -> said.putAll(answer(path, text)));
-    return DeclaredValues.of(said);
+    Map<String, DeclaredValues.Declared> given = new LinkedHashMap<>();
+    answers.settings().forEach((path, text) -> given.putAll(answer(path, text)));
+    return DeclaredValues.of(given);
   }
 
   /** Adds the answers that the supplied ones imply, and safe values for those marked as unknown. */
-  private void complete(DeclaredValues record, DeclaredValues said) {
+  private void complete(DeclaredValues record, DeclaredValues given) {
     Map<String, String> further = new LinkedHashMap<>();
-    said.all().forEach((path, value) -> further.putAll(ImpliedAnswers.of(path, value.text())));
+    given.all().forEach((path, value) -> further.putAll(ImpliedAnswers.of(path, value.text())));
     further.keySet().removeIf(path -> declared.text(path).isPresent());
     if (!further.isEmpty()) {
       answer(further, Map.of());
@@ -147,7 +150,7 @@ public final class Session {
     assume();
     Map<String, String> drafts =
         Questionnaire.accepted(
-            review, path -> said.text(path).isPresent() && record.text(path).isEmpty());
+            review, path -> given.text(path).isPresent() && record.text(path).isEmpty());
     if (!drafts.isEmpty()) {
       answer(drafts, Map.of());
     }
@@ -175,18 +178,19 @@ public final class Session {
   }
 
   /** Reviews the declarations with the project's acceptances. */
-  private Review reviewed(DeclaredValues said) {
-    return reviewing.of(analysis.withNotices(remarks), system, said);
+  private Review reviewed(DeclaredValues given) {
+    return reviewing.of(analysis.withNotices(remarks), system, given);
   }
 
   private Map<String, DeclaredValues.Declared> answer(String path, String text) {
-    Map<String, DeclaredValues.Declared> said = new LinkedHashMap<>();
+    Map<String, DeclaredValues.Declared> given = new LinkedHashMap<>();
     DesignRecordSchema.expand(path, text)
         .forEach(
             (field, value) ->
-                said.put(field, new DeclaredValues.Declared(value, new FactOrigin.Answered(path))));
+                given.put(
+                    field, new DeclaredValues.Declared(value, new FactOrigin.Answered(path))));
     answered.put(path, text);
-    return said;
+    return given;
   }
 
   /** A snapshot of the answers, so that the user can go back. */
@@ -214,12 +218,12 @@ public final class Session {
   /**
    * Takes checked answers and reviews again.
    *
-   * @param said by their paths
+   * @param given by their paths
    * @param how how each of them came about; what is not in it is said on the way
    */
-  void answer(Map<String, String> said, Map<String, DesignRecordWriter.Note> how) {
+  void answer(Map<String, String> given, Map<String, DesignRecordWriter.Note> how) {
     Map<String, DeclaredValues.Declared> scalars = new LinkedHashMap<>();
-    said.forEach(
+    given.forEach(
         (path, text) -> {
           scalars.putAll(answer(path, text));
           dataClass(path).ifPresent(data -> scalars.putAll(stores(data, storesOf(data), declared)));
@@ -239,8 +243,8 @@ public final class Session {
   }
 
   /** Keeps answers of a screen that is not finished, without a review. */
-  void remember(Map<String, String> said, Map<String, DesignRecordWriter.Note> how) {
-    answered.putAll(said);
+  void remember(Map<String, String> given, Map<String, DesignRecordWriter.Note> how) {
+    answered.putAll(given);
     notes.putAll(how);
   }
 
@@ -258,13 +262,13 @@ public final class Session {
 
   /** Adds a proposed data class to the record, with its stores. */
   private Map<String, DeclaredValues.Declared> stores(
-      String dataClass, List<String> holders, DeclaredValues said) {
+      String dataClass, List<String> holders, DeclaredValues given) {
     String path = DesignRecordKey.of(STORES, dataClass);
-    List<String> stores = new ArrayList<>(said.list(path));
+    List<String> stores = new ArrayList<>(given.list(path));
     holders.stream()
         .filter(store -> !stores.contains(store) && isListed(path, store))
         .forEach(stores::add);
-    return stores.isEmpty() || stores.equals(said.list(path))
+    return stores.isEmpty() || stores.equals(given.list(path))
         ? Map.of()
         : answer(path, String.join(", ", stores));
   }
@@ -275,15 +279,15 @@ public final class Session {
   }
 
   /** Does the same for data classes that options or the answers file give without stores. */
-  private DeclaredValues stores(DeclaredValues record, DeclaredValues said) {
+  private DeclaredValues stores(DeclaredValues record, DeclaredValues given) {
     List<String> without =
-        said.keys("data").stream()
+        given.keys("data").stream()
             .filter(
-                name -> record.overriddenBy(said).list(DesignRecordKey.of(STORES, name)).isEmpty())
+                name -> record.overriddenBy(given).list(DesignRecordKey.of(STORES, name)).isEmpty())
             .toList();
     DeclaredValues stores = DeclaredValues.NONE;
     if (!without.isEmpty()) {
-      Review before = reviewed(record.overriddenBy(said));
+      Review before = reviewed(record.overriddenBy(given));
       DecisionContext situation = new DecisionContext(before.designs(), before.declared());
       for (String name : without) {
         List<String> holders = situation.storesOf(name).stream().map(store -> store.id()).toList();
@@ -337,7 +341,7 @@ public final class Session {
   /** The review of other contents of the same files, with the same options and answers. */
   public Review reviewWith(RepositorySnapshot edited) throws IOException {
     return AcceptanceApplyingReviewer.of(engine, request, project, config, inRepository, edited)
-        .of(engine.analyse(edited, config, folder()), system, declared);
+        .of(engine.analyze(edited, config, folder()), system, declared);
   }
 
   /** What is known about products. */

@@ -114,13 +114,13 @@ public final class SessionDraft implements AutoCloseable {
     if (kept.isEmpty()) {
       return 0;
     }
-    Map<String, String> said = new LinkedHashMap<>();
+    Map<String, String> given = new LinkedHashMap<>();
     Map<String, Note> notes = new LinkedHashMap<>();
     DesignRecordWriter.values(kept.get())
         .forEach(
             (field, text) -> {
               if (!field.equals("schema") && !field.startsWith("decided.")) {
-                said.put(field, text);
+                given.put(field, text);
               }
             });
     for (String name : kept.get().keys("decided")) {
@@ -134,14 +134,14 @@ public final class SessionDraft implements AutoCloseable {
               kept.get().text(mark + "because").orElse("")));
     }
     if (notes.containsKey("operations")) {
-      said.keySet().removeIf(field -> field.matches("operations\\..*\\.data"));
-      said.put("operations", operations(kept.get()));
+      given.keySet().removeIf(field -> field.matches("operations\\..*\\.data"));
+      given.put("operations", operations(kept.get()));
     }
-    said.entrySet().removeIf(e -> DesignRecordSchema.check(e.getKey(), e.getValue()).isPresent());
-    if (!said.isEmpty()) {
-      session.answer(said, notes);
+    given.entrySet().removeIf(e -> DesignRecordSchema.check(e.getKey(), e.getValue()).isPresent());
+    if (!given.isEmpty()) {
+      session.answer(given, notes);
     }
-    return (int) said.keySet().stream().filter(notes::containsKey).count();
+    return (int) given.keySet().stream().filter(notes::containsKey).count();
   }
 
   /** The operations as they were answered: {@code pay on orders, browse}. */
@@ -160,7 +160,7 @@ public final class SessionDraft implements AutoCloseable {
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
-    DesignRecord.Reading reading =
+    DesignRecord.ReadResult reading =
         DesignRecord.read(path, Files.readString(file), DesignRecord.Kind.PART);
     return reading.problems().isEmpty() ? Optional.of(reading.declarations()) : Optional.empty();
   }

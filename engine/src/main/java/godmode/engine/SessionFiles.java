@@ -105,8 +105,8 @@ public final class SessionFiles {
             session.answered(),
             new DesignRecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC)),
             notes());
-    Set<String> said = new LinkedHashSet<>(session.answered().keySet());
-    said.addAll(given.keySet());
+    Set<String> stated = new LinkedHashSet<>(session.answered().keySet());
+    stated.addAll(given.keySet());
     Review review = session.review();
     String path = session.project().recordPath(session.system());
     return DesignRecordWriter.stale(
@@ -115,7 +115,7 @@ public final class SessionFiles {
             DotGodmodeFolder.declarations(path, before, DesignRecord.Kind.PART),
             DotGodmodeFolder.declarations(path, after, DesignRecord.Kind.RECORD),
             new DecisionContext(review.designs(), review.declared()),
-            said));
+            stated));
   }
 
   /** A decision that neither a person nor an option gave follows from another answer. */

@@ -41,10 +41,10 @@ final class StaleDecisions {
    *
    * @param before the previous declarations
    * @param after the current declarations
-   * @param said the answers of this session, which are not stale
+   * @param given the answers of this session, which are not stale
    */
   static Map<String, String> of(
-      DeclaredValues before, DeclaredValues after, DecisionContext it, Set<String> said) {
+      DeclaredValues before, DeclaredValues after, DecisionContext it, Set<String> given) {
     Map<String, String> marks = new LinkedHashMap<>();
     for (String dataClass : it.classes()) {
       for (String field : List.of("reads", "partition")) {
@@ -53,7 +53,7 @@ final class StaleDecisions {
         Optional<String> now = after.text(path);
         if (old.isPresent() && now.isPresent() && !old.equals(now)) {
           for (String dependent : dependents(it, dataClass)) {
-            if (before.text(dependent).isPresent() && !said.contains(dependent)) {
+            if (before.text(dependent).isPresent() && !given.contains(dependent)) {
               marks.putIfAbsent(dependent, path + " was " + old.get() + " and is " + now.get());
             }
           }

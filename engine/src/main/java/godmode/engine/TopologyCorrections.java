@@ -132,7 +132,7 @@ final class TopologyCorrections {
             kept.members(),
             facts,
             platforms,
-            kept.sightings(),
+            kept.detectionSites(),
             kept.recognized()));
     UnaryOperator<String> renamed = id -> id.equals(name) ? kept.id() : id;
     Map<Connection, Connection> merged = new TreeMap<>();
@@ -174,7 +174,7 @@ final class TopologyCorrections {
         it.protocol(),
         environments,
         it.facts(),
-        it.sightings(),
+        it.detectionSites(),
         it.isNamed(),
         it.addresses());
   }
@@ -188,17 +188,17 @@ final class TopologyCorrections {
     declared
         .at(path(name, "members"))
         .ifPresent(
-            said -> {
-              corrected.add(Attributes.MEMBERS, Integer.valueOf(said.text()), said.origin());
-              corrected.add(Attributes.JOINED, true, said.origin());
+            given -> {
+              corrected.add(Attributes.MEMBERS, Integer.valueOf(given.text()), given.origin());
+              corrected.add(Attributes.JOINED, true, given.origin());
             });
     declared
         .at(path(name, "storage"))
         .ifPresent(
-            said -> {
-              Storage storage = Attributes.STORAGE.parse(said.text()).orElseThrow();
-              corrected.add(Attributes.STORAGE, storage, said.origin());
-              corrected.add(Attributes.PERSISTENT, storage.survivesRestart(), said.origin());
+            given -> {
+              Storage storage = Attributes.STORAGE.parse(given.text()).orElseThrow();
+              corrected.add(Attributes.STORAGE, storage, given.origin());
+              corrected.add(Attributes.PERSISTENT, storage.survivesRestart(), given.origin());
             });
     SortedMap<Environment, Facts> facts = new TreeMap<>(it.facts());
     facts.replaceAll((environment, detected) -> corrected.facts().over(detected));
@@ -218,7 +218,7 @@ final class TopologyCorrections {
             it.members(),
             facts,
             it.platforms(),
-            it.sightings(),
+            it.detectionSites(),
             renamed ? InferenceLevel.STATED : it.recognized()));
   }
 

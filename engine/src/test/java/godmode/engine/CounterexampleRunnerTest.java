@@ -33,7 +33,7 @@ class CounterexampleRunnerTest {
         kafka-3: {image: "apache/kafka:4.0.0", environment: *env}
       """;
 
-  private static final Engine ENGINE = Engine.standard();
+  private static final Engine ENGINE = Engine.bundled();
 
   @TempDir static Path folder;
   private static Review plain;
@@ -74,11 +74,11 @@ class CounterexampleRunnerTest {
     Review review = session(true).withCounterexamples();
 
     assertThat(shown(review)).containsExactly("min-isr-without-spare");
-    assertThat(review.tried())
+    assertThat(review.modelChecks())
         .extracting(PassedModelCheck::rule)
         .containsExactly(
             "even-membership", "lone-in-sync-replica", "single-copy", "unguarded-failover");
-    assertThat(review.tried()).allMatch(PassedModelCheck::complete);
+    assertThat(review.modelChecks()).allMatch(PassedModelCheck::complete);
     assertThat(review.notices()).isEmpty();
     assertThat(review.verdict()).isEqualTo(plain.verdict());
   }
@@ -116,10 +116,10 @@ class CounterexampleRunnerTest {
         CounterexampleRunner.shown(plain, ScenarioCounterexampleFinder.onClassPath(), 30);
 
     assertThat(shown(review)).containsExactly("min-isr-without-spare");
-    assertThat(review.tried())
+    assertThat(review.modelChecks())
         .extracting(PassedModelCheck::rule)
         .containsExactly("even-membership");
-    assertThat(review.tried().get(0).complete()).isFalse();
+    assertThat(review.modelChecks().get(0).complete()).isFalse();
   }
 
   @Test

@@ -218,7 +218,7 @@ class DesignsTest {
             db.members(),
             db.facts(),
             db.platforms(),
-            db.sightings());
+            db.detectionSites());
 
     Design design = design("stores: {orders-mysql: {nodes: 2}, order-db: {nodes: 1}}", alias);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every file that may describe the system is either read or listed. */
 class FileAccountingTest {
-  private static final Engine ENGINE = Engine.standard();
+  private static final Engine ENGINE = Engine.bundled();
   private static final String CACHE =
       """
       apiVersion: apps/v1

@@ -206,7 +206,7 @@ class InterviewPropertiesTest {
 
   @Test
   void no_verdict_hides_a_gap_and_nothing_is_invented() throws IOException {
-    Engine engine = Engine.standard();
+    Engine engine = Engine.bundled();
     Random random = new Random(SEED);
     Set<Verdict> verdicts = EnumSet.noneOf(Verdict.class);
     Set<Requirement.Kind> broken = EnumSet.noneOf(Requirement.Kind.class);

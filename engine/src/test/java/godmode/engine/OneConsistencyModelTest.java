@@ -61,7 +61,7 @@ class OneConsistencyModelTest {
   private static final List<String> NEED_CONTACT =
       List.of("linearizable", "sequential", "bounded-staleness");
 
-  private final Engine engine = Engine.standard();
+  private final Engine engine = Engine.bundled();
 
   private record Case(
       Technology technology, int members, String reads, String partition, String normally) {
@@ -155,7 +155,7 @@ class OneConsistencyModelTest {
           it.members(),
           facts,
           it.platforms(),
-          it.sightings());
+          it.detectionSites());
     }
 
     private Connection shown(Connection it) {
@@ -174,7 +174,7 @@ class OneConsistencyModelTest {
                               Attributes.ACKNOWLEDGED_BY.parse(acknowledged).orElseThrow(),
                               SEEN)
                           .facts()),
-              it.sightings())
+              it.detectionSites())
           : it;
     }
   }

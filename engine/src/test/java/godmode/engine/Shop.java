@@ -80,7 +80,7 @@ record Shop(Path root) {
   private Session session(Optional<Path> answers, Map<String, String> settings, LocalDate day)
       throws IOException {
     return new Session(
-        Engine.standard(),
+        Engine.bundled(),
         new SessionRequest(
             List.of(root),
             Optional.empty(),

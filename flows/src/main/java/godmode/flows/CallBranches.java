@@ -36,10 +36,10 @@ public final class CallBranches {
   }
 
   /** Whether a call is on the path to an exception: {@code if (failed) { note(); throw …; }}. */
-  public static boolean beforeFailure(JavaType.Method method, CallSite act) {
+  public static boolean beforeFailure(JavaType.Method method, CallSite callSite) {
     return method.body().all(Kind.IF).stream()
         .flatMap(choice -> choice.branches().stream())
-        .anyMatch(branch -> fails(branch) && branch.has(act.call()));
+        .anyMatch(branch -> fails(branch) && branch.has(callSite.call()));
   }
 
   /** Whether a block ends by throwing. */

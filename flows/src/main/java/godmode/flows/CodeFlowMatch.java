@@ -91,8 +91,8 @@ public final class CodeFlowMatch {
     return fact(ObservedValue.inferred(attribute, value, at));
   }
 
-  public CodeFlowMatch fact(ObservedValue<?> said) {
-    facts.add(said);
+  public CodeFlowMatch fact(ObservedValue<?> observed) {
+    facts.add(observed);
     return this;
   }
 

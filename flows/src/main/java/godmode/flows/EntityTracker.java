@@ -57,16 +57,17 @@ public final class EntityTracker {
 
   private static boolean isRead(TracedMethod method, String variable, int calls) {
     List<AstNode> origins = origins(method, variable);
-    Predicate<CallSite> gives = act -> origins.stream().anyMatch(value -> value.has(act.call()));
-    if (method.anyCallSite(gives.and(act -> method.leadsTo(act, EntityTracker::reads)))) {
+    Predicate<CallSite> gives =
+        callSite -> origins.stream().anyMatch(value -> value.has(callSite.call()));
+    if (method.anyCallSite(gives.and(callSite -> method.leadsTo(callSite, EntityTracker::reads)))) {
       return true;
     }
     int position = method.parameter(variable);
     List<TracedMethod> callers = position < 0 || calls == 0 ? List.of() : method.callers();
     for (TracedMethod caller : callers) {
-      for (CallSite act : caller.callsOf(method)) {
+      for (CallSite callSite : caller.callsOf(method)) {
         if (!isRead(
-            caller, act.call().argument(position).map(AstNode::name).orElse(""), calls - 1)) {
+            caller, callSite.call().argument(position).map(AstNode::name).orElse(""), calls - 1)) {
           return false;
         }
       }
@@ -136,11 +137,12 @@ public final class EntityTracker {
   }
 
   /** The methods to which a call hands the object in a variable. */
-  public static List<PassedObject> passedTo(TracedMethod method, CallSite act, String variable) {
-    AstNode call = act.call();
+  public static List<PassedObject> passedTo(
+      TracedMethod method, CallSite callSite, String variable) {
+    AstNode call = callSite.call();
     int position = call.arguments().stream().map(AstNode::name).toList().indexOf(variable);
     List<PassedObject> found = new ArrayList<>();
-    for (TracedMethod target : method.targets(act).toList()) {
+    for (TracedMethod target : method.targets(callSite).toList()) {
       if (call.is(Kind.CALL) && call.receiver().is(Kind.NAME, variable)) {
         found.add(new PassedObject(target, "this"));
       } else if (position >= 0 && position < target.method().parameters().size()) {

@@ -32,7 +32,7 @@ public final class IdempotentWriteBackCheck {
           .anyMatch(row -> on.parameter(row.name()) < 0 && EntityTracker.isFound(on, row.name()))) {
         return true;
       }
-      List<AstNode> passed = i == 0 ? List.of() : write.acts().get(i - 1).call().arguments();
+      List<AstNode> passed = i == 0 ? List.of() : write.callSites().get(i - 1).call().arguments();
       // The later argument of a callback, as in send(order, this::mark), is unknown; a new row is
       // unlikely.
       if (!adds && given.size() == 1 && passed.size() == 2 && passed.get(1).is(Kind.LITERAL, "")) {

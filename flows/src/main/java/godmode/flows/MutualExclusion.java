@@ -33,13 +33,13 @@ public final class MutualExclusion {
 
   /** The guard that a method acquires itself or is annotated with. */
   public static Optional<Guard> of(TracedMethod method) {
-    return of(method, act -> true);
+    return of(method, site -> true);
   }
 
   /** The guard on the path to an effect. Rows locked after the effect do not protect it. */
   public static Optional<Guard> of(TracedMethod from, TracedSideEffect event) {
     return from.callChain(event).stream()
-        .flatMap(next -> of(next.in(), act -> next.in().isBefore(act, next.act())).stream())
+        .flatMap(next -> of(next.in(), site -> next.in().isBefore(site, next.callSite())).stream())
         .findFirst();
   }
 
@@ -52,41 +52,41 @@ public final class MutualExclusion {
         return Optional.of(new Guard("@" + use.name(), use.at()));
       }
     }
-    for (CallSite act : method.callSites()) {
-      if (takes(method, act)
-          || runsUnderLock(method, act)
-          || (mayLockRows.test(act) && locksRows(method, act, CALLS_MAX))) {
-        return Optional.of(new Guard(act.call().text(), act.call().at()));
+    for (CallSite site : method.callSites()) {
+      if (takes(method, site)
+          || runsUnderLock(method, site)
+          || (mayLockRows.test(site) && locksRows(method, site, CALLS_MAX))) {
+        return Optional.of(new Guard(site.call().text(), site.call().at()));
       }
     }
     return Optional.empty();
   }
 
   /** Whether a call acquires any kind of lock, or claims work in a database. */
-  private static boolean takes(TracedMethod method, CallSite act) {
-    String name = act.call().text();
-    boolean claims = name.matches("(claim|lock)([A-Z]\\w*)?") && act.isResultUsed();
+  private static boolean takes(TracedMethod method, CallSite site) {
+    String name = site.call().text();
+    boolean claims = name.matches("(claim|lock)([A-Z]\\w*)?") && site.isResultUsed();
     return TAKING.contains(name)
-        || locksRows(method, act, 0)
-        || (claims && method.leadsTo(act, effect -> effect.is(SideEffect.Kind.DATABASE)));
+        || locksRows(method, site, 0)
+        || (claims && method.leadsTo(site, effect -> effect.is(SideEffect.Kind.DATABASE)));
   }
 
   /** Whether work is handed to a method that takes a lock: {@code alone("mail", this::send)}. */
-  private static boolean runsUnderLock(TracedMethod method, CallSite act) {
-    return act.call().arguments().stream().anyMatch(given -> given.is(Kind.LAMBDA, Kind.REFERENCE))
-        && method.targets(act).anyMatch(on -> on.anyCallSite(one -> takes(on, one)));
+  private static boolean runsUnderLock(TracedMethod method, CallSite site) {
+    return site.call().arguments().stream().anyMatch(given -> given.is(Kind.LAMBDA, Kind.REFERENCE))
+        && method.targets(site).anyMatch(on -> on.anyCallSite(one -> takes(on, one)));
   }
 
   /**
    * Whether a call locks rows: by its name, by {@code @Lock}, by its statement, or further down.
    */
-  private static boolean locksRows(TracedMethod method, CallSite act, int calls) {
-    AstNode call = act.call();
+  private static boolean locksRows(TracedMethod method, CallSite site, int calls) {
+    AstNode call = site.call();
     Stream<AnnotationUse> uses =
-        method.receiver(act).stream()
+        method.receiver(site).stream()
             .flatMap(store -> store.methods(call.text(), call.arguments().size()).stream())
             .flatMap(declared -> declared.annotations().stream());
-    Stream<TracedMethod> deeper = method.targets(act).filter(any -> calls > 0);
+    Stream<TracedMethod> deeper = method.targets(site).filter(any -> calls > 0);
     return CAREFUL.matches(call.text())
         || uses.anyMatch(MutualExclusion::locksRows)
         || call.arguments().stream().anyMatch(given -> isLocking(method, given))

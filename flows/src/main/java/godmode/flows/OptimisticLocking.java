@@ -13,8 +13,9 @@ public final class OptimisticLocking {
   private OptimisticLocking() {}
 
   /** The entity of the repository that a call is made on. */
-  public static Optional<JavaType> entity(Program program, CallSite act) {
-    return act.receiver()
+  public static Optional<JavaType> entity(Program program, CallSite callSite) {
+    return callSite
+        .receiver()
         .flatMap(program::resolve)
         .flatMap(store -> RepositoryInterfaces.entity(program, store))
         .flatMap(program::resolve);

@@ -39,8 +39,8 @@ public final class ScheduledTasks {
   public record Registration(
       JavaType type, Method method, AstNode call, List<Program.Declared<Method>> tasks) {
     /** Whether another call of the method is a part of the task. */
-    public boolean repeats(CallSite act) {
-      Predicate<AstNode> same = code -> code.at().equals(act.call().at());
+    public boolean repeats(CallSite callSite) {
+      Predicate<AstNode> same = code -> code.at().equals(callSite.call().at());
       return call.arguments().stream().anyMatch(given -> given.any(same));
     }
   }
@@ -48,7 +48,7 @@ public final class ScheduledTasks {
   private ScheduledTasks(ParsedRepository units) {
     for (TracedMethod one : TracedMethod.all(units).toList()) {
       schedule(one.method()).ifPresent(use -> started.add(one.declared()));
-      one.callSites(ScheduledTasks::isRepeating).forEach(act -> add(one, act.call()));
+      one.callSites(ScheduledTasks::isRepeating).forEach(callSite -> add(one, callSite.call()));
     }
   }
 
@@ -62,20 +62,20 @@ public final class ScheduledTasks {
   }
 
   /** {@code schedule} runs a task once, unless it is given a trigger, or a timer a period. */
-  private static boolean isRepeating(CallSite act) {
-    AstNode call = act.call();
-    if (!POOL.matches(act.on()) || !call.calls(REPEATING)) {
+  private static boolean isRepeating(CallSite callSite) {
+    AstNode call = callSite.call();
+    if (!POOL.matches(callSite.on()) || !call.calls(REPEATING)) {
       return false;
     }
     return call.calls("schedule", 2)
         ? call.last().any(code -> code.type().endsWith("Trigger") || code.text().endsWith("rigger"))
-        : !call.calls("schedule") || act.on().equals("Timer");
+        : !call.calls("schedule") || callSite.on().equals("Timer");
   }
 
   private void add(TracedMethod method, AstNode call) {
     List<Program.Declared<Method>> tasks = new ArrayList<>();
     Registration start = new Registration(method.type(), method.method(), call, tasks);
-    method.callSites(start::repeats).forEach(act -> tasks.addAll(act.targets()));
+    method.callSites(start::repeats).forEach(callSite -> tasks.addAll(callSite.targets()));
     for (AstNode given : call.arguments()) {
       Optional<JavaType> task = method.typeOf(given).flatMap(method.program()::resolve);
       task.ifPresent(own -> tasks.addAll(method.program().methods(own, "run", 0)));

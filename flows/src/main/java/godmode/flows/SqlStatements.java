@@ -62,9 +62,9 @@ public final class SqlStatements {
   }
 
   /** The SQL that a call sends; empty if it is unknown. */
-  public Optional<String> of(CallSite act) {
-    AstNode call = act.call();
-    Optional<JavaType> store = act.receiver().flatMap(program::resolve);
+  public Optional<String> of(CallSite callSite) {
+    AstNode call = callSite.call();
+    Optional<JavaType> store = callSite.receiver().flatMap(program::resolve);
     if (store.isEmpty()) {
       return call.arguments().stream()
           .filter(one -> one.is(Kind.TEXT))

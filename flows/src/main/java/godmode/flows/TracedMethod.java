@@ -210,8 +210,8 @@ public final class TracedMethod {
 
   /** The calls on the path to one of its effects, its own first. */
   public List<CallChainStep> callChain(TracedSideEffect event) {
-    return IntStream.range(0, event.acts().size())
-        .mapToObj(i -> new CallChainStep(other(event.path().get(i)), event.acts().get(i)))
+    return IntStream.range(0, event.callSites().size())
+        .mapToObj(i -> new CallChainStep(other(event.path().get(i)), event.callSites().get(i)))
         .toList();
   }
 

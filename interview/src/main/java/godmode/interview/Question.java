@@ -73,13 +73,13 @@ public record Question(
   }
 
   /** Whether a field is asked, after what was said on this screen so far. */
-  public boolean applies(QuestionField field, Map<String, String> said) {
+  public boolean applies(QuestionField field, Map<String, String> given) {
     return field
         .condition()
         .map(
             condition ->
                 field(condition.path()).isEmpty()
-                    || condition.values().contains(said.getOrDefault(condition.path(), "")))
+                    || condition.values().contains(given.getOrDefault(condition.path(), "")))
         .orElse(true);
   }
 

@@ -94,7 +94,7 @@ final class QuestionContext {
 
   /** Whether its sources are in the repository. */
   private static boolean isBuiltHere(Component component) {
-    return component.sightings().stream().anyMatch(seen -> seen.detector().equals(SOURCES));
+    return component.detectionSites().stream().anyMatch(seen -> seen.detector().equals(SOURCES));
   }
 
   /** Whether nothing is declared there, or it has to be said again. */
@@ -166,7 +166,7 @@ final class QuestionContext {
 
   /** The main place that shows a component. */
   Optional<SupportingFact> component(String id, String what) {
-    return review.topology().component(id).map(Component::sightings).orElse(List.of()).stream()
+    return review.topology().component(id).map(Component::detectionSites).orElse(List.of()).stream()
         .min(Comparator.comparing(DetectionSite::at, CitedLocationChooser.FIRST))
         .map(
             at ->

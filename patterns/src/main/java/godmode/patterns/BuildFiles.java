@@ -84,7 +84,7 @@ public record BuildFiles(boolean spring, List<Library> libraries) {
 
   private String filled(String template, String packageName, String name) {
     return new FreemarkerTemplateLoader(BuildFiles.class, XMLOutputFormat.INSTANCE)
-        .fill("project/" + template, new Facts(this, packageName, name));
+        .render("project/" + template, new Facts(this, packageName, name));
   }
 
   /** For {@code dependencies} of a {@code build.gradle} or {@code build.gradle.kts}. */

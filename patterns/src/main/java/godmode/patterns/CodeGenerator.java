@@ -134,7 +134,7 @@ public record CodeGenerator(
             file ->
                 new SourceFile(
                     folder(pattern, flavour, file) + file,
-                    templates.fill(pattern.template(flavour, file), new Facts(this))))
+                    templates.render(pattern.template(flavour, file), new Facts(this))))
         .toList();
   }
 

@@ -38,8 +38,8 @@ public final class AcceptedFindingsFile {
    *
    * @param acceptances in the order of the text; those without a problem
    */
-  public record Reading(List<Acceptance> acceptances, List<ValidationError> problems) {
-    public Reading {
+  public record ReadResult(List<Acceptance> acceptances, List<ValidationError> problems) {
+    public ReadResult {
       acceptances = List.copyOf(acceptances);
       problems = List.copyOf(problems);
     }
@@ -50,7 +50,7 @@ public final class AcceptedFindingsFile {
   }
 
   /** Reads a text. */
-  public static Reading read(String file, String text) {
+  public static ReadResult read(String file, String text) {
     ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, true);
     DeclaredValues declared = read.declarations();
     List<Acceptance> acceptances = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class AcceptedFindingsFile {
         acceptances.add(acceptance(declared, index));
       }
     }
-    return new Reading(acceptances, read.problems());
+    return new ReadResult(acceptances, read.problems());
   }
 
   private static Acceptance acceptance(DeclaredValues declared, String index) {
@@ -81,6 +81,6 @@ public final class AcceptedFindingsFile {
   }
 
   private static SourceLocation place(DeclaredValues declared, String path) {
-    return declared.at(path).flatMap(said -> said.origin().place()).orElseThrow();
+    return declared.at(path).flatMap(given -> given.origin().place()).orElseThrow();
   }
 }

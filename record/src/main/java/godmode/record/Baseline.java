@@ -84,14 +84,14 @@ public record Baseline(String system, int unread, List<Entry> entries) {
   }
 
   /** The result of parsing the file. It is unusable if there are problems. */
-  public record Reading(Baseline baseline, List<ValidationError> problems) {
-    public Reading {
+  public record ReadResult(Baseline baseline, List<ValidationError> problems) {
+    public ReadResult {
       problems = List.copyOf(problems);
     }
   }
 
   /** Reads a text. */
-  public static Reading read(String file, String text) {
+  public static ReadResult read(String file, String text) {
     ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, true);
     DeclaredValues declared = read.declarations();
     List<Entry> entries = new ArrayList<>();
@@ -106,7 +106,7 @@ public record Baseline(String system, int unread, List<Entry> entries) {
               text(declared, path + "path")));
     }
     int unread = read.problems().isEmpty() ? Integer.parseInt(text(declared, "unread")) : 0;
-    return new Reading(new Baseline(text(declared, "system"), unread, entries), read.problems());
+    return new ReadResult(new Baseline(text(declared, "system"), unread, entries), read.problems());
   }
 
   private static String text(DeclaredValues declared, String path) {

@@ -124,8 +124,8 @@ public record Config(
   public record EnvironmentFiles(String files, Environment environment) {}
 
   /** The result of parsing the file. Settings with problems are omitted from the configuration. */
-  public record Reading(Config config, List<ValidationError> problems) {
-    public Reading {
+  public record ReadResult(Config config, List<ValidationError> problems) {
+    public ReadResult {
       problems = List.copyOf(problems);
     }
   }
@@ -135,7 +135,7 @@ public record Config(
   }
 
   /** Reads a text. */
-  public static Reading read(String file, String text) {
+  public static ReadResult read(String file, String text) {
     ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, true);
     DeclaredValues declared = read.declarations();
     List<EnvironmentFiles> environments = new ArrayList<>();
@@ -165,7 +165,7 @@ public record Config(
             declared.list("production").stream().map(Environment::named).toList(),
             declared.list("preview"),
             declared.text("regressions").flatMap(Severity::ofWord).orElse(Severity.WARNING));
-    return new Reading(config, read.problems());
+    return new ReadResult(config, read.problems());
   }
 
   /** A copy that reviews every path. */

@@ -32,12 +32,12 @@ public final class DesignRecord {
    * @param notKnown where answers say that nobody knows, by path
    * @param schema the version of the format that the text has
    */
-  public record Reading(
+  public record ReadResult(
       DeclaredValues declarations,
       List<ValidationError> problems,
       Map<String, SourceLocation> notKnown,
       int schema) {
-    public Reading {
+    public ReadResult {
       problems = List.copyOf(problems);
       notKnown = new LinkedHashMap<>(notKnown);
     }
@@ -48,12 +48,12 @@ public final class DesignRecord {
    *
    * @param file what problems and origins call it
    */
-  public static Reading read(String file, String text, Kind kind) {
+  public static ReadResult read(String file, String text, Kind kind) {
     DesignRecordMigration upgrade =
         DesignRecordMigration.of(
             file, text, kind == Kind.RECORD && !text.isBlank() ? 0 : DesignRecordSchema.VERSION);
     if (upgrade.problem().isPresent()) {
-      return new Reading(
+      return new ReadResult(
           DeclaredValues.NONE, List.of(upgrade.problem().get()), Map.of(), upgrade.from());
     }
     ValidatingReader.Read read =
@@ -66,7 +66,7 @@ public final class DesignRecord {
     List<ValidationError> problems = new ArrayList<>(read.problems());
     decided(read.declarations(), problems);
     problems.sort(Comparator.comparing(ValidationError::at));
-    return new Reading(
+    return new ReadResult(
         upgrade.placed(read.declarations(), text), problems, read.notKnown(), upgrade.from());
   }
 

@@ -119,19 +119,20 @@ record DesignRecordMigration(int from, String text, Optional<ValidationError> pr
     Map<String, DeclaredValues.Declared> placed = new LinkedHashMap<>();
     read.all()
         .forEach(
-            (path, said) ->
+            (path, given) ->
                 placed.put(
                     path,
-                    said.origin()
+                    given
+                        .origin()
                         .place()
                         .map(
                             at ->
                                 new DeclaredValues.Declared(
-                                    said.text(),
+                                    given.text(),
                                     new FactOrigin.Declared(
                                         new SourceLocation(
                                             at.file(), lines[at.line() - 1], at.column()))))
-                        .orElse(said)));
+                        .orElse(given)));
     return DeclaredValues.of(placed);
   }
 

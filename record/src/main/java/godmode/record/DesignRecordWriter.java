@@ -109,17 +109,17 @@ public final class DesignRecordWriter {
     declarations
         .all()
         .forEach(
-            (path, said) -> {
+            (path, given) -> {
               String parent = path.substring(0, Math.max(0, path.lastIndexOf('.')));
               if (DesignRecordSchema.kindAt(path).isPresent()) {
-                values.put(path, said.text());
-              } else if (said.text().isEmpty()) {
+                values.put(path, given.text());
+              } else if (given.text().isEmpty()) {
                 if (DesignRecordSchema.isEntries(parent)) {
                   String entry = DesignRecordKey.split(path).get(1);
                   values.merge(parent, entry, (before, now) -> before + ", " + now);
                 }
               } else {
-                values.merge(parent, said.text(), (before, now) -> before + ", " + now);
+                values.merge(parent, given.text(), (before, now) -> before + ", " + now);
               }
             });
     return values;
@@ -295,7 +295,7 @@ public final class DesignRecordWriter {
   }
 
   private static Map<String, String> texts(String text) {
-    DesignRecord.Reading reading = DesignRecord.read("the record", text, Kind.PART);
+    DesignRecord.ReadResult reading = DesignRecord.read("the record", text, Kind.PART);
     if (!reading.problems().isEmpty()) {
       throw new IllegalArgumentException(reading.problems().get(0).toString());
     }

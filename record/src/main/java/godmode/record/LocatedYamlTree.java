@@ -29,8 +29,8 @@ public record LocatedYamlTree(
    * @param tree empty if the text is empty or invalid
    * @param problems why it cannot be read
    */
-  public record Reading(Optional<LocatedYamlTree> tree, List<ValidationError> problems) {
-    public Reading {
+  public record ReadResult(Optional<LocatedYamlTree> tree, List<ValidationError> problems) {
+    public ReadResult {
       problems = List.copyOf(problems);
     }
   }
@@ -41,11 +41,11 @@ public record LocatedYamlTree(
   }
 
   /** Reads a text; a name that ends with {@code .json} is read as JSON. */
-  public static Reading read(String file, String text) {
+  public static ReadResult read(String file, String text) {
     LocatedYamlParser.Tree tree = LocatedYamlParser.read(file, text);
     List<ValidationError> problems = new ArrayList<>(tree.problems());
     Optional<LocatedYamlTree> plain = tree.root().map(root -> of(file, root, problems));
-    return new Reading(problems.isEmpty() ? plain : Optional.empty(), problems);
+    return new ReadResult(problems.isEmpty() ? plain : Optional.empty(), problems);
   }
 
   private static LocatedYamlTree of(String file, Node node, List<ValidationError> problems) {

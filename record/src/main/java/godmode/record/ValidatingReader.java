@@ -92,8 +92,8 @@ final class ValidatingReader {
       return;
     }
     if (mayNotKnow
-        && node instanceof ScalarNode said
-        && Reply.isNotKnown(said.getValue())
+        && node instanceof ScalarNode given
+        && Reply.isNotKnown(given.getValue())
         && DesignRecordSchema.isField(path)) {
       notKnown.put(path, LocatedYamlParser.place(file, node.getStartMark()));
       return;

@@ -16,7 +16,7 @@ class AcceptedAndConfigTest {
 
   @Test
   void reads_an_acceptance_with_its_place() {
-    AcceptedFindingsFile.Reading reading =
+    AcceptedFindingsFile.ReadResult reading =
         AcceptedFindingsFile.read(
             "accepted.yaml",
             """
@@ -44,7 +44,7 @@ class AcceptedAndConfigTest {
 
   @Test
   void refuses_an_acceptance_without_reason_owner_or_a_real_date_and_keeps_the_others() {
-    AcceptedFindingsFile.Reading reading =
+    AcceptedFindingsFile.ReadResult reading =
         AcceptedFindingsFile.read(
             "accepted.yaml",
             """
@@ -67,12 +67,12 @@ class AcceptedAndConfigTest {
   @Test
   void an_empty_file_accepts_nothing() {
     assertThat(AcceptedFindingsFile.read("accepted.yaml", "# nothing yet\n"))
-        .isEqualTo(new AcceptedFindingsFile.Reading(List.of(), List.of()));
+        .isEqualTo(new AcceptedFindingsFile.ReadResult(List.of(), List.of()));
   }
 
   @Test
   void reads_the_configuration() {
-    Config.Reading reading =
+    Config.ReadResult reading =
         Config.read(
             "config.yaml",
             """

@@ -38,7 +38,7 @@ class BaselineTest {
             new Baseline("shop", 0, List.of()),
             new Baseline("shop", 2, List.of(FIRST, SECOND, WHOLE)))) {
       assertThat(Baseline.read("b.json", baseline.text()))
-          .isEqualTo(new Baseline.Reading(baseline, List.of()));
+          .isEqualTo(new Baseline.ReadResult(baseline, List.of()));
     }
   }
 

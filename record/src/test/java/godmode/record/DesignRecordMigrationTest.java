@@ -57,7 +57,7 @@ class DesignRecordMigrationTest {
 
   @Test
   void what_it_declares_stands_where_it_stands_in_the_old_file() {
-    DesignRecord.Reading reading = DesignRecord.read("r.yaml", FIRST, Kind.RECORD);
+    DesignRecord.ReadResult reading = DesignRecord.read("r.yaml", FIRST, Kind.RECORD);
 
     assertThat(reading.problems()).isEmpty();
     assertThat(reading.schema()).isZero();
@@ -69,7 +69,7 @@ class DesignRecordMigrationTest {
     assertThat(place(reading, "decided.\"consensus.protocol\".on")).isEqualTo("r.yaml:10");
   }
 
-  private static String place(DesignRecord.Reading reading, String path) {
+  private static String place(DesignRecord.ReadResult reading, String path) {
     return reading
         .declarations()
         .at(path)

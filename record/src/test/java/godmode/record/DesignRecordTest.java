@@ -109,7 +109,7 @@ class DesignRecordTest {
   void answers_may_say_that_nobody_knows_and_a_record_may_not() {
     String text = "load: {size: dont-know, peak-reads: 5}\noperations: don't know\n";
 
-    DesignRecord.Reading answers = DesignRecord.read("a.yaml", text, Kind.ANSWERS);
+    DesignRecord.ReadResult answers = DesignRecord.read("a.yaml", text, Kind.ANSWERS);
 
     assertThat(answers.problems()).isEmpty();
     assertThat(answers.notKnown().toString())
@@ -125,7 +125,7 @@ class DesignRecordTest {
   void a_name_without_fields_answers_nothing_and_declares_an_entry_of_a_record() {
     String text = "schema: 1\nlocks:\n  stock:\n    #purpose: correctness\noperations: {pay: {}}\n";
 
-    DesignRecord.Reading answers = DesignRecord.read("a.yaml", text, Kind.ANSWERS);
+    DesignRecord.ReadResult answers = DesignRecord.read("a.yaml", text, Kind.ANSWERS);
 
     assertThat(answers.problems()).isEmpty();
     assertThat(answers.declarations().all()).containsOnlyKeys("schema", "operations.pay");
@@ -168,7 +168,7 @@ class DesignRecordTest {
 
   @Test
   void reads_answers_in_json_with_its_tabs_and_escapes() {
-    DesignRecord.Reading answers =
+    DesignRecord.ReadResult answers =
         DesignRecord.read(
             "a.json",
             """
@@ -187,7 +187,7 @@ class DesignRecordTest {
 
   @Test
   void keeps_a_name_with_dots_together() {
-    DesignRecord.Reading reading =
+    DesignRecord.ReadResult reading =
         DesignRecord.read(
             "a.yaml", "schedules: {orders.cleanup: {purpose: efficiency}}", Kind.ANSWERS);
 
@@ -236,7 +236,7 @@ class DesignRecordTest {
   }
 
   private static List<String> declared(String text) {
-    DesignRecord.Reading reading = DesignRecord.read("r.yaml", text, Kind.RECORD);
+    DesignRecord.ReadResult reading = DesignRecord.read("r.yaml", text, Kind.RECORD);
     assertThat(reading.problems()).isEmpty();
     return reading.declarations().all().entrySet().stream()
         .map(

@@ -56,7 +56,7 @@ class DesignRecordWriterTest {
           - name: isolate the leader
             duration: 60s
         """;
-    DesignRecord.Reading given =
+    DesignRecord.ReadResult given =
         DesignRecord.read("answers.yaml", answers, DesignRecord.Kind.ANSWERS);
 
     String text = DesignRecordWriter.apply("", DesignRecordWriter.values(given.declarations()));
@@ -64,7 +64,7 @@ class DesignRecordWriterTest {
     Map<String, String> expected = new TreeMap<>(Map.of("schema", "1"));
     given.declarations().all().forEach((path, said) -> expected.put(path, said.text()));
     Map<String, String> written = new TreeMap<>();
-    DesignRecord.Reading read = DesignRecord.read("r.yaml", text, DesignRecord.Kind.RECORD);
+    DesignRecord.ReadResult read = DesignRecord.read("r.yaml", text, DesignRecord.Kind.RECORD);
     read.declarations().all().forEach((path, said) -> written.put(path, said.text()));
     assertThat(given.problems()).isEmpty();
     assertThat(read.problems()).isEmpty();

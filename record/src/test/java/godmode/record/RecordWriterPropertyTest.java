@@ -136,7 +136,7 @@ class RecordWriterPropertyTest {
   }
 
   private static Map<String, String> texts(String text) {
-    DesignRecord.Reading reading = DesignRecord.read("r", text, Kind.ANSWERS);
+    DesignRecord.ReadResult reading = DesignRecord.read("r", text, Kind.ANSWERS);
     assertThat(reading.problems()).as(text).isEmpty();
     Map<String, String> texts = new TreeMap<>();
     new LinkedHashMap<>(reading.declarations().all())

@@ -45,7 +45,7 @@ class AdoptionStoryTest {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.Surroundings(
+            new Godmode.RunContext(
                 Clock.fixed(now, ZoneOffset.UTC), false, false, "team", 80, automated),
             arguments.toArray(String[]::new));
     return new Run(code, out.toString(), err.toString());

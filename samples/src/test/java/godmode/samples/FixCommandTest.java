@@ -339,8 +339,8 @@ class FixCommandTest {
 
   private String ask(String keys) {
     ByteArrayOutputStream screen = new ByteArrayOutputStream();
-    Godmode.Surroundings around =
-        new Godmode.Surroundings(
+    Godmode.RunContext around =
+        new Godmode.RunContext(
             Clock.systemUTC(),
             true,
             false,

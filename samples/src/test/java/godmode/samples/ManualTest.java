@@ -55,7 +55,7 @@ class ManualTest {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.Surroundings(Clock.systemUTC(), false, false, ""),
+            new Godmode.RunContext(Clock.systemUTC(), false, false, ""),
             arguments);
     assertThat(err.toString()).isEmpty();
     assertThat(code).isZero();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One system, written down in different ways, is one topology. */
 class MetamorphicTest {
-  private static final Engine ENGINE = Engine.standard();
+  private static final Engine ENGINE = Engine.bundled();
 
   private static final String COMPOSE =
       """
@@ -215,7 +215,7 @@ class MetamorphicTest {
   }
 
   private static List<String> lines(Path root) throws IOException {
-    Topology topology = ENGINE.analyse(DirectorySnapshot.of(root), Config.NONE, "shop").topology();
+    Topology topology = ENGINE.analyze(DirectorySnapshot.of(root), Config.NONE, "shop").topology();
     List<String> lines = new ArrayList<>();
     topology
         .components()

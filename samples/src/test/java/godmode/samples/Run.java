@@ -24,7 +24,7 @@ record Run(int code, String out, String err) {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.Surroundings(Clock.fixed(NOW, ZoneOffset.UTC), false, false, "team"),
+            new Godmode.RunContext(Clock.fixed(NOW, ZoneOffset.UTC), false, false, "team"),
             arguments);
     return new Run(code, out.toString(), err.toString());
   }

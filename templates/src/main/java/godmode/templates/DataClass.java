@@ -67,7 +67,7 @@ public record DataClass(
             Attributes.CONFLICTS)) {
       declared
           .at(DesignRecordKey.of(attribute.record(), name))
-          .ifPresent(said -> add(facts, attribute, said.text(), said.origin()));
+          .ifPresent(given -> add(facts, attribute, given.text(), given.origin()));
     }
     return facts.facts();
   }

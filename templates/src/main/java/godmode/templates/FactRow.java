@@ -39,9 +39,9 @@ public record FactRow(String subject, String text, Optional<SourceLocation> at, 
   }
 
   private static Optional<FactRow> of(String subject, Facts facts, Attribute<?> attribute) {
-    boolean said =
+    boolean given =
         facts.all().stream().anyMatch(f -> f.attribute().name().equals(attribute.name()));
-    return said ? Optional.of(of(subject, facts.get(attribute))) : Optional.empty();
+    return given ? Optional.of(of(subject, facts.get(attribute))) : Optional.empty();
   }
 
   /** One fact. */

@@ -33,7 +33,7 @@ public final class FindingLocation {
 
   private static Optional<SourceLocation> sighting(Review review) {
     return review.topology().components().stream()
-        .flatMap(component -> component.sightings().stream())
+        .flatMap(component -> component.detectionSites().stream())
         .map(DetectionSite::at)
         .map(place -> SourceLocation.startOf(place.file()))
         .findFirst();

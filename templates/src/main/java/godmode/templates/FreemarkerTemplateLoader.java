@@ -59,7 +59,7 @@ public final class FreemarkerTemplateLoader {
   }
 
   /** The text of a template that reads these facts as {@code it}. */
-  public String fill(String name, Object facts) {
+  public String render(String name, Object facts) {
     StringWriter out = new StringWriter();
     try {
       templates().getTemplate(name).process(Map.of("it", facts), out);

@@ -17,7 +17,7 @@ public final class GithubCommentTruncator {
   private GithubCommentTruncator() {}
 
   /** The text, or as many of its lines as fit, with a note about the rest. */
-  public static String fitting(String text) {
+  public static String truncate(String text) {
     if (text.length() <= CHARACTERS_MAX) {
       return text;
     }

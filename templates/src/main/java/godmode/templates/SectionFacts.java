@@ -152,7 +152,7 @@ final class SectionFacts {
     Topology topology = review.topology();
     topology.guards().stream()
         .filter(site -> site.name().equals(guard.id()) && site.kind() == guard.kind())
-        .flatMap(site -> site.sightings().stream())
+        .flatMap(site -> site.detectionSites().stream())
         .findFirst()
         .ifPresent(
             seen ->

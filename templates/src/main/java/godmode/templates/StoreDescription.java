@@ -59,7 +59,7 @@ public final class StoreDescription {
         .min(CitedLocationChooser.FIRST)
         .or(
             () ->
-                component.sightings().stream()
+                component.detectionSites().stream()
                     .map(DetectionSite::at)
                     .min(CitedLocationChooser.FIRST));
   }
@@ -77,7 +77,7 @@ public final class StoreDescription {
   /** Whether only a correction of the map makes a component its user. */
   public boolean isDeclaredUser(String user) {
     return connections(user)
-        .flatMap(it -> it.sightings().stream())
+        .flatMap(it -> it.detectionSites().stream())
         .allMatch(site -> site.at().file().endsWith(".design.yaml"));
   }
 
@@ -92,7 +92,7 @@ public final class StoreDescription {
         .filter(it -> it.kind() != ConnectionKind.DEPENDENCY || !it.protocol().isEmpty())
         .flatMap(
             it ->
-                it.sightings().stream()
+                it.detectionSites().stream()
                     .map(DetectionSite::at)
                     .filter(at -> !it.addresses().contains(at)))
         .filter(at -> definition().filter(own -> own.file().equals(at.file())).isEmpty())

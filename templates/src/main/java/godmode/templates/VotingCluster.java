@@ -32,9 +32,9 @@ public record VotingCluster(Cluster cluster, int voters) {
   public static Optional<VotingCluster> of(Cluster cluster) {
     for (Attribute<Integer> attribute :
         List.of(Attributes.VOTERS, Attributes.SENTINELS, Attributes.PEERS)) {
-      Optional<VotingCluster> said = of(cluster, cluster.fact(attribute));
-      if (said.isPresent()) {
-        return said;
+      Optional<VotingCluster> given = of(cluster, cluster.fact(attribute));
+      if (given.isPresent()) {
+        return given;
       }
     }
     return membersVote(cluster) ? of(cluster, cluster.fact(Attributes.MEMBERS)) : Optional.empty();

@@ -17,7 +17,7 @@ public final class Compared {
 
   /** With these fingerprints known from before. */
   public static ReportRequest to(String... known) {
-    return ReportRequest.WHOLE.behind(
+    return ReportRequest.WHOLE.withGate(
         new MergeGate(
             Optional.of(Severity.ERROR),
             Optional.of(new PreviousFindings("baseline", new TreeSet<>(List.of(known))))));

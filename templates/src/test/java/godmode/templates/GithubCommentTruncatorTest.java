@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 class GithubCommentTruncatorTest {
   @Test
   void a_comment_that_fits_is_left_as_it_is() {
-    assertThat(GithubCommentTruncator.fitting("a\nb\n")).isEqualTo("a\nb\n");
+    assertThat(GithubCommentTruncator.truncate("a\nb\n")).isEqualTo("a\nb\n");
   }
 
   @Test
   void a_longer_one_is_cut_between_lines_and_closes_what_is_open() {
     String cut =
-        GithubCommentTruncator.fitting(
+        GithubCommentTruncator.truncate(
             "head\n<details><summary>x</summary>\n```\n" + "line\n".repeat(20_000));
 
     assertThat(cut).hasSizeLessThanOrEqualTo(65_536).startsWith("head\n");

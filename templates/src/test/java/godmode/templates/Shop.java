@@ -86,8 +86,8 @@ public record Shop(String system, String store) {
         review.accepted(),
         review.undecided(),
         review.open(),
-        review.judgements(),
-        review.tried(),
+        review.ruleResults(),
+        review.modelChecks(),
         review.notices());
   }
 

@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /** Calls the program through each of its interfaces. */
 final class Interfaces {
-  private static final Engine ENGINE = Engine.standard();
+  private static final Engine ENGINE = Engine.bundled();
 
   private Interfaces() {}
 
@@ -53,7 +53,7 @@ final class Interfaces {
     Godmode.run(
         new PrintWriter(out),
         new PrintWriter(new StringWriter()),
-        new Godmode.Surroundings(Clock.systemUTC(), false, false, ""),
+        new Godmode.RunContext(Clock.systemUTC(), false, false, ""),
         "run",
         operation,
         "--input",

@@ -260,7 +260,7 @@ class PlantedSecretsTest {
     Godmode.run(
         out,
         out,
-        new Godmode.Surroundings(Clock.systemUTC(), false, false, ""),
+        new Godmode.RunContext(Clock.systemUTC(), false, false, ""),
         Stream.concat(Stream.of("distributed", root.toString()), options.stream())
             .toArray(String[]::new));
     return text.toString();

@@ -96,7 +96,7 @@ final class LoopIterations {
   boolean isToldCount(AstNode piece) {
     return piece.is(AstNode.Kind.CALL)
         && !RetryNameClassifier.speaksOfPause(piece)
-        && !RetryNameClassifier.isTold(piece)
+        && !RetryNameClassifier.isLogCall(piece)
         && piece.arguments().stream().anyMatch(given -> given.mentions(counted));
   }
 

@@ -65,7 +65,7 @@ final class RetryNameClassifier {
     return WORDS.has("at-once", call.text());
   }
 
-  static boolean isTold(AstNode call) {
+  static boolean isLogCall(AstNode call) {
     return WORDS.has("tells", call.text())
         || WORDS.hasWord(
             "tells", call.receiver().root(AstNode.Kind.CALL, AstNode.Kind.FIELD).text());
@@ -96,6 +96,6 @@ final class RetryNameClassifier {
 
   /** Whether a call does real work, as opposed to logging or waiting. */
   static boolean isWork(AstNode piece, Predicate<AstNode> pauses) {
-    return piece.is(AstNode.Kind.CALL) && !pauses.test(piece) && !isTold(piece);
+    return piece.is(AstNode.Kind.CALL) && !pauses.test(piece) && !isLogCall(piece);
   }
 }

@@ -13,9 +13,9 @@ record AnnotationReader(StringEvaluator texts) {
 
   AnnotationUse read(AstNode annotation, NameBindings bindings) {
     Map<String, List<StringValue>> values = new LinkedHashMap<>();
-    for (AstNode said : annotation.parts()) {
-      String attribute = said.part(0).text();
-      AstNode value = said.part(1);
+    for (AstNode given : annotation.parts()) {
+      String attribute = given.part(0).text();
+      AstNode value = given.part(1);
       boolean named = NAMED.contains(attribute) || annotation.text().equals("Consistency");
       values.put(attribute, named ? names(value) : values(value, bindings));
     }

@@ -26,14 +26,15 @@ final class ConfigurationPlaceholders {
   /** The string that an annotation injects into a field or parameter. */
   static String injected(AstNode use, Function<AstNode, String> texts) {
     if (use.text().equals("Value")) {
-      String text = JavaNames.said(use, Set.of("value")).map(texts).orElse(StringValue.UNKNOWN);
+      String text =
+          JavaNames.annotationValue(use, Set.of("value")).map(texts).orElse(StringValue.UNKNOWN);
       Matcher expression = IN_EXPRESSION.matcher(text);
       return expression.matches()
           ? expression.group(1)
           : text.startsWith("#{") ? StringValue.UNKNOWN : text;
     }
-    Optional<String> standard = JavaNames.said(use, Set.of("defaultValue")).map(texts);
-    return JavaNames.said(use, Set.of("name"))
+    Optional<String> standard = JavaNames.annotationValue(use, Set.of("defaultValue")).map(texts);
+    return JavaNames.annotationValue(use, Set.of("name"))
         .map(texts)
         .map(key -> of(key, standard))
         .orElse(StringValue.UNKNOWN);

@@ -89,7 +89,7 @@ final class ConfigurationPropertyTypes {
   /** The value of one of some annotations; empty if it is not there or not known. */
   private Optional<String> said(Declaration of, NameBindings type, Set<String> annotations) {
     return of.annotation(annotations)
-        .flatMap(use -> JavaNames.said(use, Set.of("prefix", "value")))
+        .flatMap(use -> JavaNames.annotationValue(use, Set.of("prefix", "value")))
         .flatMap(value -> texts.known(value, type));
   }
 

@@ -37,7 +37,7 @@ public final class JavaNames {
   }
 
   /** The value of an annotation's attribute with one of these names. */
-  static Optional<AstNode> said(AstNode use, Set<String> names) {
+  static Optional<AstNode> annotationValue(AstNode use, Set<String> names) {
     return use.parts().stream()
         .filter(part -> names.contains(part.part(0).text()))
         .map(AstNode::last)

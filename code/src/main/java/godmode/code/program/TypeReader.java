@@ -67,7 +67,7 @@ final class TypeReader {
    */
   private void read(NameBindings names, String outer, Map<String, String> known) {
     Declaration type = names.owner();
-    List<AnnotationUse> said = annotations(type, names);
+    List<AnnotationUse> given = annotations(type, names);
     Map<String, String> bounds = new HashMap<>(known);
     List<JavaType.Variable> fields = new ArrayList<>();
     List<JavaType.Method> methods = new ArrayList<>();
@@ -92,7 +92,7 @@ final class TypeReader {
             folder,
             Collections.unmodifiableMap(imports),
             Collections.unmodifiableList(wildcards),
-            said,
+            given,
             type.supertypes(),
             fields,
             methods,
@@ -101,28 +101,28 @@ final class TypeReader {
   }
 
   private List<AnnotationUse> annotations(Declaration of, NameBindings names) {
-    List<AnnotationUse> said =
+    List<AnnotationUse> given =
         of.annotations().stream().map(use -> reader.read(use, names)).toList();
-    annotations.addAll(said);
-    return said;
+    annotations.addAll(given);
+    return given;
   }
 
   private JavaType.Variable variable(
       Declaration variable, NameBindings names, Map<String, String> bounds, boolean constant) {
-    List<AnnotationUse> said = annotations(variable, names);
+    List<AnnotationUse> given = annotations(variable, names);
     bodies.variable(variable, names);
     return new JavaType.Variable(
         variable.name(),
         bounds.getOrDefault(variable.type(), variable.type()),
         variable.has("static") || constant,
-        said,
+        given,
         bodies.read(variable.body(), names),
         variable.at());
   }
 
   private JavaType.Method method(
       Declaration method, NameBindings names, Map<String, String> bounds) {
-    List<AnnotationUse> said = annotations(method, names);
+    List<AnnotationUse> given = annotations(method, names);
     List<JavaType.Variable> parameters =
         method.members().stream().map(one -> variable(one, names, bounds, false)).toList();
     return new JavaType.Method(
@@ -131,7 +131,7 @@ final class TypeReader {
         bounds.getOrDefault(method.type(), method.type()),
         method.has("private"),
         method.has("static"),
-        said,
+        given,
         bodies.read(method.body(), names.with(method)),
         method.at());
   }

@@ -251,15 +251,15 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
   /** Each value is assigned to its name. */
   private AstNode annotation(AnnotationExpr node) {
     names.shorten(node.getNameAsString());
-    List<AstNode> said = new ArrayList<>();
-    node.ifSingleMemberAnnotationExpr(one -> said.add(said("value", one.getMemberValue())));
+    List<AstNode> given = new ArrayList<>();
+    node.ifSingleMemberAnnotationExpr(one -> given.add(given("value", one.getMemberValue())));
     node.ifNormalAnnotationExpr(
         several ->
-            several.getPairs().forEach(p -> said.add(said(p.getNameAsString(), p.getValue()))));
-    return of(Kind.ANNOTATION, node.getName().getIdentifier(), node, said);
+            several.getPairs().forEach(p -> given.add(given(p.getNameAsString(), p.getValue()))));
+    return of(Kind.ANNOTATION, node.getName().getIdentifier(), node, given);
   }
 
-  private AstNode said(String name, Expression value) {
+  private AstNode given(String name, Expression value) {
     return of(Kind.ASSIGN, "=", value, List.of(of(Kind.NAME, name, value, List.of()), read(value)));
   }
 }

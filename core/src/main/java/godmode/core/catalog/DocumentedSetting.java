@@ -12,21 +12,21 @@ import java.util.stream.Stream;
  *
  * @param key as the vendor writes it; may name two spellings with {@code /}
  * @param scopes where it is set: server, client, topic, producer and so on
- * @param standard the default as display text, with the versions in which it changed
+ * @param defaultValue the default as display text, with the versions in which it changed
  * @param defaults the same by version, as far as it is a plain value
  * @param unit of a number written without one: {@code ms}, {@code s}; empty for plain numbers
  * @param safe the value that removes the risk
  * @param versions to which versions this applies; absent when to all that are supported
  * @param environment the variable of the official image that sets it
  * @param formerly an older key
- * @param also aliases that no naming convention covers
- * @param says the attributes that it determines, by name, each with a mapping from setting values
- *     to attribute values; without a mapping the attribute takes the value itself
+ * @param aliases aliases that no naming convention covers
+ * @param mappings the attributes that it determines, by name, each with a mapping from setting
+ *     values to attribute values; without a mapping the attribute takes the value itself
  */
 public record DocumentedSetting(
     String key,
     List<String> scopes,
-    String standard,
+    String defaultValue,
     List<Default> defaults,
     String unit,
     String safe,
@@ -35,8 +35,8 @@ public record DocumentedSetting(
     Optional<String> versions,
     Optional<String> environment,
     Optional<String> formerly,
-    List<String> also,
-    SortedMap<String, SortedMap<String, String>> says,
+    List<String> aliases,
+    SortedMap<String, SortedMap<String, String>> mappings,
     Optional<String> note,
     SourceCitations provenance) {
   /** The default value in a range of versions. */
@@ -45,13 +45,13 @@ public record DocumentedSetting(
   public DocumentedSetting {
     scopes = List.copyOf(scopes);
     defaults = List.copyOf(defaults);
-    also = List.copyOf(also);
-    says = Collections.unmodifiableSortedMap(new TreeMap<>(says));
+    aliases = List.copyOf(aliases);
+    mappings = Collections.unmodifiableSortedMap(new TreeMap<>(mappings));
   }
 
   /** Its other names. */
   public List<String> spellings() {
-    return Stream.of(environment.stream(), formerly.stream(), also.stream())
+    return Stream.of(environment.stream(), formerly.stream(), aliases.stream())
         .flatMap(names -> names)
         .toList();
   }

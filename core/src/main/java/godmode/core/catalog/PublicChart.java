@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * path=value}, or {@code path=*} for any value.
  *
  * @param name the publisher's name for it; not unique across publishers
- * @param maker the common name of the repository: {@code bitnami}
+ * @param publisher the common name of the repository: {@code bitnami}
  * @param technology the technology of its servers; empty for a chart without servers, such as an
  *     operator
  * @param repositories where it is offered: host and path, without scheme and without its name
@@ -25,15 +25,16 @@ import java.util.TreeSet;
  * @param settings values that are settings of the server, by path
  * @param texts paths to texts that are files of the server, and to mappings of its settings
  * @param isPlain whether omitted values have the product's default
- * @param called further names of what it deploys; {@code {name}} and {@code {release}} are
+ * @param aliases further names of what it deploys; {@code {name}} and {@code {release}} are
  *     placeholders, and other words in braces refer to values
- * @param brings bundled subcharts, each with its condition; they are configured under their names
+ * @param subcharts bundled subcharts, each with its condition; they are configured under their
+ *     names
  * @param facts the attributes that its values determine; the first match per attribute applies
  * @param coordinator servers that it deploys for its own use, configured by the same values
  */
 public record PublicChart(
     String name,
-    String maker,
+    String publisher,
     Optional<String> technology,
     List<String> repositories,
     ChartVersion read,
@@ -42,8 +43,8 @@ public record PublicChart(
     SortedMap<String, String> settings,
     List<String> texts,
     boolean isPlain,
-    List<String> called,
-    SortedMap<String, String> brings,
+    List<String> aliases,
+    SortedMap<String, String> subcharts,
     List<ConditionalFacts> facts,
     Optional<PublicChart> coordinator,
     SourceCitations provenance) {
@@ -107,8 +108,8 @@ public record PublicChart(
     defaults = Collections.unmodifiableSortedMap(new TreeMap<>(defaults));
     settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
     texts = List.copyOf(texts);
-    called = List.copyOf(called);
-    brings = Collections.unmodifiableSortedMap(new TreeMap<>(brings));
+    aliases = List.copyOf(aliases);
+    subcharts = Collections.unmodifiableSortedMap(new TreeMap<>(subcharts));
   }
 
   /** The versions at which the chart's behavior changes, including the first. */

@@ -41,7 +41,7 @@ public final class SettingNameIndex {
     for (String pattern : technology.spelling().environment()) {
       prefixes.add(plain(pattern.replace(KEY, "")));
     }
-    technology.spelling().below().forEach(path -> below.add(plain(path) + "_"));
+    technology.spelling().parentKeys().forEach(path -> below.add(plain(path) + "_"));
   }
 
   private void name(String name, String key) {

@@ -14,23 +14,23 @@ import java.util.TreeMap;
  * @param environment variables, with {@code {KEY}} for the key in upper case: {@code KAFKA_{KEY}}
  * @param options command lines, with {@code {key}} and {@code {value}}; only for documentation and
  *     tests, as every option is read
- * @param below parent keys that may enclose a setting: {@code bootstrap.dcs}
+ * @param parentKeys parent keys that may enclose a setting: {@code bootstrap.dcs}
  * @param voter a setting that marks vote-only servers, whose other settings are ignored: {@code
  *     process.roles=controller}
  * @param joins settings that only a cluster member has; a trailing {@code *} matches any text
  * @param usedAs packages that imply a use of the technology: {@code queue}
- * @param clues extraction patterns; if two give the same attribute, the first wins
+ * @param patterns extraction patterns; if two give the same attribute, the first wins
  */
 public record SettingSyntax(
     List<String> programs,
     List<String> files,
     List<String> environment,
     List<String> options,
-    List<String> below,
+    List<String> parentKeys,
     Optional<String> voter,
     List<String> joins,
     SortedMap<String, List<String>> usedAs,
-    List<FactExtractionPattern> clues) {
+    List<FactExtractionPattern> patterns) {
   /** Keys as they are. */
   public static final SettingSyntax PLAIN =
       new SettingSyntax(
@@ -49,8 +49,8 @@ public record SettingSyntax(
     files = List.copyOf(files);
     environment = List.copyOf(environment);
     options = List.copyOf(options);
-    below = List.copyOf(below);
-    clues = List.copyOf(clues);
+    parentKeys = List.copyOf(parentKeys);
+    patterns = List.copyOf(patterns);
     joins = List.copyOf(joins);
     usedAs = Collections.unmodifiableSortedMap(new TreeMap<>(usedAs));
   }

@@ -116,12 +116,12 @@ final class DeclaredFactLookup {
     declarations
         .at(path)
         .ifPresent(
-            said ->
-                parse(attribute.type(), said.text())
-                    .or(() -> attribute.constant(said.text()))
+            given ->
+                parse(attribute.type(), given.text())
+                    .or(() -> attribute.constant(given.text()))
                     .ifPresentOrElse(
-                        value -> facts.add(attribute, value, said.origin()),
-                        () -> facts.unknown(attribute, unreadable(said.text(), said.origin()))));
+                        value -> facts.add(attribute, value, given.origin()),
+                        () -> facts.unknown(attribute, unreadable(given.text(), given.origin()))));
   }
 
   private static String unreadable(String text, FactOrigin origin) {

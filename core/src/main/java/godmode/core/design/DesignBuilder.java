@@ -108,8 +108,8 @@ public final class DesignBuilder {
     String name = names.of(component);
     String dataClass = declared.dataClassOf(name).orElseGet(() -> proposed.of(component));
     Facts detected = component.facts(environment);
-    Facts said = declared.ofStore(component.id(), name, dataClass);
-    Facts facts = detected.over(said).over(platform(component, environment));
+    Facts given = declared.ofStore(component.id(), name, dataClass);
+    Facts facts = detected.over(given).over(platform(component, environment));
     if (technology.isPresent()) {
       facts = facts.over(VendorDefaults.of(component, technology.get(), facts));
     }
@@ -120,7 +120,7 @@ public final class DesignBuilder {
         component.members(),
         dataClass,
         onOneHost(component, environment),
-        said,
+        given,
         technology(component).over(detected),
         facts);
   }
@@ -132,7 +132,7 @@ public final class DesignBuilder {
         .technology()
         .ifPresent(
             id ->
-                component.sightings().stream()
+                component.detectionSites().stream()
                     .findFirst()
                     .map(
                         seen ->
@@ -157,7 +157,7 @@ public final class DesignBuilder {
   private static Facts platform(Component component, Environment environment) {
     Facts.Collector facts = Facts.about(component.id());
     if (isOnlyComposed(component, environment)) {
-      component.sightings().stream()
+      component.detectionSites().stream()
           .findFirst()
           .map(seen -> new FactOrigin.Detected(seen.at(), seen.detector(), InferenceLevel.INFERRED))
           .ifPresent(origin -> facts.add(Attributes.PLATFORM, "compose", origin));
@@ -170,9 +170,10 @@ public final class DesignBuilder {
     Facts.Collector facts = Facts.about(component.id());
     boolean hasCode =
         component.facts(environment).get(Attributes.UNANALYZED_CODE).value().isPresent()
-            || component.sightings().stream().anyMatch(seen -> seen.detector().equals("modules"));
+            || component.detectionSites().stream()
+                .anyMatch(seen -> seen.detector().equals("modules"));
     if (component.presence() == ExistenceEvidenceKind.DEPLOYED && !hasCode) {
-      component.sightings().stream()
+      component.detectionSites().stream()
           .findFirst()
           .map(seen -> new FactOrigin.Detected(seen.at(), seen.detector(), InferenceLevel.INFERRED))
           .ifPresent(origin -> facts.add(Attributes.THIRD_PARTY_IMAGE, true, origin));
@@ -207,11 +208,11 @@ public final class DesignBuilder {
                             site.owner(),
                             Optional.empty(),
                             site.facts().over(declared.ofGuard(site.kind(), site.name()))))));
-    for (MutualExclusionGuard said : declared.guards()) {
+    for (MutualExclusionGuard given : declared.guards()) {
       boolean seen =
-          guards.stream().anyMatch(g -> g.kind() == said.kind() && g.id().equals(said.id()));
+          guards.stream().anyMatch(g -> g.kind() == given.kind() && g.id().equals(given.id()));
       if (!seen) {
-        guards.add(guard(said));
+        guards.add(guard(given));
       }
     }
     return guards;

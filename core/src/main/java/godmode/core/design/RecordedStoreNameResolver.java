@@ -72,7 +72,7 @@ final class RecordedStoreNameResolver {
       for (String key : declarations.keys(path)) {
         declarations
             .at(path + "." + key)
-            .ifPresent(said -> names.putIfAbsent(said.text(), said.origin()));
+            .ifPresent(given -> names.putIfAbsent(given.text(), given.origin()));
       }
     }
     return names;

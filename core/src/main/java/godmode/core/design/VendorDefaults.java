@@ -41,18 +41,18 @@ final class VendorDefaults {
       technology
           .setting(numbered.key())
           .filter(setting -> isUnset.test(numbered.attribute()))
-          .filter(setting -> setting.standard().matches("\\d+"))
+          .filter(setting -> setting.defaultValue().matches("\\d+"))
           .ifPresent(
               setting ->
                   facts.add(
                       numbered.attribute(),
-                      Integer.valueOf(setting.standard()),
+                      Integer.valueOf(setting.defaultValue()),
                       origin(technology, setting)));
     }
     technology
         .setting("unclean.leader.election.enable")
         .filter(setting -> isUnset.test(Attributes.UNCLEAN_LEADER_ELECTION))
-        .filter(setting -> setting.standard().equals("false"))
+        .filter(setting -> setting.defaultValue().equals("false"))
         .ifPresent(
             setting ->
                 facts.add(Attributes.UNCLEAN_LEADER_ELECTION, false, origin(technology, setting)));

@@ -208,8 +208,8 @@ final class AddressResolver {
   private static Optional<String> database(Evidence speaker) {
     return speaker.claim() instanceof Claim.ConnectionSeen seen
         ? seen.properties().stream()
-            .filter(said -> said.attribute().equals(Attributes.DATABASE))
-            .map(said -> said.value().toString())
+            .filter(observed -> observed.attribute().equals(Attributes.DATABASE))
+            .map(observed -> observed.value().toString())
             .findFirst()
         : Optional.empty();
   }

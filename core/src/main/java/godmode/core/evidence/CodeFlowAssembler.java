@@ -42,7 +42,7 @@ final class CodeFlowAssembler {
   private static DetectedCodeFlow site(
       Claim.FlowSeen claim, Evidence seen, String owner, NavigableSet<Environment> environments) {
     FactCollector statements = new FactCollector();
-    claim.properties().forEach(said -> statements.add(claim.flow(), seen, said));
+    claim.properties().forEach(observed -> statements.add(claim.flow(), seen, observed));
     return new DetectedCodeFlow(
         claim.flow(),
         claim.kind(),

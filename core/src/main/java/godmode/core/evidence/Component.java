@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param members the deployed parts, where several of them form one cluster; otherwise empty
  * @param facts its facts in each environment that contains it
  * @param platforms which kinds of file deploy it in each environment
- * @param sightings sorted by place
+ * @param detectionSites sorted by place
  * @param recognized whether a file names the technology, or it is inferred, as from the protocol
  *     that its clients speak
  */
@@ -33,7 +33,7 @@ public record Component(
     List<String> members,
     SortedMap<Environment, Facts> facts,
     SortedMap<Environment, List<SourceFileKind>> platforms,
-    List<DetectionSite> sightings,
+    List<DetectionSite> detectionSites,
     InferenceLevel recognized) {
 
   public Component {
@@ -41,7 +41,7 @@ public record Component(
     members = List.copyOf(members);
     facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
     platforms = Collections.unmodifiableSortedMap(new TreeMap<>(platforms));
-    sightings = List.copyOf(sightings);
+    detectionSites = List.copyOf(detectionSites);
   }
 
   /** A component whose technology, if it has one, is named. */
@@ -54,7 +54,7 @@ public record Component(
       List<String> members,
       SortedMap<Environment, Facts> facts,
       SortedMap<Environment, List<SourceFileKind>> platforms,
-      List<DetectionSite> sightings) {
+      List<DetectionSite> detectionSites) {
     this(
         id,
         names,
@@ -64,7 +64,7 @@ public record Component(
         members,
         facts,
         platforms,
-        sightings,
+        detectionSites,
         InferenceLevel.STATED);
   }
 

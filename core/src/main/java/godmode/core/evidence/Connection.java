@@ -13,7 +13,7 @@ import java.util.List;
  * @param protocol what is spoken; empty if unknown
  * @param environments sorted
  * @param facts such as the database behind the connection
- * @param sightings sorted by place
+ * @param detectionSites sorted by place
  * @param isNamed whether the address tells which component is meant; {@code localhost} only says
  *     that something like it runs beside the source
  * @param addresses where the source is given the name of the target; empty if only a client
@@ -26,7 +26,7 @@ public record Connection(
     String protocol,
     List<Environment> environments,
     Facts facts,
-    List<DetectionSite> sightings,
+    List<DetectionSite> detectionSites,
     boolean isNamed,
     List<SourceLocation> addresses)
     implements Comparable<Connection> {
@@ -38,7 +38,7 @@ public record Connection(
 
   public Connection {
     environments = List.copyOf(environments);
-    sightings = List.copyOf(sightings);
+    detectionSites = List.copyOf(detectionSites);
     addresses = List.copyOf(addresses);
   }
 
@@ -50,7 +50,7 @@ public record Connection(
       String protocol,
       List<Environment> environments,
       Facts facts,
-      List<DetectionSite> sightings) {
+      List<DetectionSite> detectionSites) {
     this(
         source,
         target,
@@ -58,9 +58,9 @@ public record Connection(
         protocol,
         environments,
         facts,
-        sightings,
+        detectionSites,
         true,
-        sightings.stream().map(DetectionSite::at).toList());
+        detectionSites.stream().map(DetectionSite::at).toList());
   }
 
   /** Whether the caller waits for the response. */

@@ -101,7 +101,7 @@ final class ConnectionDraft {
     for (Evidence seen : sorted) {
       ((Claim.ConnectionSeen) seen.claim())
           .properties()
-          .forEach(said -> statements.add(source.id(), seen, said));
+          .forEach(observed -> statements.add(source.id(), seen, observed));
     }
     return new Connection(
         source.id(),

@@ -7,7 +7,7 @@ import java.util.List;
  * A lock, leader election or scheduled job found in the repository.
  *
  * @param owner id of the component that uses it
- * @param sightings sorted by place
+ * @param detectionSites sorted by place
  */
 public record DetectedMutualExclusion(
     String name,
@@ -15,9 +15,9 @@ public record DetectedMutualExclusion(
     String owner,
     List<Environment> environments,
     Facts facts,
-    List<DetectionSite> sightings) {
+    List<DetectionSite> detectionSites) {
   public DetectedMutualExclusion {
     environments = List.copyOf(environments);
-    sightings = List.copyOf(sightings);
+    detectionSites = List.copyOf(detectionSites);
   }
 }

@@ -156,7 +156,7 @@ final class ExternalEntryPoints {
     for (Connection connection : connections()) {
       connection.environments().forEach(e -> facts.put(e, Facts.none(id)));
       connection.environments().forEach(e -> platforms.put(e, List.of()));
-      sightings.addAll(connection.sightings());
+      sightings.addAll(connection.detectionSites());
     }
     return Optional.of(
         new Component(

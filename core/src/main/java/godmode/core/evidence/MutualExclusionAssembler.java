@@ -67,7 +67,7 @@ final class MutualExclusionAssembler {
           for (Evidence one : seen) {
             ((Claim.GuardSeen) one.claim())
                 .properties()
-                .forEach(said -> statements.add(where.guard(), one, said));
+                .forEach(observed -> statements.add(where.guard(), one, observed));
           }
           sites.add(
               new DetectedMutualExclusion(

@@ -61,7 +61,7 @@ final class TopicAssembler {
           for (Evidence one : seen) {
             ((Claim.ChannelSeen) one.claim())
                 .properties()
-                .forEach(said -> statements.add(where.channel(), one, said));
+                .forEach(observed -> statements.add(where.channel(), one, observed));
           }
           SortedMap<Environment, Facts> facts = new TreeMap<>();
           environments

@@ -11,15 +11,15 @@ import java.util.TreeMap;
  *
  * @param broker id of the component it lives on
  * @param facts what is known of it in each environment
- * @param sightings sorted by place
+ * @param detectionSites sorted by place
  */
 public record TopicDefinition(
     String name,
     String broker,
     SortedMap<Environment, Facts> facts,
-    List<DetectionSite> sightings) {
+    List<DetectionSite> detectionSites) {
   public TopicDefinition {
     facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
-    sightings = List.copyOf(sightings);
+    detectionSites = List.copyOf(detectionSites);
   }
 }

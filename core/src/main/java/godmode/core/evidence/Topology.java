@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param flows sorted by kind and place
  * @param environments the default one first
  * @param unread sorted by place
- * @param choices the chart values that an installer can override
+ * @param chartValueOrigins the chart values that an installer can override
  */
 public record Topology(
     ArchitectureStyle classification,
@@ -26,7 +26,7 @@ public record Topology(
     List<DetectedCodeFlow> flows,
     List<Environment> environments,
     List<UnreadInput> unread,
-    ChartValueOrigins choices,
+    ChartValueOrigins chartValueOrigins,
     List<Connection> possibleConnections) {
   public Topology {
     components = List.copyOf(components);
@@ -107,7 +107,7 @@ public record Topology(
         flows,
         environments,
         unread,
-        choices,
+        chartValueOrigins,
         possibleConnections);
   }
 }

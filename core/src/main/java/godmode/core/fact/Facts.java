@@ -91,9 +91,9 @@ public final class Facts {
 
     /** Adds one statement. */
     public <T> Collector add(Attribute<T> attribute, T value, FactOrigin origin) {
-      Fact<T> said = new Fact.Known<>(attribute, value, List.of(origin));
+      Fact<T> given = new Fact.Known<>(attribute, value, List.of(origin));
       byName.merge(
-          attribute.name(), said, (before, now) -> join(owner, attribute, before, value, origin));
+          attribute.name(), given, (before, now) -> join(owner, attribute, before, value, origin));
       return this;
     }
 

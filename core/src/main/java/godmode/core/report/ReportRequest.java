@@ -89,22 +89,22 @@ public record ReportRequest(
   }
 
   /** A copy with the files that the session wrote. */
-  public ReportRequest having(List<String> written) {
+  public ReportRequest withArtifacts(List<String> written) {
     return copy(copy -> copy.artifacts = written);
   }
 
   /** A copy with another gate. */
-  public ReportRequest behind(MergeGate wanted) {
+  public ReportRequest withGate(MergeGate wanted) {
     return copy(copy -> copy.gate = wanted);
   }
 
   /** A copy with the changes since a revision. */
-  public ReportRequest comparing(Optional<FailureChangesSinceRevision> found) {
+  public ReportRequest withChanges(Optional<FailureChangesSinceRevision> found) {
     return copy(copy -> copy.changes = found);
   }
 
   /** A copy with the width of the terminal. */
-  public ReportRequest wide(int terminal) {
+  public ReportRequest withColumns(int terminal) {
     return copy(copy -> copy.columns = terminal);
   }
 
@@ -114,7 +114,7 @@ public record ReportRequest(
   }
 
   /** A copy with access to source lines. */
-  public ReportRequest quoting(SourceLines files) {
+  public ReportRequest withSources(SourceLines files) {
     return copy(copy -> copy.sources = files);
   }
 
@@ -124,17 +124,17 @@ public record ReportRequest(
   }
 
   /** A copy with or without reasons, counterexamples and the checklist. */
-  public ReportRequest explaining(boolean wanted) {
+  public ReportRequest withExplanation(boolean wanted) {
     return copy(copy -> copy.explained = wanted);
   }
 
   /** A copy with the exit code of the run. */
-  public ReportRequest ending(ExitReason reason) {
+  public ReportRequest withExit(ExitReason reason) {
     return copy(copy -> copy.exit = Optional.of(reason));
   }
 
   /** A copy with the edits for findings. */
-  public ReportRequest fixing(AutomaticFixes edits) {
+  public ReportRequest withFixes(AutomaticFixes edits) {
     return copy(copy -> copy.fixes = edits);
   }
 

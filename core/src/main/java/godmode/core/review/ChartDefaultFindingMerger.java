@@ -29,16 +29,19 @@ final class ChartDefaultFindingMerger {
               .orElse(finding);
       byCause
           .computeIfAbsent(cause, unused -> new ArrayList<>())
-          .add(value.map(it -> finding.restingOn(prepend(it, finding.grounds()))).orElse(finding));
+          .add(
+              value
+                  .map(it -> finding.restingOn(prepend(it, finding.supportingFacts())))
+                  .orElse(finding));
     }
     return byCause.values().stream().map(ChartDefaultFindingMerger::join).toList();
   }
 
   /** The first fact that a value supplies. Sizes and versions are circumstances, unless first. */
   private static Optional<SupportingFact> value(Finding finding, ChartValueOrigins charts) {
-    for (SupportingFact ground : finding.grounds()) {
+    for (SupportingFact ground : finding.supportingFacts()) {
       boolean circumstance = ground.isOf(Attributes.MEMBERS) || ground.isOf(Attributes.VERSION);
-      if ((!circumstance || ground.equals(finding.grounds().get(0)))
+      if ((!circumstance || ground.equals(finding.supportingFacts().get(0)))
           && ground.origin() instanceof FactOrigin.Detected seen) {
         Optional<SourceLocation> value = charts.valueOf(seen.at());
         if (value.isPresent()) {
@@ -58,7 +61,7 @@ final class ChartDefaultFindingMerger {
           joined
               .alsoIn(other.environments())
               .restingOn(
-                  Stream.concat(joined.grounds().stream(), other.grounds().stream())
+                  Stream.concat(joined.supportingFacts().stream(), other.supportingFacts().stream())
                       .distinct()
                       .toList());
     }

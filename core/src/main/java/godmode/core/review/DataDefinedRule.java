@@ -9,7 +9,7 @@ public interface DataDefinedRule {
   /** In kebab-case. */
   String name();
 
-  RuleMetadata card();
+  RuleMetadata metadata();
 
   /** As Markdown. */
   String page();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param because the mechanism, in sentences
  * @param remedy what to do, and what that takes on a running system
  * @param environments where it holds, the default one first
- * @param grounds the supporting facts, those with a location first
+ * @param supportingFacts the supporting facts, those with a location first
  * @param fingerprint a stable id that survives moved lines
  * @param counterexample the failing execution, if a model finds one
  * @param path the path through the code, from the trigger to the effect, or from service to
@@ -35,14 +35,14 @@ public record Finding(
     String because,
     Fix remedy,
     List<Environment> environments,
-    List<SupportingFact> grounds,
+    List<SupportingFact> supportingFacts,
     String fingerprint,
     Optional<Counterexample> counterexample,
     List<CodeFlowStep> path) {
   public Finding {
     path = List.copyOf(path);
     environments = List.copyOf(environments);
-    grounds = List.copyOf(grounds);
+    supportingFacts = List.copyOf(supportingFacts);
   }
 
   /** A finding without path and counterexample, whose fix needs a decision. */
@@ -57,7 +57,7 @@ public record Finding(
       String because,
       String fix,
       List<Environment> environments,
-      List<SupportingFact> grounds,
+      List<SupportingFact> supportingFacts,
       String fingerprint) {
     this(
         rule,
@@ -70,7 +70,7 @@ public record Finding(
         because,
         Fix.needsDecision(fix),
         environments,
-        grounds,
+        supportingFacts,
         fingerprint,
         Optional.empty(),
         List.of());
@@ -83,7 +83,7 @@ public record Finding(
 
   /** This finding with its fingerprint. */
   Finding marked(String hash) {
-    return with(because, environments, grounds, hash, counterexample);
+    return with(because, environments, supportingFacts, hash, counterexample);
   }
 
   /** This finding, which holds in further environments. */
@@ -91,14 +91,14 @@ public record Finding(
     return with(
         because,
         Stream.concat(environments.stream(), further.stream()).distinct().sorted().toList(),
-        grounds,
+        supportingFacts,
         fingerprint,
         counterexample);
   }
 
   /** This finding with a counterexample. */
   public Finding withCounterexample(Counterexample schedule) {
-    return with(because, environments, grounds, fingerprint, Optional.of(schedule));
+    return with(because, environments, supportingFacts, fingerprint, Optional.of(schedule));
   }
 
   /** This finding with other evidence. */
@@ -108,7 +108,8 @@ public record Finding(
 
   /** This finding with one more sentence in its reason. */
   Finding explainedFurther(String sentence) {
-    return with(because + " " + sentence, environments, grounds, fingerprint, counterexample);
+    return with(
+        because + " " + sentence, environments, supportingFacts, fingerprint, counterexample);
   }
 
   private Finding with(
@@ -136,6 +137,9 @@ public record Finding(
 
   /** The places of its facts, each once. The finding is shown at the first. */
   public List<SourceLocation> places() {
-    return grounds.stream().flatMap(ground -> ground.origin().place().stream()).distinct().toList();
+    return supportingFacts.stream()
+        .flatMap(ground -> ground.origin().place().stream())
+        .distinct()
+        .toList();
   }
 }

@@ -92,7 +92,8 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
           a -> accepted.add(new AcceptedFinding(marked, a)), () -> findings.add(marked));
     }
     return new FindingMerger(
-        ChartDefaultFindingMerger.once(findings, topology.choices()), List.copyOf(accepted));
+        ChartDefaultFindingMerger.once(findings, topology.chartValueOrigins()),
+        List.copyOf(accepted));
   }
 
   /** Code that several components run is reported once, with the environments of all of them. */
@@ -197,7 +198,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
 
   /** Where the component is defined, for a finding about something absent. */
   private static List<SupportingFact> sightings(String component, Topology topology) {
-    return topology.component(component).map(Component::sightings).orElse(List.of()).stream()
+    return topology.component(component).map(Component::detectionSites).orElse(List.of()).stream()
         .limit(1)
         .map(
             seen ->
@@ -209,7 +210,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
 
   private static Finding fingerprinted(Finding finding, Map<String, Integer> ties) {
     String path =
-        finding.grounds().stream()
+        finding.supportingFacts().stream()
             .flatMap(ground -> ground.origin().place().stream())
             .findFirst()
             .map(place -> place.file())

@@ -24,7 +24,7 @@ public record FindingPolicy(
   }
 
   /** The same with other acceptances. */
-  public FindingPolicy accepting(List<Acceptance> others) {
+  public FindingPolicy withAcceptances(List<Acceptance> others) {
     return new FindingPolicy(others, ceilings, remarks);
   }
 

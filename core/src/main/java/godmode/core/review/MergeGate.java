@@ -54,7 +54,7 @@ public record MergeGate(
   }
 
   /** The shown findings that are new. */
-  public List<Finding> fresh(List<Finding> findings) {
+  public List<Finding> newFindings(List<Finding> findings) {
     return shown(findings).stream().filter(this::isNew).toList();
   }
 

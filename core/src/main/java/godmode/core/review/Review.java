@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * @param accepted accepted findings
  * @param undecided rules that lacked a fact, sorted by rule and subject
  * @param open decisions that are missing, in the order in which they are best asked
- * @param judgements every outcome in every environment
- * @param tried the model checks that passed, in the order of the judgments
+ * @param ruleResults every outcome in every environment
+ * @param modelChecks the model checks that passed, in the order of the judgments
  * @param notices about the run itself
  */
 public record Review(
@@ -37,8 +37,8 @@ public record Review(
     List<AcceptedFinding> accepted,
     List<UndecidedRuleResult> undecided,
     List<OpenDecision> open,
-    List<RuleResult> judgements,
-    List<PassedModelCheck> tried,
+    List<RuleResult> ruleResults,
+    List<PassedModelCheck> modelChecks,
     List<RunNotice> notices) {
   public Review {
     designs = List.copyOf(designs);
@@ -47,8 +47,8 @@ public record Review(
     accepted = List.copyOf(accepted);
     undecided = List.copyOf(undecided);
     open = List.copyOf(open);
-    judgements = List.copyOf(judgements);
-    tried = List.copyOf(tried);
+    ruleResults = List.copyOf(ruleResults);
+    modelChecks = List.copyOf(modelChecks);
     notices = List.copyOf(notices);
   }
 
@@ -109,11 +109,11 @@ public record Review(
 
   /** A copy with only these findings; verdict and checklist stay. */
   public Review withOnlyFindings(List<Finding> wanted) {
-    return with(wanted, tried, notices);
+    return with(wanted, modelChecks, notices);
   }
 
   /** A copy with findings that no rule of the review produced, sorted in by severity. */
-  public Review adding(List<Finding> further, List<AcceptedFinding> alsoAccepted) {
+  public Review withFindings(List<Finding> further, List<AcceptedFinding> alsoAccepted) {
     boolean hasError = further.stream().anyMatch(it -> it.severity() == Severity.ERROR);
     return new Review(
         system,
@@ -128,13 +128,13 @@ public record Review(
         Stream.concat(accepted.stream(), alsoAccepted.stream()).toList(),
         undecided,
         open,
-        judgements,
-        tried,
+        ruleResults,
+        modelChecks,
         notices);
   }
 
   private Review with(
-      List<Finding> named, List<PassedModelCheck> everySchedule, List<RunNotice> said) {
+      List<Finding> named, List<PassedModelCheck> everySchedule, List<RunNotice> given) {
     return new Review(
         system,
         topology,
@@ -146,8 +146,8 @@ public record Review(
         accepted,
         undecided,
         open,
-        judgements,
+        ruleResults,
         everySchedule,
-        said);
+        given);
   }
 }

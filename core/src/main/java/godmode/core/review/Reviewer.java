@@ -43,7 +43,7 @@ public final class Reviewer {
       List<RunNotice> notices) {
     List<RunNotice> all = new ArrayList<>(notices);
     List<Row> rows = new ArrayList<>();
-    RelevanceFilter relevance = new RelevanceFilter(topology.choices(), policy.remarks());
+    RelevanceFilter relevance = new RelevanceFilter(topology.chartValueOrigins(), policy.remarks());
     RequirementEnvironments scope = new RequirementEnvironments(designs);
     List<RuleResult> requirements = new ArrayList<>();
     for (Design design : designs) {

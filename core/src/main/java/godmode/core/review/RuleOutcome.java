@@ -178,7 +178,7 @@ public sealed interface RuleOutcome {
   }
 
   /** This finding with the path along which it goes wrong; other outcomes stay as they are. */
-  default RuleOutcome along(List<CodeFlowStep> path) {
+  default RuleOutcome withSteps(List<CodeFlowStep> path) {
     return this instanceof Violated found
         ? found.with(found.grounds(), path, found.assumptions())
         : this;

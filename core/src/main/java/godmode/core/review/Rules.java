@@ -87,7 +87,7 @@ public final class Rules {
   /** The metadata of a rule; a rule without one is a defect. */
   public static RuleMetadata metadata(Rule rule) {
     if (rule instanceof DataDefinedRule described) {
-      return described.card();
+      return described.metadata();
     }
     RuleMetadata card = rule.getClass().getAnnotation(RuleMetadata.class);
     if (card == null) {

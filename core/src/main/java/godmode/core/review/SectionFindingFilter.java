@@ -32,7 +32,7 @@ public final class SectionFindingFilter {
 
   private static boolean contradictsCap(Finding finding) {
     return finding.severity() == Severity.ERROR
-        && finding.grounds().stream()
+        && finding.supportingFacts().stream()
             .filter(ground -> !(ground.origin() instanceof FactOrigin.VendorDefault))
             .anyMatch(ground -> CAP_ANSWERS.stream().anyMatch(ground::isOf));
   }

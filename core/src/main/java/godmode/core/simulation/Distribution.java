@@ -14,12 +14,12 @@ public record Distribution(
     boolean isTime,
     int count,
     double mean,
-    long least,
+    long min,
     long p10,
     long p50,
     long p90,
     long p99,
-    long most,
+    long max,
     boolean isSkewed,
     List<Integer> histogram) {
   public Distribution {

@@ -8,10 +8,10 @@ import java.util.List;
  * @param nodes names, servers first
  * @param isWhole whether no event was omitted
  */
-public record EventTimeline(List<String> nodes, List<Event> happenings, boolean isWhole) {
+public record EventTimeline(List<String> nodes, List<Event> events, boolean isWhole) {
   public EventTimeline {
     nodes = List.copyOf(nodes);
-    happenings = List.copyOf(happenings);
+    events = List.copyOf(events);
   }
 
   /** The kind of an event. */

@@ -12,9 +12,9 @@ import java.util.Optional;
  * @param properties that were checked in every run
  * @param mutant the removed safety mechanism, as a phrase
  * @param seed of the first run; the others follow it
- * @param asked the number of runs requested
+ * @param requestedRuns the number of runs requested
  * @param runs the number of runs completed
- * @param wrong how many of them violated a property
+ * @param failedRuns how many of them violated a property
  * @param events of all runs
  * @param first the first violation
  * @param replay the command that replays the run of the timeline
@@ -28,9 +28,9 @@ public record SimulationReport(
     List<String> properties,
     Optional<String> mutant,
     long seed,
-    int asked,
+    int requestedRuns,
     int runs,
-    int wrong,
+    int failedRuns,
     long events,
     Optional<Failure> first,
     List<Distribution> distributions,

@@ -16,7 +16,7 @@ class ConnectionAssemblerTest {
     files.application("a/A.java").connects("A", "b:80", call(), "http");
 
     assertThat(files.topology().connections())
-        .extracting(one -> one.source() + one.target() + one.sightings().size())
+        .extracting(one -> one.source() + one.target() + one.detectionSites().size())
         .containsExactly("ab2");
   }
 

@@ -135,7 +135,7 @@ class ReviewerTest {
     assertThat(finding.rule()).isEqualTo("too-few-copies");
     assertThat(finding.what()).isEqualTo("db has 1 copies");
     assertThat(finding.environments()).containsExactly(Environment.DEFAULT, Environment.PRODUCTION);
-    assertThat(finding.grounds().stream().map(g -> g.origin().place().orElseThrow()))
+    assertThat(finding.supportingFacts().stream().map(g -> g.origin().place().orElseThrow()))
         .containsExactly(new SourceLocation("a.yaml", 3, 1), new SourceLocation("b.yaml", 4, 1));
   }
 

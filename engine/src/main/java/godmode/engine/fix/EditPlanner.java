@@ -82,7 +82,7 @@ final class EditPlanner {
       throw new EditRefused("no edit is known for it");
     }
     for (String file : candidates.get(0).keySet()) {
-      if (review.topology().choices().isThirdParty(SourceLocation.startOf(file))) {
+      if (review.topology().chartValueOrigins().isThirdParty(SourceLocation.startOf(file))) {
         throw new EditRefused(file + " belongs to a chart that others maintain");
       }
     }

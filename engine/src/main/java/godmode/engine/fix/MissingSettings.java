@@ -80,14 +80,14 @@ final class MissingSettings {
         .flatMap(
             technology ->
                 technology.settings().stream()
-                    .filter(it -> it.says().containsKey(name))
+                    .filter(it -> it.mappings().containsKey(name))
                     .map(it -> new Wanted(technology, it.key(), word(it, name, target.value()))))
         .findFirst();
   }
 
   /** The product's word for a value of our vocabulary. */
   private static String word(DocumentedSetting setting, String attribute, String value) {
-    return setting.says().getOrDefault(attribute, new TreeMap<>()).entrySet().stream()
+    return setting.mappings().getOrDefault(attribute, new TreeMap<>()).entrySet().stream()
         .filter(it -> it.getValue().equals(value))
         .map(Map.Entry::getKey)
         .findFirst()
@@ -147,17 +147,17 @@ final class MissingSettings {
   /** The key with the sections above it, for products whose settings have some. */
   private static String nestedKey(Wanted wanted, SourceLocation at, List<Site> near) {
     SettingSyntax syntax = wanted.technology().spelling();
-    if (syntax.below().isEmpty() || !YamlSource.isYaml(at.file())) {
+    if (syntax.parentKeys().isEmpty() || !YamlSource.isYaml(at.file())) {
       return wanted.key();
     }
     String key =
         wanted.technology().setting(wanted.key()).stream()
-            .flatMap(it -> it.also().stream())
+            .flatMap(it -> it.aliases().stream())
             .filter(it -> it.endsWith("." + wanted.key()))
             .findFirst()
             .orElse(wanted.key());
     boolean ownFile = syntax.files().stream().anyMatch(at.file()::endsWith);
-    return syntax.below().stream()
+    return syntax.parentKeys().stream()
         .filter(it -> ownFile || near.stream().anyMatch(site -> site.key().startsWith(it + ".")))
         .findFirst()
         .map(it -> it + "." + key)

@@ -54,7 +54,8 @@ final class Verifier {
       finding.places().forEach(it -> touched.add(it.file()));
       components.stream()
           .flatMap(it -> review.topology().component(it).stream())
-          .flatMap(it -> it.sightings().stream().map(DetectionSite::at).map(SourceLocation::file))
+          .flatMap(
+              it -> it.detectionSites().stream().map(DetectionSite::at).map(SourceLocation::file))
           .forEach(touched::add);
     }
 

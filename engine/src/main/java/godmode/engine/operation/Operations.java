@@ -28,7 +28,7 @@ public final class Operations {
    * @param user who answers, for the design record
    */
   public static Operations in(Workspace workspace, Clock clock, String user) {
-    return of(Engine.standard(), workspace, Limits.STANDARD, clock, user);
+    return of(Engine.bundled(), workspace, Limits.STANDARD, clock, user);
   }
 
   /**

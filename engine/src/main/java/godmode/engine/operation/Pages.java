@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /** The pages of rules, technologies and concepts. */
 final class Pages {
-  private final RuleNameResolver rules = RuleNameResolver.standard();
-  private final ExplainableNameIndex names = ExplainableNameIndex.standard();
+  private final RuleNameResolver rules = RuleNameResolver.bundled();
+  private final ExplainableNameIndex names = ExplainableNameIndex.bundled();
 
   ExplainResponse of(ExplainRequest request) {
     String name = request.name();

@@ -126,7 +126,7 @@ final class Repositories {
                         it.type().word(),
                         it.technology(),
                         it.replicas().value(),
-                        Location.all(it.sightings().stream().map(seen -> seen.at()).toList())))
+                        Location.all(it.detectionSites().stream().map(seen -> seen.at()).toList())))
             .toList(),
         topology.connections().stream()
             .map(
@@ -136,7 +136,7 @@ final class Repositories {
                         it.target(),
                         it.kind().word(),
                         it.protocol(),
-                        Location.all(it.sightings().stream().map(seen -> seen.at()).toList())))
+                        Location.all(it.detectionSites().stream().map(seen -> seen.at()).toList())))
             .toList(),
         topology.unread().stream()
             .map(it -> new DetectResponse.Unread(Location.of(it.at()), it.why()))

@@ -70,7 +70,7 @@ final class Simulations {
         SimulationRunner.of(
             new SimulationRequest(
                 request.name(),
-                SimulationRequest.Where.here(request.nodes().orElse(SimulationRequest.NODES)),
+                SimulationRequest.Placement.here(request.nodes().orElse(SimulationRequest.NODES)),
                 request.seed().orElse(1),
                 request.runs().orElse(RUNS_STANDARD),
                 request.faults().isEmpty() ? List.of(FaultParser.ALL) : request.faults(),
@@ -94,9 +94,9 @@ final class Simulations {
       command = first.command();
     }
     Outcome outcome =
-        report.wrong() > 0
+        report.failedRuns() > 0
             ? Outcome.VIOLATED
-            : report.runs() < report.asked() ? Outcome.STOPPED : Outcome.HOLDS;
+            : report.runs() < report.requestedRuns() ? Outcome.STOPPED : Outcome.HOLDS;
     return new SimulateResponse(
         report.protocol(),
         report.about(),
@@ -104,7 +104,7 @@ final class Simulations {
         report.given(),
         report.properties(),
         report.runs(),
-        report.wrong(),
+        report.failedRuns(),
         violated,
         steps,
         report.distributions().stream().map(Simulations::measure).toList(),
@@ -118,7 +118,7 @@ final class Simulations {
         one.isTime() ? "ms" : "count",
         one.p50() / unit,
         one.p99() / unit,
-        one.most() / unit);
+        one.max() / unit);
   }
 
   private SimulateResponse model(SimulateRequest request, String about) {

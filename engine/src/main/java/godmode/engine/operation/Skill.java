@@ -26,7 +26,7 @@ final class Skill {
   private static final int SHARDS_STANDARD = 3;
 
   private final Map<String, AdviceTopic> topics = AdviceCatalog.load().topics();
-  private final ExplainableNameIndex names = ExplainableNameIndex.standard();
+  private final ExplainableNameIndex names = ExplainableNameIndex.bundled();
   private final Engine engine;
   private final Repositories repositories;
   private final Simulations simulations;

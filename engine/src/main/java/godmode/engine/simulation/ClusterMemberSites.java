@@ -37,7 +37,7 @@ record ClusterMemberSites(List<String> names, Optional<String> roundTrip) {
         names.add("zone-" + zone);
       }
     }
-    Optional<String> said =
+    Optional<String> given =
         review
             .declared()
             .text("survives.round-trip")
@@ -46,7 +46,7 @@ record ClusterMemberSites(List<String> names, Optional<String> roundTrip) {
             .map(SimulationTargetFinder::millis);
     boolean published = RoundTripTimes.areBetween(names);
     return new ClusterMemberSites(
-        names, said.or(() -> published ? Optional.empty() : Optional.of(NEAR)));
+        names, given.or(() -> published ? Optional.empty() : Optional.of(NEAR)));
   }
 
   private static String name(String text) {

@@ -48,14 +48,15 @@ public final class FaultParser {
    * @param sites how many there are
    * @throws UserError if a word names none
    */
-  static List<RandomFaultGenerator> sources(List<String> words, ProtocolMetadata card, int sites) {
+  static List<RandomFaultGenerator> sources(
+      List<String> words, ProtocolMetadata metadata, int sites) {
     if (words.equals(List.of(NONE))) {
       return List.of();
     }
     List<RandomFaultGenerator> sources = new ArrayList<>();
     for (String word : words) {
       if (word.equals(ALL)) {
-        card.withstands().forEach(kind -> sources.add(RandomFaultGenerator.of(kind)));
+        metadata.withstands().forEach(kind -> sources.add(RandomFaultGenerator.of(kind)));
         continue;
       }
       RandomFaultGenerator source =
@@ -68,7 +69,7 @@ public final class FaultParser {
                               + "; use one of "
                               + legal()
                               + ", or all for those that "
-                              + card.name()
+                              + metadata.name()
                               + " tolerates; none for no faults"));
       if (word.startsWith("site") && sites < 2) {
         throw new UserError(

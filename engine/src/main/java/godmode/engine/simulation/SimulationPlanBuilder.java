@@ -35,11 +35,11 @@ final class SimulationPlanBuilder {
           "fault-every",
           "fault-lasts");
 
-  private final ProtocolMetadata card;
+  private final ProtocolMetadata metadata;
   private final SimulationRequest request;
 
-  SimulationPlanBuilder(ProtocolMetadata card, SimulationRequest request) {
-    this.card = card;
+  SimulationPlanBuilder(ProtocolMetadata metadata, SimulationRequest request) {
+    this.metadata = metadata;
     this.request = request;
   }
 
@@ -55,24 +55,24 @@ final class SimulationPlanBuilder {
     plan = plan.at(place(network));
     FaultMix mix =
         new FaultMix(
-            FaultParser.sources(request.faults(), card, plan.place().sites().names().size()),
+            FaultParser.sources(request.faults(), metadata, plan.place().sites().names().size()),
             plan.faults().every(),
             plan.faults().lasts());
     plan = plan.under(mix);
     return new Read(mutant().map(plan::lacking).orElse(plan), network);
   }
 
-  private Optional<String> said(String key) {
+  private Optional<String> given(String key) {
     return Optional.ofNullable(request.with().get(key));
   }
 
   private ServerPlacement place(List<String> network) throws IOException {
-    SimulationRequest.Where where = request.where();
+    SimulationRequest.Placement where = request.where();
     Latency near =
-        said("latency")
+        given("latency")
             .map(text -> QuantityParser.latency("--latency", text))
             .orElse(ExperimentPlan.NEAR);
-    Optional<Integer> jitter = said("jitter").map(text -> QuantityParser.share("--jitter", text));
+    Optional<Integer> jitter = given("jitter").map(text -> QuantityParser.share("--jitter", text));
     if (where.sites().isEmpty()) {
       if (where.matrix().isPresent() || jitter.isPresent()) {
         throw new UserError(
@@ -103,7 +103,7 @@ final class SimulationPlanBuilder {
   }
 
   private static RoundTripTimes matrix(
-      SimulationRequest.Where where, Map<String, Integer> sites, Optional<Integer> jitter)
+      SimulationRequest.Placement where, Map<String, Integer> sites, Optional<Integer> jitter)
       throws IOException {
     if (where.roundTrip().isPresent() && where.matrix().isEmpty()) {
       return RoundTripTimes.equal(sites.keySet(), where.roundTrip().get(), jitter);
@@ -151,26 +151,26 @@ final class SimulationPlanBuilder {
   }
 
   private int clients(String name, String text) {
-    if (!card.others().clients()) {
-      throw new UserError(name + " is '" + text + "'; " + card.name() + " has no clients");
+    if (!metadata.others().clients()) {
+      throw new UserError(name + " is '" + text + "'; " + metadata.name() + " has no clients");
     }
     return QuantityParser.number(name, text, 1, CLIENTS_MAX);
   }
 
   private long number(String name, String key, String text) {
     ProtocolParameter knob =
-        card.knobs().stream()
+        metadata.parameters().stream()
             .filter(known -> known.name().equals(key))
             .findFirst()
             .orElseThrow(
                 () -> {
                   List<String> all = new ArrayList<>(OF_THE_RUN);
-                  if (!card.others().clients()) {
+                  if (!metadata.others().clients()) {
                     all.remove("clients");
                   }
-                  card.knobs().forEach(known -> all.add(known.name()));
+                  metadata.parameters().forEach(known -> all.add(known.name()));
                   return new UserError(
-                      card.name()
+                      metadata.name()
                           + " has no option "
                           + ValidationMessages.quote(key)
                           + "; use one of "
@@ -192,13 +192,13 @@ final class SimulationPlanBuilder {
 
   private Optional<String> mutant() {
     Optional<String> asked = request.mutant();
-    if (asked.isPresent() && !card.mutants().containsKey(asked.get())) {
+    if (asked.isPresent() && !metadata.mutants().containsKey(asked.get())) {
       throw new UserError(
-          card.name()
+          metadata.name()
               + " has no mutant "
               + ValidationMessages.quote(asked.get())
               + "; use one of "
-              + String.join(", ", card.mutants().keySet()));
+              + String.join(", ", metadata.mutants().keySet()));
     }
     return asked;
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record SimulationRequest(
     String protocol,
-    Where where,
+    Placement where,
     long seed,
     int runs,
     List<String> faults,
@@ -42,20 +42,20 @@ public record SimulationRequest(
    * @param roundTrip the time between any two sites and back, instead of a matrix
    * @param of the component of a design that these come from: {@code etcd}
    */
-  public record Where(
+  public record Placement(
       Optional<Integer> nodes,
       List<String> names,
       Optional<String> sites,
       Optional<String> matrix,
       Optional<String> roundTrip,
       Optional<String> of) {
-    public Where {
+    public Placement {
       names = List.copyOf(names);
     }
 
     /** So many at one site. */
-    public static Where here(int nodes) {
-      return new Where(
+    public static Placement here(int nodes) {
+      return new Placement(
           Optional.of(nodes),
           List.of(),
           Optional.empty(),

@@ -64,13 +64,14 @@ public final class SimulationRunner {
   /** Every protocol, and what it is, sorted by name. */
   public static Map<String, String> protocols() {
     Map<String, String> all = new LinkedHashMap<>();
-    Experiments.onClassPath().forEach(one -> all.put(one.card().name(), one.card().about()));
+    Experiments.onClassPath()
+        .forEach(one -> all.put(one.metadata().name(), one.metadata().about()));
     return all;
   }
 
   /** The mutants of a protocol. */
   public static Map<String, String> mutants(String protocol) {
-    return Experiments.named(protocol).map(one -> one.card().mutants()).orElse(Map.of());
+    return Experiments.named(protocol).map(one -> one.metadata().mutants()).orElse(Map.of());
   }
 
   /**
@@ -90,8 +91,10 @@ public final class SimulationRunner {
                             + ValidationMessages.quote(request.protocol())
                             + "; use one of "
                             + String.join(", ", protocols().keySet())));
-    SimulationPlanBuilder.Read read = new SimulationPlanBuilder(experiment.card(), request).read();
-    ProtocolRunConfiguration setup = new ProtocolRunConfiguration(experiment.card(), read.plan());
+    SimulationPlanBuilder.Read read =
+        new SimulationPlanBuilder(experiment.metadata(), request).read();
+    ProtocolRunConfiguration setup =
+        new ProtocolRunConfiguration(experiment.metadata(), read.plan());
     Optional<FaultSchedule> given = Optional.empty();
     if (schedule.isPresent()) {
       given =
@@ -110,7 +113,7 @@ public final class SimulationRunner {
       throw new UserError(name + " does not exist; use an existing file");
     }
     UserWrittenFile file = UserWrittenFile.read(path, name);
-    LocatedYamlTree.Reading reading = LocatedYamlTree.read(name, file.text());
+    LocatedYamlTree.ReadResult reading = LocatedYamlTree.read(name, file.text());
     List<ValidationError> problems = new ArrayList<>(file.problems());
     problems.addAll(reading.problems());
     if (!problems.isEmpty()) {
@@ -128,7 +131,7 @@ public final class SimulationRunner {
           0,
           new EventRecorder(experiment, setup(), 0));
     } catch (IllegalArgumentException impossible) {
-      throw new UserError(experiment.card().name() + ": " + impossible.getMessage());
+      throw new UserError(experiment.metadata().name() + ": " + impossible.getMessage());
     }
   }
 
@@ -146,17 +149,17 @@ public final class SimulationRunner {
     FaultSchedule faults = study.schedule(request.seed());
     long seed = request.seed();
     if (shown != null) {
-      ScheduleShrinker.Shrunk shrunk = study.shrink(shown, SHRINKING_RUNS_MAX);
+      ScheduleShrinker.Result shrunk = study.shrink(shown, SHRINKING_RUNS_MAX);
       failure = Optional.of(failure(shown, shrunk));
       faults = shrunk.schedule();
       seed = shown.seed();
     }
     return new SimulationReport(
-        experiment.card().name(),
-        experiment.card().about(),
+        experiment.metadata().name(),
+        experiment.metadata().about(),
         numbers(),
-        experiment.card().properties(),
-        plan.mutant().map(name -> experiment.card().mutants().getOrDefault(name, name)),
+        experiment.metadata().properties(),
+        plan.mutant().map(name -> experiment.metadata().mutants().getOrDefault(name, name)),
         request.seed(),
         request.runs(),
         result.runs(),
@@ -170,7 +173,7 @@ public final class SimulationRunner {
   }
 
   private ProtocolRunConfiguration setup() {
-    return new ProtocolRunConfiguration(experiment.card(), plan);
+    return new ProtocolRunConfiguration(experiment.metadata(), plan);
   }
 
   private EventTimeline timeline(RepeatedRuns study, long seed, FaultSchedule faults) {
@@ -185,7 +188,7 @@ public final class SimulationRunner {
         .toList();
   }
 
-  private Failure failure(RunResult trial, ScheduleShrinker.Shrunk shrunk) {
+  private Failure failure(RunResult trial, ScheduleShrinker.Result shrunk) {
     return new Failure(
         trial.seed(),
         trial.violations().stream()
@@ -198,8 +201,9 @@ public final class SimulationRunner {
   }
 
   private String command(long seed) {
-    SimulationRequest.Where where = request.where();
-    StringBuilder command = new StringBuilder("godmode simulate ").append(experiment.card().name());
+    SimulationRequest.Placement where = request.where();
+    StringBuilder command =
+        new StringBuilder("godmode simulate ").append(experiment.metadata().name());
     where
         .sites()
         .ifPresentOrElse(
@@ -222,7 +226,7 @@ public final class SimulationRunner {
     all.add("nodes=" + plan.nodes());
     request.where().sites().ifPresent(sites -> all.add("sites=" + sites.replace(',', '+')));
     all.addAll(network);
-    if (experiment.card().others().clients()) {
+    if (experiment.metadata().others().clients()) {
       all.add("clients=" + plan.clients());
     }
     all.add("duration=" + QuantityParser.text(plan.duration()));

@@ -220,7 +220,7 @@ class FailureExplorerTest {
     }
 
     @Override
-    public Counterexample.Step tell(W before, A action, W after, boolean fault) {
+    public Counterexample.Step describe(W before, A action, W after, boolean fault) {
       return new Counterexample.Step("", action.toString(), "", "", fault);
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OperationsTest {
-  private static final Engine ENGINE = Engine.standard();
+  private static final Engine ENGINE = Engine.bundled();
 
   /** A simulation ends after its first run. */
   private static final Limits BRIEF = new Limits(Duration.ZERO, 1_000, 1 << 20);

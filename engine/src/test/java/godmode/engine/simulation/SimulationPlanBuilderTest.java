@@ -3,7 +3,7 @@ package godmode.engine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import godmode.engine.simulation.SimulationRequest.Where;
+import godmode.engine.simulation.SimulationRequest.Placement;
 import godmode.record.LocatedYamlTree;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.Experiments;
@@ -20,17 +20,17 @@ class SimulationPlanBuilderTest {
   private static final long MILLI = 1_000_000;
 
   private static ExperimentPlan plan(
-      String protocol, Where where, List<String> faults, Map<String, String> with)
+      String protocol, Placement where, List<String> faults, Map<String, String> with)
       throws IOException {
     SimulationRequest request =
         new SimulationRequest(protocol, where, 1, 1, faults, Optional.empty(), with);
-    return new SimulationPlanBuilder(Experiments.named(protocol).orElseThrow().card(), request)
+    return new SimulationPlanBuilder(Experiments.named(protocol).orElseThrow().metadata(), request)
         .read()
         .plan();
   }
 
-  private static Where at(String sites, String matrix) {
-    return new Where(
+  private static Placement at(String sites, String matrix) {
+    return new Placement(
         Optional.empty(),
         List.of(),
         Optional.of(sites),
@@ -97,7 +97,7 @@ class SimulationPlanBuilderTest {
     ExperimentPlan plan =
         plan(
             "raft",
-            Where.here(3),
+            Placement.here(3),
             List.of("halves:in", "clock:drift"),
             Map.of(
                 "loss",
@@ -131,7 +131,7 @@ class SimulationPlanBuilderTest {
         "file not found; use an existing file or a published matrix: aws-2022", at("eu", "gone"));
     refuses(
         "--sites eu=2 has 2 servers, and --nodes is 3; remove one of them",
-        new Where(
+        new Placement(
             Optional.of(3),
             List.of(),
             Optional.of("eu=2"),
@@ -140,18 +140,18 @@ class SimulationPlanBuilderTest {
             Optional.empty()));
     refuses(
         "--matrix needs several sites",
-        new Where(
+        new Placement(
             Optional.of(3),
             List.of(),
             Optional.empty(),
             Optional.of("aws-2017"),
             Optional.empty(),
             Optional.empty()));
-    assertThatThrownBy(() -> plan("raft", Where.here(3), List.of("site"), Map.of()))
+    assertThatThrownBy(() -> plan("raft", Placement.here(3), List.of("site"), Map.of()))
         .hasMessageContaining("--faults site: there is only one site; set several with --sites");
-    assertThatThrownBy(() -> plan("raft", Where.here(3), List.of("halves:up"), Map.of()))
+    assertThatThrownBy(() -> plan("raft", Placement.here(3), List.of("halves:up"), Map.of()))
         .hasMessageContaining("halves[:in|out|one-way]", "clock[:step|drift|offset]");
-    assertThatThrownBy(() -> plan("crdt", Where.here(3), List.of(), Map.of("clients", "2")))
+    assertThatThrownBy(() -> plan("crdt", Placement.here(3), List.of(), Map.of("clients", "2")))
         .hasMessage("--clients is '2'; crdt has no clients");
     assertThatThrownBy(
             () ->
@@ -162,7 +162,7 @@ class SimulationPlanBuilderTest {
         .hasMessageContaining("a matrix has no 'between'; use one of source, also, jitter,");
   }
 
-  private static void refuses(String message, Where where) {
+  private static void refuses(String message, Placement where) {
     assertThatThrownBy(() -> plan("raft", where, List.of(), Map.of()))
         .hasMessageContaining(message);
   }

@@ -82,7 +82,7 @@ final class CircuitBreakers {
 
   /** Whether the caller catches the call's exceptions and continues. */
   private static boolean isForgiven(CallChainStep call) {
-    return call.act().statement().any(code -> code.text().startsWith("onError"))
+    return call.callSite().statement().any(code -> code.text().startsWith("onError"))
         || call.in().body().enclosingTryBlocks(call.code()).stream()
             .map(attempt -> attempt.parts(Kind.CATCH))
             .anyMatch(all -> !all.isEmpty() && all.stream().noneMatch(one -> one.has(Kind.THROW)));

@@ -126,8 +126,8 @@ final class ClientUsageFinder {
 
   private Stream<RemoteCall> calls(TracedMethod method) {
     return method
-        .callSites(act -> act.effect().isPresent() || act.call().calls(SENDING))
-        .filter(act -> act.receiver().filter(on -> client.fits(on.text())).isPresent())
-        .map(act -> new RemoteCall(method, act));
+        .callSites(callSite -> callSite.effect().isPresent() || callSite.call().calls(SENDING))
+        .filter(callSite -> callSite.receiver().filter(on -> client.fits(on.text())).isPresent())
+        .map(callSite -> new RemoteCall(method, callSite));
   }
 }

@@ -47,10 +47,13 @@ public final class DubboRetryDetector extends JavaCodeDetector {
   }
 
   private static Stream<CodeFlowMatch> calls(TracedMethod in, Variable field) {
-    return in.callSites(act -> act.has(SideEffect::changesRemote))
-        .filter(act -> act.call().receiver().name().equals(field.name()))
+    return in.callSites(callSite -> callSite.has(SideEffect::changesRemote))
+        .filter(callSite -> callSite.call().receiver().name().equals(field.name()))
         .flatMap(
-            act -> repeated(new RemoteCall(in, act)).map(e -> flow(in, field, act, e)).stream());
+            callSite ->
+                repeated(new RemoteCall(in, callSite))
+                    .map(e -> flow(in, field, callSite, e))
+                    .stream());
   }
 
   private static CodeFlowMatch flow(

@@ -67,10 +67,10 @@ final class FeignClients {
   }
 
   private void addCalls(TracedMethod method) {
-    for (CallSite act : method.callSites()) {
-      RemoteCall call = new RemoteCall(method, act);
+    for (CallSite callSite : method.callSites()) {
+      RemoteCall call = new RemoteCall(method, callSite);
       call.declared()
-          .filter(type -> act.call().is(Kind.CALL))
+          .filter(type -> callSite.call().is(Kind.CALL))
           .ifPresent(type -> calls.computeIfAbsent(type, unused -> new ArrayList<>()).add(call));
     }
   }

@@ -46,15 +46,16 @@ public final class ReadOnlyRequests {
 
   private static boolean mayChange(TracedMethod method, Set<Method> seen) {
     return seen.add(method.method())
-        && (seen.size() > METHODS_MAX || method.anyCallSite(act -> mayChange(method, act, seen)));
+        && (seen.size() > METHODS_MAX || method.anyCallSite(site -> mayChange(method, site, seen)));
   }
 
-  private static boolean mayChange(TracedMethod in, CallSite act, Set<Method> seen) {
-    if (act.effect().isPresent() || !act.targets().isEmpty()) {
-      return act.has(SideEffect::writes) || in.targets(act).anyMatch(next -> mayChange(next, seen));
+  private static boolean mayChange(TracedMethod in, CallSite site, Set<Method> seen) {
+    if (site.effect().isPresent() || !site.targets().isEmpty()) {
+      return site.has(SideEffect::writes)
+          || in.targets(site).anyMatch(next -> mayChange(next, seen));
     }
     // What a library does is known by the names of its methods at best.
-    AstNode call = act.call();
+    AstNode call = site.call();
     String on = call.root(Kind.CALL, Kind.FIELD).text();
     return call.is(Kind.CALL)
         && !SwallowedExceptions.logs(call)

@@ -107,19 +107,19 @@ public final class RetriedCallDetector extends JavaCodeDetector {
   private static boolean isSentLast(TracedMethod from, Retry retry, TracedSideEffect event) {
     boolean last =
         WORDS.has("unawaited", event.effect().technology())
-            && !event.anyCallSite(act -> act.is(CallSite.Context.LOOP));
-    for (int i = 0; i < event.acts().size() && last; i++) {
+            && !event.anyCallSite(site -> site.is(CallSite.Context.LOOP));
+    for (int i = 0; i < event.callSites().size() && last; i++) {
       TracedMethod in = from.other(event.path().get(i));
-      CallSite way = event.acts().get(i);
+      CallSite way = event.callSites().get(i);
       boolean inner = i > 0;
       last =
           in.callSites().stream()
               .skip(in.callSites().indexOf(way) + 1L)
-              .filter(act -> (inner || retry.repeats(act)) && !act.is(CallSite.Context.HANDLER))
+              .filter(site -> (inner || retry.repeats(site)) && !site.is(CallSite.Context.HANDLER))
               .allMatch(
-                  act ->
-                      SwallowedExceptions.logs(act.statement())
-                          || CallBranches.areExclusive(in.method(), way, act));
+                  site ->
+                      SwallowedExceptions.logs(site.statement())
+                          || CallBranches.areExclusive(in.method(), way, site));
     }
     return last;
   }

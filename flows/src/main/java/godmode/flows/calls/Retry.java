@@ -60,8 +60,10 @@ record Retry(String by, CodeFlowStep start, AstNode work) {
   static Stream<Retry> handed(TracedMethod method) {
     Stream<Retry> helped =
         method
-            .callSites(act -> !act.call().parts(Kind.LAMBDA).isEmpty())
-            .flatMap(act -> method.targets(act).flatMap(helper -> helped(helper, act.call())));
+            .callSites(callSite -> !callSite.call().parts(Kind.LAMBDA).isEmpty())
+            .flatMap(
+                callSite ->
+                    method.targets(callSite).flatMap(helper -> helped(helper, callSite.call())));
     return Stream.concat(own(method), helped).filter(retry -> !isSelective(method));
   }
 
@@ -78,16 +80,18 @@ record Retry(String by, CodeFlowStep start, AstNode work) {
 
   private static Stream<Retry> own(TracedMethod method) {
     return method
-        .callSites(act -> act.on().startsWith("Retry") && !act.call().arguments().isEmpty())
-        .filter(act -> act.call().calls(WORDS.pattern("executing")))
-        .flatMap(act -> template(method, act));
+        .callSites(
+            callSite -> callSite.on().startsWith("Retry") && !callSite.call().arguments().isEmpty())
+        .filter(callSite -> callSite.call().calls(WORDS.pattern("executing")))
+        .flatMap(callSite -> template(method, callSite));
   }
 
-  private static Stream<Retry> template(TracedMethod method, CallSite act) {
-    CodeFlowStep start = new CodeFlowStep(method.name() + " retries failed calls", act.call().at());
-    return act.receiver().orElseThrow().fullNames().stream()
+  private static Stream<Retry> template(TracedMethod method, CallSite callSite) {
+    CodeFlowStep start =
+        new CodeFlowStep(method.name() + " retries failed calls", callSite.call().at());
+    return callSite.receiver().orElseThrow().fullNames().stream()
         .flatMap(name -> Stream.ofNullable(WORDS.table("templates").get(name)))
-        .map(by -> new Retry(by, start, method.values().resolved(act.call().part(1))));
+        .map(by -> new Retry(by, start, method.values().resolved(callSite.call().part(1))));
   }
 
   /** Whether the module's template retries only lost races, or has a custom policy. */
@@ -103,7 +107,7 @@ record Retry(String by, CodeFlowStep start, AstNode work) {
   }
 
   /** Whether a call of the method is retried. */
-  boolean repeats(CallSite act) {
-    return work.any(code -> code.at().equals(act.call().at()));
+  boolean repeats(CallSite callSite) {
+    return work.any(code -> code.at().equals(callSite.call().at()));
   }
 }

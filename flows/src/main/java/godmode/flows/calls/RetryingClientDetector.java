@@ -47,7 +47,7 @@ public final class RetryingClientDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return method
-        .callSites(act -> act.call().calls(REACTIVE) && act.on().equals("WebClient"))
+        .callSites(callSite -> callSite.call().calls(REACTIVE) && callSite.on().equals("WebClient"))
         .map(CallSite::call)
         .filter(retry -> !RetriedCallDetector.isHarmless(method.method()))
         .filter(

@@ -68,7 +68,7 @@ public final class SagaDetector extends JavaCodeDetector {
     JavaType sender = event.last().type();
     return (event.effect().changesRemote() || event.effect().changesDatabase())
         && !event.anyCallSite(SagaDetector::isAfterFailure)
-        && !event.anyCallSite(act -> WORDS.matches("passing", act.call().text()))
+        && !event.anyCallSite(site -> WORDS.matches("passing", site.call().text()))
         && event.path().stream().noneMatch(on -> WORDS.matches("passing", on.member().name()))
         && event.path().stream().noneMatch(on -> WORDS.matches("telling", on.type().name()))
         && !WORDS.matches("passing", event.effect().target())
@@ -76,11 +76,11 @@ public final class SagaDetector extends JavaCodeDetector {
         && !sender.any(code -> code.is(Kind.TEXT) && WORDS.matches("self", code.text()))
         && (!event.async() || isAwaited(method, event.first().call()))
         && method.callChain(event).stream()
-            .noneMatch(call -> CallBranches.beforeFailure(call.in().method(), call.act()));
+            .noneMatch(call -> CallBranches.beforeFailure(call.in().method(), call.callSite()));
   }
 
-  private static boolean isAfterFailure(CallSite act) {
-    return act.is(CallSite.Context.HANDLER) || act.is(CallSite.Context.FINALLY);
+  private static boolean isAfterFailure(CallSite site) {
+    return site.is(CallSite.Context.HANDLER) || site.is(CallSite.Context.FINALLY);
   }
 
   /** {@code Future<Payment> paid = payments.pay(order)}, and then {@code paid.get()}. */
@@ -120,7 +120,7 @@ public final class SagaDetector extends JavaCodeDetector {
     Stream<AstNode> helping =
         sender
             .callSites(
-                act -> act.call().parts(Kind.LAMBDA).stream().anyMatch(work -> work.has(call)))
+                site -> site.call().parts(Kind.LAMBDA).stream().anyMatch(work -> work.has(call)))
             .flatMap(sender::targets)
             .flatMap(helper -> helper.body().all(Kind.TRY).stream());
     return event.effect().changesRemote()
@@ -140,13 +140,13 @@ public final class SagaDetector extends JavaCodeDetector {
 
   /** Whether the paths to two effects diverge at a conditional, so that only one occurs. */
   private static boolean areApart(TracedSideEffect one, TracedSideEffect other) {
-    return IntStream.range(0, Math.min(one.acts().size(), other.acts().size()))
-        .filter(i -> !one.acts().get(i).equals(other.acts().get(i)))
+    return IntStream.range(0, Math.min(one.callSites().size(), other.callSites().size()))
+        .filter(i -> !one.callSites().get(i).equals(other.callSites().get(i)))
         .limit(1)
         .anyMatch(
             i ->
                 CallBranches.areExclusive(
-                    one.path().get(i).member(), one.acts().get(i), other.acts().get(i)));
+                    one.path().get(i).member(), one.callSites().get(i), other.callSites().get(i)));
   }
 
   private static CodeFlowMatch flow(

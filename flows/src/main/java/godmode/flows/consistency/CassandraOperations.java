@@ -78,7 +78,8 @@ final class CassandraOperations {
         add(made, own);
       }
     }
-    TracedMethod.in(units, type).forEach(in -> in.callSites().forEach(act -> add(in, act)));
+    TracedMethod.in(units, type)
+        .forEach(in -> in.callSites().forEach(callSite -> add(in, callSite)));
   }
 
   static boolean isOf(JavaType type) {
@@ -119,22 +120,23 @@ final class CassandraOperations {
   }
 
   /** A call of a repository. */
-  private void add(TracedMethod in, CallSite act) {
-    JavaType store = in.receiver(act).orElse(null);
-    if (store == null || act.effect().isEmpty() || !isOf(store)) {
+  private void add(TracedMethod in, CallSite callSite) {
+    JavaType store = in.receiver(callSite).orElse(null);
+    if (store == null || callSite.effect().isEmpty() || !isOf(store)) {
       return;
     }
-    SideEffect effect = act.effect().get();
+    SideEffect effect = callSite.effect().get();
     Optional<AnnotationUse> table =
-        OptimisticLocking.entity(in.program(), act).flatMap(entity -> entity.annotation("Table"));
+        OptimisticLocking.entity(in.program(), callSite)
+            .flatMap(entity -> entity.annotation("Table"));
     Optional<AnnotationUse> level =
-        store.methods(act.call().text()).stream()
+        store.methods(callSite.call().text()).stream()
             .findFirst()
             .flatMap(method -> method.annotation("Consistency"))
             .or(() -> store.annotation("Consistency"));
     String name = value(table).orElse(effect.target());
     statements.add(
-        new Statement(name, effect.target(), effect.writes(), value(level), act.call().at()));
+        new Statement(name, effect.target(), effect.writes(), value(level), callSite.call().at()));
   }
 
   private static Optional<String> value(Optional<AnnotationUse> use) {

@@ -35,7 +35,7 @@ record CheckThenWrite(TracedMethod method) {
   /** The first such write of a method. */
   Optional<CodeFlowMatch> first() {
     List<StateCheck> questions = new ArrayList<>(asked(method));
-    method.callSites().forEach(act -> questions.addAll(refused(act)));
+    method.callSites().forEach(callSite -> questions.addAll(refused(callSite)));
     return questions.stream()
         .filter(question -> EntityTracker.isFound(method, question.row().text()))
         .flatMap(
@@ -62,10 +62,10 @@ record CheckThenWrite(TracedMethod method) {
   /**
    * {@code bill.pay()}, {@code checkOpen(bill)} and {@code bill = openBill(id)}, which can throw.
    */
-  private List<StateCheck> refused(CallSite act) {
+  private List<StateCheck> refused(CallSite callSite) {
     List<StateCheck> found = new ArrayList<>();
     for (TracedMethod on :
-        method.targets(act).filter(on -> on.any(CheckThenWrite::fails)).toList()) {
+        method.targets(callSite).filter(on -> on.any(CheckThenWrite::fails)).toList()) {
       for (StateCheck inner : asked(on)) {
         boolean own = inner.row().text().equals("this");
         Optional<AstNode> to =
@@ -73,10 +73,11 @@ record CheckThenWrite(TracedMethod method) {
         if (inner.at().is(Kind.IF)
             && inner.at().any(CheckThenWrite::fails)
             && (!own || to.isPresent())) {
-          Optional<AstNode> row = outside(act.call(), on, inner.row().text());
+          Optional<AstNode> row = outside(callSite.call(), on, inner.row().text());
           if (row.isPresent() && row.get().is(Kind.NAME)) {
             found.add(
-                new StateCheck(row.get(), inner.property(), act.call(), inner.condition(), to));
+                new StateCheck(
+                    row.get(), inner.property(), callSite.call(), inner.condition(), to));
           }
         }
       }
@@ -127,8 +128,8 @@ record CheckThenWrite(TracedMethod method) {
             ? Optional.of(question.at())
             : set.map(PropertyAccess::at).filter(at -> decides(question.at(), at));
     return method
-        .callSites(act -> decides(question.at(), act.call()) && isUnconditional(act))
-        .filter(act -> writes(act, question, to, contested))
+        .callSites(callSite -> decides(question.at(), callSite.call()) && isUnconditional(callSite))
+        .filter(callSite -> writes(callSite, question, to, contested))
         .map(CallSite::call)
         .findFirst()
         .or(
@@ -149,31 +150,31 @@ record CheckThenWrite(TracedMethod method) {
   }
 
   /** Whether a call writes without a statement or version that detects a concurrent write. */
-  private boolean isUnconditional(CallSite act) {
+  private boolean isUnconditional(CallSite callSite) {
     List<CallSite> writes =
-        method.effects(act).filter(one -> one.has(SideEffect::changesDatabase)).toList();
+        method.effects(callSite).filter(one -> one.has(SideEffect::changesDatabase)).toList();
     return !writes.isEmpty()
         && writes.stream()
             .noneMatch(
                 one ->
                     ConditionalWrite.isOne(method, one)
-                        || (!one.equals(act)
+                        || (!one.equals(callSite)
                             && OptimisticLocking.isVersioned(method.program(), one)));
   }
 
   /** Whether a call writes the row itself, a new object with another state, or that column. */
   private boolean writes(
-      CallSite act,
+      CallSite callSite,
       StateCheck question,
       Optional<AstNode> to,
       Predicate<Optional<AstNode>> contested) {
-    AstNode call = act.call();
+    AstNode call = callSite.call();
     String row = question.row().text();
     if (!call.calls(NAMES.pattern("by-key"))
         || call.arguments().size() != 1
-        || ConditionalWrite.mayBeOne(method, act)) {
+        || ConditionalWrite.mayBeOne(method, callSite)) {
       return call.arguments().stream().anyMatch(given -> given.mentions(row))
-          && method.update(act).filter(update -> update.sets(question.property())).isPresent()
+          && method.update(callSite).filter(update -> update.sets(question.property())).isPresent()
           && contested.test(Optional.empty());
     }
     if (EntityTracker.holders(method, row).contains(call.last().name())) {

@@ -33,7 +33,7 @@ final class ConditionalWrite {
   /** The method's conditional write whose result is ignored, or else its first. */
   static Optional<CodeFlowMatch> in(TracedMethod method) {
     return method.callSites().stream()
-        .flatMap(act -> of(method, act).stream())
+        .flatMap(callSite -> of(method, callSite).stream())
         .min(Comparator.comparing(found -> found.checkedBy().equals("its result")))
         .map(
             found ->
@@ -47,52 +47,56 @@ final class ConditionalWrite {
   }
 
   /** Whether a call's statement checks the old value of what it sets. */
-  static boolean isOne(TracedMethod method, CallSite act) {
+  static boolean isOne(TracedMethod method, CallSite callSite) {
     return method
-        .update(act)
+        .update(callSite)
         .filter(update -> update.condition() != SqlUpdate.Condition.NONE)
         .isPresent();
   }
 
   /** Whether a custom statement is unknown, and so may have any condition. */
-  static boolean mayBeOne(TracedMethod method, CallSite act) {
-    String name = act.call().text();
-    return act.effect().isPresent()
+  static boolean mayBeOne(TracedMethod method, CallSite callSite) {
+    String name = callSite.call().text();
+    return callSite.effect().isPresent()
         && !NAMES.matches("generated", name)
-        && method.statement(act).isEmpty()
-        && method.receiver(act).stream().anyMatch(on -> method.program().declares(on, name, 1));
+        && method.statement(callSite).isEmpty()
+        && method.receiver(callSite).stream()
+            .anyMatch(on -> method.program().declares(on, name, 1));
   }
 
-  private static Optional<Found> of(TracedMethod method, CallSite act) {
-    boolean used = act.isResultUsed();
+  private static Optional<Found> of(TracedMethod method, CallSite callSite) {
+    boolean used = callSite.isResultUsed();
     // A similar call within the class itself swaps a value in memory.
-    if (NAMES.matches("optimistic", act.call().text())
-        && counting(method, act).anyMatch(on -> !on.type().equals(method.type()))) {
-      return Optional.of(new Found(act.call(), used ? "its result" : "nothing"));
+    if (NAMES.matches("optimistic", callSite.call().text())
+        && counting(method, callSite).anyMatch(on -> !on.type().equals(method.type()))) {
+      return Optional.of(new Found(callSite.call(), used ? "its result" : "nothing"));
     }
     Optional<SqlUpdate> update =
-        update(method, act, CALLS_MAX)
+        update(method, callSite, CALLS_MAX)
             .filter(unused -> !NAMES.matches("undoing", method.method().name()));
     // A row that already has its new state needs no check.
     boolean matters = update.map(SqlUpdate::condition).filter(TO_CHECK::contains).isPresent();
-    boolean each = act.effect().isPresent() && update.filter(SqlUpdate::each).isPresent();
+    boolean each = callSite.effect().isPresent() && update.filter(SqlUpdate::each).isPresent();
     String result = each ? "the first result" : "its result";
-    return Optional.of(new Found(act.call(), used ? result : "nothing")).filter(any -> matters);
+    return Optional.of(new Found(callSite.call(), used ? result : "nothing"))
+        .filter(any -> matters);
   }
 
   /** The methods behind a call that can return their update count. */
-  private static Stream<TracedMethod> counting(TracedMethod method, CallSite act) {
-    return method.targets(act).filter(on -> NAMES.has("counts", on.method().result()));
+  private static Stream<TracedMethod> counting(TracedMethod method, CallSite callSite) {
+    return method.targets(callSite).filter(on -> NAMES.has("counts", on.method().result()));
   }
 
   /** The statement behind a call, also through methods that return its result. */
-  private static Optional<SqlUpdate> update(TracedMethod method, CallSite act, int calls) {
-    if (act.has(SideEffect::changesDatabase)) {
-      return method.update(act);
+  private static Optional<SqlUpdate> update(TracedMethod method, CallSite callSite, int calls) {
+    if (callSite.has(SideEffect::changesDatabase)) {
+      return method.update(callSite);
     }
     List<SqlUpdate> found = new ArrayList<>();
     for (TracedMethod on :
-        counting(method, act).filter(one -> calls > 0 && !one.tracedEffects().isEmpty()).toList()) {
+        counting(method, callSite)
+            .filter(one -> calls > 0 && !one.tracedEffects().isEmpty())
+            .toList()) {
       on.returned()
           .flatMap(result -> on.callSites(next -> result.has(next.call())))
           .forEach(next -> update(on, next, calls - 1).ifPresent(found::add));

@@ -66,6 +66,8 @@ final class InMemoryDeduplication {
         && method.returned().noneMatch(result -> result.mentions(field.name()))
         && method.callSites().stream()
             .noneMatch(
-                act -> act.has(effect -> !effect.writes()) && act.call().any(key::isEquivalent));
+                callSite ->
+                    callSite.has(effect -> !effect.writes())
+                        && callSite.call().any(key::isEquivalent));
   }
 }

@@ -163,12 +163,15 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
         TracedMethod.in(method.repository(), owner)
             .filter(other -> !other.method().equals(method.method()))
             .flatMap(other -> other.callSites().stream())
-            .filter(act -> act.call().calls("remove") && !act.statement().equals(act.call()));
+            .filter(
+                callSite ->
+                    callSite.call().calls("remove")
+                        && !callSite.statement().equals(callSite.call()));
     return isGiven()
         || NAMES.matches("tokens", field.name())
         || isSum()
         || isDue()
-        || elsewhere.anyMatch(act -> act.call().receiver().name().equals(field.name()));
+        || elsewhere.anyMatch(callSite -> callSite.call().receiver().name().equals(field.name()));
   }
 
   /**

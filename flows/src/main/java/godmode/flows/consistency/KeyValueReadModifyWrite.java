@@ -54,20 +54,22 @@ final class KeyValueReadModifyWrite {
   }
 
   /** The store that a call reads or writes, itself or by a method around its client. */
-  private static Optional<String> store(TracedMethod method, CallSite act, String does) {
+  private static Optional<String> store(TracedMethod method, CallSite callSite, String does) {
     Stream<TracedMethod> wrappers =
-        act.call().calls(NAMES.pattern("wrapped-" + does)) ? method.targets(act) : Stream.empty();
+        callSite.call().calls(NAMES.pattern("wrapped-" + does))
+            ? method.targets(callSite)
+            : Stream.empty();
     Stream<String> wrapped =
         wrappers.flatMap(on -> on.callSites().stream().flatMap(inner -> client(on, inner, does)));
-    return Stream.concat(client(method, act, does), wrapped).findFirst();
+    return Stream.concat(client(method, callSite, does), wrapped).findFirst();
   }
 
-  private static Stream<String> client(TracedMethod method, CallSite act, String does) {
-    if (!act.call().calls(NAMES.pattern(does)) || !act.targets().isEmpty()) {
+  private static Stream<String> client(TracedMethod method, CallSite callSite, String does) {
+    if (!callSite.call().calls(NAMES.pattern(does)) || !callSite.targets().isEmpty()) {
       return Stream.empty();
     }
     Program all = method.program();
-    return method.typeOf(act.call().root(Kind.CALL)).stream()
+    return method.typeOf(callSite.call().root(Kind.CALL)).stream()
         .flatMap(on -> all.resolve(on).isEmpty() ? on.fullNames().stream() : Stream.of(on.simple()))
         .flatMap(
             name -> NAMES.matches("redis", name) ? Stream.of("Redis") : product(name).stream());

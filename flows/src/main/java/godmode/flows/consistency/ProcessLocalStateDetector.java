@@ -84,8 +84,8 @@ public final class ProcessLocalStateDetector extends JavaCodeDetector {
     if (steps.size() > CALLS_MAX || NAMES.matches("reloading", method.method().name())) {
       return Optional.empty();
     }
-    for (CallSite act : method.callSites()) {
-      AstNode call = act.call();
+    for (CallSite callSite : method.callSites()) {
+      AstNode call = callSite.call();
       Optional<Variable> field =
           InMemoryUserState.changedBy(method, call)
               .filter(state -> onlyHere ? state.isRead() : state.isAwaited())
@@ -101,13 +101,16 @@ public final class ProcessLocalStateDetector extends JavaCodeDetector {
                 .fact(Attributes.LOCAL_STATE_HOLDER, field.get().type()));
       }
       // An object that the request creates dies with it, or is stored somewhere that is traced.
-      if (!act.targets().isEmpty()
+      if (!callSite.targets().isEmpty()
           && call.is(Kind.CALL)
           && !method.values().resolved(call.receiver()).is(Kind.NEW)) {
         List<CodeFlowStep> way = new ArrayList<>(steps);
         way.add(new CodeFlowStep(method.name() + " calls " + call.text(), call.at()));
         Optional<CodeFlowMatch> found =
-            method.targets(act).flatMap(next -> follow(next, way, onlyHere).stream()).findFirst();
+            method
+                .targets(callSite)
+                .flatMap(next -> follow(next, way, onlyHere).stream())
+                .findFirst();
         if (found.isPresent()) {
           return found;
         }

@@ -38,8 +38,9 @@ public final class ReplicaReadDetector extends JavaCodeDetector {
   private static Stream<CallSite> basedOn(TracedMethod method, AstNode read) {
     Predicate<AstNode> value = code -> code.is(Kind.NAME, read.text());
     return method
-        .callSites(act -> act.has(SideEffect::changesDatabase))
-        .filter(act -> act.call().any(value) || method.isDecidedBy(act.call(), value));
+        .callSites(callSite -> callSite.has(SideEffect::changesDatabase))
+        .filter(
+            callSite -> callSite.call().any(value) || method.isDecidedBy(callSite.call(), value));
   }
 
   /** Whether code selects replica reads in the MongoDB or DynamoDB driver, or in Lettuce. */

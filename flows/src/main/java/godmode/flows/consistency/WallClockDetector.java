@@ -76,9 +76,9 @@ public final class WallClockDetector extends JavaCodeDetector {
     TimestampId.in(method)
         .ifPresent(at -> found.add(flow(method, at, CLOCK, "which ID an item gets")));
     method
-        .callSites(act -> endsLease(method, act))
+        .callSites(callSite -> endsLease(method, callSite))
         .limit(1)
-        .forEach(act -> found.add(flow(method, act.call(), CLOCK, EXPIRED)));
+        .forEach(callSite -> found.add(flow(method, callSite.call(), CLOCK, EXPIRED)));
     return found.stream();
   }
 
@@ -86,13 +86,14 @@ public final class WallClockDetector extends JavaCodeDetector {
    * Whether a statement compares a lock's expiry with this process's time. {@code now()} is the
    * database's time.
    */
-  private static boolean endsLease(TracedMethod method, CallSite act) {
-    String statement = act.has(SideEffect::changesDatabase) ? method.statement(act).orElse("") : "";
+  private static boolean endsLease(TracedMethod method, CallSite callSite) {
+    String statement =
+        callSite.has(SideEffect::changesDatabase) ? method.statement(callSite).orElse("") : "";
     return SqlUpdate.of(statement)
             .filter(update -> NAMES.matches("ended", update.where()))
             .isPresent()
         && NAMES.matches("locks", statement + method.name())
-        && method.dependsOnValue(act.call(), WallClockDetector::isClock);
+        && method.dependsOnValue(callSite.call(), WallClockDetector::isClock);
   }
 
   /** Finds a comparison of a writer's timestamp with a stored one that may reject the write. */

@@ -29,9 +29,11 @@ record CriticalSection(String words, List<CodeFlowStep> steps, Optional<TracedSi
   static Optional<CriticalSection> behind(
       TracedMethod in, CallSite entry, Optional<CallSite> exit) {
     Stream<CriticalSection> given =
-        in.callSites(act -> act.call().calls(RUNNING) && GIVEN.matcher(act.on()).matches())
-            .filter(act -> in.isBefore(entry, act))
-            .map(act -> of(in, "runs the given task", act));
+        in.callSites(
+                callSite ->
+                    callSite.call().calls(RUNNING) && GIVEN.matcher(callSite.on()).matches())
+            .filter(callSite -> in.isBefore(entry, callSite))
+            .map(callSite -> of(in, "runs the given task", callSite));
     Stream<CriticalSection> changes =
         in.tracedEffects(event -> event.effect().writes() && in.isBefore(entry, event.first()))
             .filter(event -> !exit.equals(Optional.of(event.first())))
@@ -42,10 +44,10 @@ record CriticalSection(String words, List<CodeFlowStep> steps, Optional<TracedSi
     return Stream.concat(given, changes).findFirst();
   }
 
-  static CriticalSection of(TracedMethod in, String words, CallSite act) {
+  static CriticalSection of(TracedMethod in, String words, CallSite callSite) {
     return new CriticalSection(
         words,
-        List.of(new CodeFlowStep(in.name() + " " + words, act.call().at())),
+        List.of(new CodeFlowStep(in.name() + " " + words, callSite.call().at())),
         Optional.empty());
   }
 

@@ -27,27 +27,28 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, String leas
 
   /** The locks that a method acquires, in order. */
   static Stream<DistributedLock> in(TracedMethod method) {
-    return method.callSites().stream().flatMap(act -> of(method, act).stream());
+    return method.callSites().stream().flatMap(callSite -> of(method, callSite).stream());
   }
 
   /** The lock that a call acquires. */
-  static Optional<DistributedLock> of(TracedMethod in, CallSite act) {
-    AstNode call = act.call();
-    if (RedisLockKeys.takes(in, act)) {
+  static Optional<DistributedLock> of(TracedMethod in, CallSite callSite) {
+    AstNode call = callSite.call();
+    if (RedisLockKeys.takes(in, callSite)) {
       return Optional.of(
-          new DistributedLock(in, act, KEY, RedisLockKeys.isEndless(in, act) ? "never" : FIXED));
+          new DistributedLock(
+              in, callSite, KEY, RedisLockKeys.isEndless(in, callSite) ? "never" : FIXED));
     }
     // A method that creates a lock for others does not acquire it.
     if (call.is(Kind.NEW)
         && call.type().equals("RedissonRedLock")
-        && !act.statement().is(Kind.RETURN)) {
+        && !callSite.statement().is(Kind.RETURN)) {
       return Optional.of(
-          new DistributedLock(in, act, call.type(), "according to its servers' clocks"));
+          new DistributedLock(in, callSite, call.type(), "according to its servers' clocks"));
     }
-    if (!call.calls(WORDS.all("taking")) || act.receiver().isEmpty()) {
+    if (!call.calls(WORDS.all("taking")) || callSite.receiver().isEmpty()) {
       return Optional.empty();
     }
-    TypeReference on = act.receiver().get();
+    TypeReference on = callSite.receiver().get();
     if (in.program().resolve(on).isPresent()) {
       return Optional.empty();
     }
@@ -55,14 +56,14 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, String leas
         && in.type().imports(INTEGRATION)
         && in.type().any(code -> code.calls("obtain"))
         && in.dependsOnValue(call.receiver(), code -> code.calls("obtain") || code.isOwnCall())) {
-      return Optional.of(new DistributedLock(in, act, "a LockRegistry lock", ofRegistry(in)));
+      return Optional.of(new DistributedLock(in, callSite, "a LockRegistry lock", ofRegistry(in)));
     }
     String name = on.simple().equals("LockProvider") ? "a ShedLock lock" : on.simple();
     return on.fullNames().stream()
         .flatMap(full -> Stream.ofNullable(WORDS.table("types").get(full)))
         .findFirst()
         .or(() -> Optional.ofNullable(WORDS.table("named").get(on.simple())))
-        .map(ends -> new DistributedLock(in, act, name, lease(in, call, ends)));
+        .map(ends -> new DistributedLock(in, callSite, name, lease(in, call, ends)));
   }
 
   private static String ofRegistry(TracedMethod in) {
@@ -130,8 +131,9 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, String leas
   Optional<CallSite> released() {
     return in.callSites().stream()
         .skip(in.callSites().indexOf(taken) + 1L)
-        .filter(act -> act.call().calls(WORDS.pattern("releasing")))
-        .filter(act -> act.call().receiver().text().equals(taken.call().receiver().text()))
+        .filter(callSite -> callSite.call().calls(WORDS.pattern("releasing")))
+        .filter(
+            callSite -> callSite.call().receiver().text().equals(taken.call().receiver().text()))
         .reduce((first, last) -> last);
   }
 

@@ -36,7 +36,7 @@ final class IdempotentTasks {
       return (event.effect().changesRemote() && call.calls(deleting))
           || event.callSite().statement().any(code -> code.calls("messageId"));
     }
-    return event.anyCallSite(act -> act.call().calls(deleting))
+    return event.anyCallSite(site -> site.call().calls(deleting))
         || (!call.calls(WORDS.pattern("always-one"))
             && event.anyCallSite(IdempotentTasks::isCounted))
         || OptimisticLocking.isVersioned(job.program(), event.callSite())
@@ -44,8 +44,8 @@ final class IdempotentTasks {
   }
 
   /** {@code if (service.update(order) == 0)}: the number of changed rows decides. */
-  private static boolean isCounted(CallSite act) {
-    return act.statement().ancestors(act.call()).stream()
+  private static boolean isCounted(CallSite site) {
+    return site.statement().ancestors(site.call()).stream()
         .limit(1)
         .anyMatch(
             outer -> outer.text().matches("[=!<>]=?") && !outer.parts(Kind.LITERAL).isEmpty());
@@ -57,7 +57,7 @@ final class IdempotentTasks {
         effect -> !effect.writes() && effect.target().equals(write.effect().target());
     return in.isDecidedBy(
         write.callSite().call(),
-        code -> in.callSite(code).filter(act -> act.has(asks)).isPresent());
+        code -> in.callSite(code).filter(site -> site.has(asks)).isPresent());
   }
 
   /**
@@ -79,7 +79,7 @@ final class IdempotentTasks {
             .anyMatch(given -> WORDS.matches("instance", given.text()))
         || path.stream()
             .flatMap(on -> on.callSites().stream())
-            .anyMatch(act -> WORDS.matches("own-sources", act.on() + "." + act.call().text()));
+            .anyMatch(site -> WORDS.matches("own-sources", site.on() + "." + site.call().text()));
   }
 
   /** Whether a job generates the data that it writes, for a demo or load test. */

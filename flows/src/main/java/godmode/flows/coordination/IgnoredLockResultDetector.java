@@ -36,36 +36,37 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return method.callSites().stream()
-        .flatMap(act -> tried(method, act).stream())
+        .flatMap(callSite -> tried(method, callSite).stream())
         .filter(IgnoredLockResultDetector::isIgnored)
         .flatMap(tried -> flow(tried).stream())
         .limit(1);
   }
 
-  private static Optional<LockAttempt> tried(TracedMethod in, CallSite act) {
-    if (RedisLockKeys.sets(in, act) && RedisLockKeys.isNamed(in, act)) {
+  private static Optional<LockAttempt> tried(TracedMethod in, CallSite callSite) {
+    if (RedisLockKeys.sets(in, callSite) && RedisLockKeys.isNamed(in, callSite)) {
       return RedisLockKeys.deletions(in)
-          .filter(delete -> RedisLockKeys.sharesKey(act, delete))
+          .filter(delete -> RedisLockKeys.sharesKey(callSite, delete))
           .findFirst()
           .map(
               delete ->
                   new LockAttempt(
-                      new DistributedLock(in, act, DistributedLock.KEY, ""), Optional.of(delete)));
+                      new DistributedLock(in, callSite, DistributedLock.KEY, ""),
+                      Optional.of(delete)));
     }
-    if (act.call().is(Kind.CALL)
-        && RedisLockKeys.isLock(act.call().text())
-        && tries(in, act, CALLS_MAX)) {
-      DistributedLock own = new DistributedLock(in, act, "its lock", "");
+    if (callSite.call().is(Kind.CALL)
+        && RedisLockKeys.isLock(callSite.call().text())
+        && tries(in, callSite, CALLS_MAX)) {
+      DistributedLock own = new DistributedLock(in, callSite, "its lock", "");
       return own.released().map(released -> new LockAttempt(own, Optional.of(released)));
     }
-    return DistributedLock.of(in, act)
+    return DistributedLock.of(in, callSite)
         .filter(DistributedLock::mayBeRefused)
         .map(lock -> new LockAttempt(lock, lock.released()));
   }
 
   /** Whether a call runs a repository method that tries a lock and may report failure. */
-  private static boolean tries(TracedMethod in, CallSite act, int calls) {
-    return in.targets(act)
+  private static boolean tries(TracedMethod in, CallSite callSite, int calls) {
+    return in.targets(callSite)
         .filter(to -> calls > 0 && to.method().result().equalsIgnoreCase("boolean"))
         .filter(to -> to.returned().anyMatch(end -> !end.text().equals("true")))
         .anyMatch(
@@ -106,7 +107,7 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
       case CALL ->
           code.calls(IDLE)
               || SwallowedExceptions.logs(code)
-              || tried.released().filter(act -> act.call().equals(code)).isPresent()
+              || tried.released().filter(callSite -> callSite.call().equals(code)).isPresent()
               || (code.calls("ifPresent") && isIdle(code.last(), tried));
       case REFERENCE -> IDLE.contains(code.text());
       case IF -> code.branches().stream().allMatch(part -> isIdle(part, tried));
@@ -123,7 +124,11 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
         lock.in().flow(CodeFlowKind.REFUSED_LOCK, "{} tries to acquire " + lock.name(), call);
     flow.fact(Attributes.LOCK, lock.name());
     return CriticalSection.behind(lock.in(), lock.taken(), tried.released())
-        .or(() -> tried.released().map(act -> CriticalSection.of(lock.in(), "releases it", act)))
+        .or(
+            () ->
+                tried
+                    .released()
+                    .map(callSite -> CriticalSection.of(lock.in(), "releases it", callSite)))
         .map(work -> work.addTo(flow).fact(Attributes.CONFLICT_CHECK, "nothing", call.at()));
   }
 }

@@ -35,7 +35,8 @@ public final class LockDetector extends JavaCodeDetector {
             .limit(1)
             .map(LockDetector::section);
     return Stream.concat(
-        taken, RedisLockKeys.deletions(method).flatMap(act -> release(method, act)).limit(1));
+        taken,
+        RedisLockKeys.deletions(method).flatMap(callSite -> release(method, callSite)).limit(1));
   }
 
   /** Whether any work may outlast a lock. For a Redis lock that is assumed. */
@@ -83,7 +84,8 @@ public final class LockDetector extends JavaCodeDetector {
   /** Finds a key that is deleted without checking its owner. */
   private static Stream<CodeFlowMatch> release(TracedMethod method, CallSite delete) {
     Predicate<CallSite> looks =
-        act -> act.call().text().startsWith("get") && RedisLockKeys.sharesKey(act, delete);
+        callSite ->
+            callSite.call().text().startsWith("get") && RedisLockKeys.sharesKey(callSite, delete);
     return RedisLockKeys.taking(method, delete).filter(set -> !method.anyCallSite(looks)).stream()
         .map(set -> method.flow(CodeFlowKind.LOCK_RELEASE, "{} acquires the lock", set))
         .map(flow -> flow.step("{} deletes the lock", delete.call()))

@@ -35,26 +35,26 @@ final class RedisLockKeys {
   }
 
   /** Whether a call acquires a lock, directly or through a method that only sets the key. */
-  static boolean takes(TracedMethod in, CallSite act) {
+  static boolean takes(TracedMethod in, CallSite callSite) {
     // A method named like the command sets whatever key its caller passes.
-    return act.is(CallSite.Context.USED)
+    return callSite.is(CallSite.Context.USED)
         && !SETTING.contains(in.method().name())
-        && (sets(in, act) || !act.targets().isEmpty())
-        && isNamed(in, act)
-        && (sets(in, act) || in.targets(act).anyMatch(RedisLockKeys::onlySets));
+        && (sets(in, callSite) || !callSite.targets().isEmpty())
+        && isNamed(in, callSite)
+        && (sets(in, callSite) || in.targets(callSite).anyMatch(RedisLockKeys::onlySets));
   }
 
   private static boolean onlySets(TracedMethod helper) {
     String name = helper.method().name();
     return (SETTING.contains(name) || !(isLock(helper.type().name()) || isLock(name)))
-        && helper.anyCallSite(act -> sets(helper, act));
+        && helper.anyCallSite(callSite -> sets(helper, callSite));
   }
 
   /** Whether the type, method, key or result is named after a lock. */
-  static boolean isNamed(TracedMethod in, CallSite act) {
+  static boolean isNamed(TracedMethod in, CallSite callSite) {
     return isLock(in.name())
-        || isLock(act.statement().assigned())
-        || act.call().argument(0).filter(RedisLockKeys::speaksOfLock).isPresent();
+        || isLock(callSite.statement().assigned())
+        || callSite.call().argument(0).filter(RedisLockKeys::speaksOfLock).isPresent();
   }
 
   private static boolean speaksOfLock(AstNode value) {
@@ -62,11 +62,11 @@ final class RedisLockKeys {
   }
 
   /** Whether a call sets a key only if it is absent. */
-  static boolean sets(TracedMethod in, CallSite act) {
-    AstNode call = act.call();
+  static boolean sets(TracedMethod in, CallSite callSite) {
+    AstNode call = callSite.call();
     boolean told = call.calls("set") || call.calls(SCRIPTS);
     return (told || call.calls(SETTING))
-        && DistributedLock.WORDS.matches("redis", act.on())
+        && DistributedLock.WORDS.matches("redis", callSite.on())
         && (!told || call.arguments().stream().anyMatch(given -> saysAbsent(in, given)));
   }
 
@@ -107,11 +107,16 @@ final class RedisLockKeys {
    */
   static Stream<CallSite> deletions(TracedMethod in) {
     Predicate<CallSite> deletes =
-        act -> act.call().calls(DELETING) && DistributedLock.WORDS.matches("redis", act.on());
-    return in.callSites(act -> act.call().calls(DELETING) && !act.call().arguments().isEmpty())
-        .filter(act -> !act.is(CallSite.Context.HANDLER))
+        callSite ->
+            callSite.call().calls(DELETING)
+                && DistributedLock.WORDS.matches("redis", callSite.on());
+    return in.callSites(
+            callSite -> callSite.call().calls(DELETING) && !callSite.call().arguments().isEmpty())
+        .filter(callSite -> !callSite.is(CallSite.Context.HANDLER))
         .filter(
-            act -> deletes.test(act) || in.targets(act).anyMatch(to -> to.anyCallSite(deletes)));
+            callSite ->
+                deletes.test(callSite)
+                    || in.targets(callSite).anyMatch(to -> to.anyCallSite(deletes)));
   }
 
   /** The call that acquires the lock that a method deletes, in the same method or class. */
@@ -128,10 +133,12 @@ final class RedisLockKeys {
 
   private static Stream<CallSite> setting(TracedMethod in) {
     return in.callSites(
-            act ->
-                act.is(CallSite.Context.USED)
-                    && (act.call().calls(SETTING) || act.call().calls("set")))
-        .filter(act -> sets(in, act) || in.targets(act).anyMatch(RedisLockKeys::onlySets));
+            callSite ->
+                callSite.is(CallSite.Context.USED)
+                    && (callSite.call().calls(SETTING) || callSite.call().calls("set")))
+        .filter(
+            callSite ->
+                sets(in, callSite) || in.targets(callSite).anyMatch(RedisLockKeys::onlySets));
   }
 
   /** Whether two methods use the same key: a field, a string, or a name if both refer to a lock. */

@@ -120,14 +120,16 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
 
   /** Where a job runs whatever method a row of a table names. */
   private static Stream<CodeFlowStep> reflection(TracedMethod method, int calls) {
-    return method.callSites().stream().flatMap(act -> reflection(method, act, calls));
+    return method.callSites().stream().flatMap(callSite -> reflection(method, callSite, calls));
   }
 
-  private static Stream<CodeFlowStep> reflection(TracedMethod in, CallSite act, int calls) {
-    return act.call().calls("invoke") && act.on().equals("Method")
+  private static Stream<CodeFlowStep> reflection(TracedMethod in, CallSite callSite, int calls) {
+    return callSite.call().calls("invoke") && callSite.on().equals("Method")
         ? Stream.of(
-            new CodeFlowStep(in.name() + " runs the method that a row names", act.call().at()))
-        : in.targets(act).filter(any -> calls > 0).flatMap(next -> reflection(next, calls - 1));
+            new CodeFlowStep(in.name() + " runs the method that a row names", callSite.call().at()))
+        : in.targets(callSite)
+            .filter(any -> calls > 0)
+            .flatMap(next -> reflection(next, calls - 1));
   }
 
   private static Stream<CodeFlowMatch> work(

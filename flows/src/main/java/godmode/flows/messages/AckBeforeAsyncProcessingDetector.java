@@ -50,8 +50,8 @@ public final class AckBeforeAsyncProcessingDetector extends JavaCodeDetector {
           : left(method, flow.step("a message starts {}", listener.get().at())).stream();
     }
     return method
-        .callSites(act -> act.call().calls("poll") && act.is(CallSite.Context.LOOP))
-        .filter(act -> act.on().matches("(Kafka)?Consumer"))
+        .callSites(site -> site.call().calls("poll") && site.is(CallSite.Context.LOOP))
+        .filter(site -> site.on().matches("(Kafka)?Consumer"))
         .limit(1)
         .filter(poll -> !method.type().any(code -> NAMES.matches("committing", code.text())))
         .map(poll -> flow.step("{} polls, which commits what it got before", poll.call()))
@@ -60,10 +60,10 @@ public final class AckBeforeAsyncProcessingDetector extends JavaCodeDetector {
 
   private static Stream<CodeFlowMatch> pooled(TracedMethod method, CodeFlowMatch flow) {
     return method
-        .callSites(act -> act.call().text().matches("submit|execute"))
-        .filter(act -> act.on().matches(".*Executor(Service)?") && !waits(method))
+        .callSites(site -> site.call().text().matches("submit|execute"))
+        .filter(site -> site.on().matches(".*Executor(Service)?") && !waits(method))
         .limit(1)
-        .map(act -> early(flow, "{} passes it to another thread", act.call().at()));
+        .map(site -> early(flow, "{} passes it to another thread", site.call().at()));
   }
 
   /** A container commits when its listener has returned. */
@@ -98,14 +98,14 @@ public final class AckBeforeAsyncProcessingDetector extends JavaCodeDetector {
     return method.path(work).stream()
         .filter(on -> !waits(on))
         .flatMap(on -> on.all(code -> code.calls("subscribe")).stream())
-        .filter(chain -> work.anyCallSite(act -> chain.has(act.call())))
+        .filter(chain -> work.anyCallSite(site -> chain.has(site.call())))
         .filter(chain -> isReactive(method, chain.receiver()))
         .findFirst();
   }
 
   private static boolean isReactive(TracedMethod method, AstNode chain) {
     return method
-        .tracedEffects(event -> event.anyCallSite(act -> chain.has(act.call())))
+        .tracedEffects(event -> event.anyCallSite(site -> chain.has(site.call())))
         .flatMap(event -> event.callSite().receiver().stream())
         .anyMatch(on -> isReactive(method.program(), on));
   }
@@ -119,6 +119,7 @@ public final class AckBeforeAsyncProcessingDetector extends JavaCodeDetector {
 
   private static boolean waits(TracedMethod method) {
     return method.anyCallSite(
-        act -> act.call().calls(NAMES.pattern("waiting")) && !NAMES.matches("holders", act.on()));
+        site ->
+            site.call().calls(NAMES.pattern("waiting")) && !NAMES.matches("holders", site.on()));
   }
 }

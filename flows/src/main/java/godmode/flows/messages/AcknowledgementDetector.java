@@ -47,9 +47,9 @@ public final class AcknowledgementDetector extends JavaCodeDetector {
         .map(part -> when(method, part, acks, flow.step("a message starts this part of {}", part)));
   }
 
-  private static boolean acknowledges(CallSite act) {
-    return NAMES.has("acknowledging", act.call().text())
-        && NAMES.matches("acknowledgers", act.on());
+  private static boolean acknowledges(CallSite callSite) {
+    return NAMES.has("acknowledging", callSite.call().text())
+        && NAMES.matches("acknowledgers", callSite.on());
   }
 
   /** What runs for one message: a function, a loop over what was polled, or the whole method. */

@@ -19,7 +19,7 @@ record CatchingTryBlock(TracedSideEffect effect, AstNode attempt, int depth, boo
   static Optional<CatchingTryBlock> of(TracedSideEffect effect) {
     for (int i = effect.path().size() - 1; i >= 0; i--) {
       Method method = effect.path().get(i).member();
-      for (AstNode attempt : method.body().enclosingTryBlocks(effect.acts().get(i).call())) {
+      for (AstNode attempt : method.body().enclosingTryBlocks(effect.callSites().get(i).call())) {
         if (!attempt.parts(Kind.CATCH).stream()
             .allMatch(handler -> CallBranches.fails(handler.last()))) {
           return Optional.of(

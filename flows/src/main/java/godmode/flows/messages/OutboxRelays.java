@@ -71,7 +71,7 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
     String rows = write.effect().target();
     boolean events = rows.matches(".*Events?(Entity)?");
     Predicate<CallSite> addressed =
-        act -> act.call().any(one -> one.calls(NAMES.pattern("addresses")));
+        site -> site.call().any(one -> one.calls(NAMES.pattern("addresses")));
     return method.isBefore(write.first(), send.first())
         && readsFirst(job, rows)
         && job.normalEffects(effect -> effect.is(SideEffect.Kind.PUBLISH)).stream()

@@ -64,7 +64,7 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
     for (int i = path.size() - 1; i >= 0; i--) {
       for (ReadModifyWrite number : ReadModifyWrite.in(path.get(i))) {
         if (!number.isVersion()
-            && (i == path.size() - 1 || number.written().equals(event.acts().get(i).call()))) {
+            && (i == path.size() - 1 || number.written().equals(event.callSites().get(i).call()))) {
           return Optional.of(number.computed());
         }
       }
@@ -81,7 +81,7 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
         code -> code.calls(NAMES.pattern("lookups")) && !code.arguments().isEmpty();
     for (CallChainStep call : from.callChain(event)) {
       TracedMethod on = call.in();
-      if (on.anyCallSite(act -> marks(act) || (anyLookup && isLookup(on, act)))
+      if (on.anyCallSite(site -> marks(site) || (anyLookup && isLookup(on, site)))
           || CallBranches.runsOnlyIfAbsent(on, call.code(), keyed)
           || isTakenOut(on, call.code())
           || (changes && asksForState(on))) {
@@ -91,41 +91,41 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
     return false;
   }
 
-  private static boolean marks(CallSite act) {
-    return act.call().calls(NAMES.all("claims"))
-        || (act.call().calls(NAMES.pattern("marks"))
-            && (act.effect().isPresent()
-                || (act.is(CallSite.Context.USED) && !act.targets().isEmpty())));
+  private static boolean marks(CallSite site) {
+    return site.call().calls(NAMES.all("claims"))
+        || (site.call().calls(NAMES.pattern("marks"))
+            && (site.effect().isPresent()
+                || (site.is(CallSite.Context.USED) && !site.targets().isEmpty())));
   }
 
   /**
    * A lookup of something that must exist, {@code findByName(name).orElseThrow()}, detects no
    * duplicate.
    */
-  private static boolean isLookup(TracedMethod method, CallSite act) {
+  private static boolean isLookup(TracedMethod method, CallSite site) {
     boolean store =
         method
-            .receiver(act)
+            .receiver(site)
             .filter(on -> RepositoryInterfaces.isStore(method.program(), on))
             .isPresent();
-    return act.call().calls(NAMES.pattern("lookups"))
-        && (store || method.leadsTo(act, EntityTracker::reads))
-        && method.body().chainFrom(act.call()).chainedCalls().stream()
+    return site.call().calls(NAMES.pattern("lookups"))
+        && (store || method.leadsTo(site, EntityTracker::reads))
+        && method.body().chainFrom(site.call()).chainedCalls().stream()
             .noneMatch(link -> link.calls("orElseThrow"));
   }
 
   /** Whether a condition tests stored state. The message's state is the same on every delivery. */
   private static boolean asksForState(TracedMethod method) {
-    for (CallSite act : method.callSites()) {
-      AstNode call = act.call();
+    for (CallSite site : method.callSites()) {
+      AstNode call = site.call();
       boolean filters =
           !call.arguments().isEmpty()
               && (call.calls(WITH_STATE)
                   || (call.text().matches("eq|in|where")
                       && NAMES.matches("progress", call.part(1).text())));
       if (filters
-          || (act.has(EntityTracker::reads)
-              && SELECTED.matcher(method.statement(act).orElse("")).find())) {
+          || (site.has(EntityTracker::reads)
+              && SELECTED.matcher(method.statement(site).orElse("")).find())) {
         return true;
       }
     }

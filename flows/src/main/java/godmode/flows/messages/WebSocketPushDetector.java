@@ -57,7 +57,8 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
       Holder holder =
           new Holder(
               field.type(), type.name() + " holds the connections of its process", field.at());
-      Predicate<CallSite> sends = act -> act.call().text().matches("(?i)(send|broadcast|push).*");
+      Predicate<CallSite> sends =
+          callSite -> callSite.call().text().matches("(?i)(send|broadcast|push).*");
       Stream<TracedMethod> users =
           TracedMethod.in(units, type).filter(on -> on.body().mentions(field.name()));
       users.flatMap(method -> push(method, holder, sends)).limit(1).forEach(found::add);
@@ -71,7 +72,7 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
               broker.code().at());
       program.inModule(type.folder()).stream()
           .flatMap(other -> TracedMethod.in(units, other))
-          .flatMap(method -> push(method, holder, act -> NAMES.has("stomp", act.on())))
+          .flatMap(method -> push(method, holder, callSite -> NAMES.has("stomp", callSite.on())))
           .limit(type.any(code -> code.calls("enableStompBrokerRelay")) ? 0 : 1)
           .forEach(found::add);
     }
@@ -90,10 +91,10 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
         .filter(unused -> !method.anyInModule(code -> code.calls("setStoreFactory")));
   }
 
-  private static boolean broadcasts(CallSite act) {
-    return NAMES.has("broadcasting", act.call().text())
-        && !act.call().any(code -> code.calls("getClient"))
-        && act.receiver().stream()
+  private static boolean broadcasts(CallSite callSite) {
+    return NAMES.has("broadcasting", callSite.call().text())
+        && !callSite.call().any(code -> code.calls("getClient"))
+        && callSite.receiver().stream()
             .flatMap(on -> on.fullNames().stream())
             .anyMatch(NAMES.all("broadcasters")::contains);
   }

@@ -25,7 +25,7 @@ public final class CallTracer {
   private final ParsedRepository units;
   private final Program program;
   private final Map<Method, ExpressionTypes> scopes = new ConcurrentHashMap<>();
-  private final Map<Method, List<CallSite>> acts = new ConcurrentHashMap<>();
+  private final Map<Method, List<CallSite>> sites = new ConcurrentHashMap<>();
   private final Map<Method, List<TracedSideEffect>> events = new ConcurrentHashMap<>();
 
   /**
@@ -98,7 +98,7 @@ public final class CallTracer {
 
   /** The calls of a method, in execution order. */
   public List<CallSite> callSites(Declared<Method> method) {
-    return acts.computeIfAbsent(
+    return sites.computeIfAbsent(
         method.member(), own -> CallSiteCollector.of(scope(method.type(), own), own.body()));
   }
 

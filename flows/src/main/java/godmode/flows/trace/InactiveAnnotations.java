@@ -25,7 +25,7 @@ public final class InactiveAnnotations {
   private final Modules modules;
 
   /** The folders that contain each enabling annotation or other switch. */
-  private final Map<String, Set<String>> said = new HashMap<>();
+  private final Map<String, Set<String>> observed = new HashMap<>();
 
   InactiveAnnotations(ParsedRepository units, List<JavaType> types) {
     this.units = units;
@@ -49,7 +49,7 @@ public final class InactiveAnnotations {
   }
 
   private void add(String name, String folder) {
-    said.computeIfAbsent(name, unused -> new HashSet<>()).add(folder);
+    observed.computeIfAbsent(name, unused -> new HashSet<>()).add(folder);
   }
 
   /** Whether another thread runs a method. The annotation of other frameworks works by itself. */
@@ -66,7 +66,7 @@ public final class InactiveAnnotations {
    */
   public boolean locksSchedules(JavaType type) {
     String lock = type.imports().getOrDefault("SchedulerLock", "");
-    return said.containsKey("EnableSchedulerLock")
+    return observed.containsKey("EnableSchedulerLock")
         || !lock.matches("net\\.javacrumbs\\.shedlock\\.(spring|core)\\..*");
   }
 
@@ -110,7 +110,7 @@ public final class InactiveAnnotations {
 
   /** Whether the type's module, or one that runs with it, contains the switch. */
   private boolean isSaid(String name, JavaType type) {
-    Set<String> folders = said.getOrDefault(name, Set.of());
+    Set<String> folders = observed.getOrDefault(name, Set.of());
     ModuleTypes types = ModuleTypes.of(units);
     // It is unknown what runs together with a module that nothing starts.
     return !folders.isEmpty()

@@ -10,14 +10,14 @@ import java.util.stream.IntStream;
  * A direct or transitive effect of a method.
  *
  * @param path the methods on the path to it, starting with the method itself
- * @param acts the calls on that path, one per method
+ * @param callSites the calls on that path, one per method
  * @param async whether it runs on another thread
  */
 public record TracedSideEffect(
-    List<Program.Declared<JavaType.Method>> path, List<CallSite> acts, boolean async) {
+    List<Program.Declared<JavaType.Method>> path, List<CallSite> callSites, boolean async) {
   /** The call that has the effect. */
   public CallSite callSite() {
-    return acts.get(acts.size() - 1);
+    return callSites.get(callSites.size() - 1);
   }
 
   public SideEffect effect() {
@@ -26,12 +26,13 @@ public record TracedSideEffect(
 
   /** From the method to the effect, in words. */
   public List<CodeFlowStep> steps() {
-    return IntStream.range(0, acts.size()).mapToObj(this::step).toList();
+    return IntStream.range(0, callSites.size()).mapToObj(this::step).toList();
   }
 
   private CodeFlowStep step(int index) {
-    String does = index + 1 < acts.size() ? "calls " + name(index + 1) : effect().description();
-    return new CodeFlowStep(name(index) + " " + does, acts.get(index).call().at());
+    String does =
+        index + 1 < callSites.size() ? "calls " + name(index + 1) : effect().description();
+    return new CodeFlowStep(name(index) + " " + does, callSites.get(index).call().at());
   }
 
   private String name(int index) {
@@ -45,12 +46,12 @@ public record TracedSideEffect(
 
   /** The call in the method itself that leads to it. */
   public CallSite first() {
-    return acts.get(0);
+    return callSites.get(0);
   }
 
   /** Whether any call on the way matches a predicate. */
   public boolean anyCallSite(Predicate<CallSite> test) {
-    return acts.stream().anyMatch(test);
+    return callSites.stream().anyMatch(test);
   }
 
   /** The method that contains the call with the effect. */

@@ -150,23 +150,23 @@ final class GradleReader {
             rootFolder,
             Optional.ofNullable(settings.get(rootFolder)),
             catalogs.computeIfAbsent(rootFolder, at -> VersionCatalog.read(snapshot, at)));
-    ModuleFacts said = new ModuleFacts();
+    ModuleFacts given = new ModuleFacts();
     Optional<GradleScript> own = Optional.ofNullable(scripts.get(folder));
     own.ifPresent(
         script -> {
-          collect(script, script.root(), build, said);
+          collect(script, script.root(), build, given);
           for (GradleScript.Block all : script.root().named("allprojects")) {
-            collect(script, all, build, said);
+            collect(script, all, build, given);
           }
           if (startsNothing(script.root())) {
-            said.plugins.removeIf(plugin -> plugin.coordinate().equals(BOOT));
+            given.plugins.removeIf(plugin -> plugin.coordinate().equals(BOOT));
           }
         });
     for (String above : root.isEmpty() ? List.<String>of() : foldersBetween(rootFolder, folder)) {
       Optional.ofNullable(scripts.get(above))
-          .ifPresent(script -> inherit(script, folder, build, said));
+          .ifPresent(script -> inherit(script, folder, build, given));
     }
-    said.libraries.remove(folder);
+    given.libraries.remove(folder);
     SourceLocation at =
         own.map(script -> script.place(0))
             .orElse(SourceLocation.startOf(BuildPaths.join(rootFolder, "settings.gradle")));
@@ -178,13 +178,15 @@ final class GradleReader {
         "",
         name,
         at,
-        said.plugins.stream().anyMatch(plugin -> plugin.coordinate().equals("war")) ? "war" : "jar",
+        given.plugins.stream().anyMatch(plugin -> plugin.coordinate().equals("war"))
+            ? "war"
+            : "jar",
         Optional.ofNullable(settings.get(folder)).map(GradleSettings::folders).orElse(List.of()),
-        said.dependencies,
-        said.plugins,
+        given.dependencies,
+        given.plugins,
         Optional.empty(),
         own.map(script -> images(script, name)).orElse(List.of()),
-        List.copyOf(said.libraries));
+        List.copyOf(given.libraries));
   }
 
   /** Whether a module is a plain library that uses Spring Boot's plugin only for its versions. */
@@ -229,14 +231,14 @@ final class GradleReader {
     return found;
   }
 
-  private void inherit(GradleScript script, String folder, Build build, ModuleFacts said) {
+  private void inherit(GradleScript script, String folder, Build build, ModuleFacts given) {
     List<GradleScript.Block> blocks = new ArrayList<>(script.root().named("subprojects"));
     blocks.addAll(script.root().named("allprojects"));
     ModuleFacts above = new ModuleFacts();
     for (GradleScript.Block block : blocks) {
       collect(script, block, build, above);
     }
-    said.inherit(above);
+    given.inherit(above);
     for (GradleScript.Block block : script.root().named("project")) {
       Matcher path = QUOTED.matcher(block.header());
       if (path.find()
@@ -244,27 +246,27 @@ final class GradleReader {
               .settings()
               .flatMap(found -> found.folder(path.group(1)))
               .equals(Optional.of(folder))) {
-        collect(script, block, build, said);
+        collect(script, block, build, given);
       }
     }
   }
 
   /** What one block, or a whole script, says about the module it configures. */
   private void collect(
-      GradleScript script, GradleScript.Block block, Build build, ModuleFacts said) {
+      GradleScript script, GradleScript.Block block, Build build, ModuleFacts given) {
     Map<String, String> variables = variables(script, build.folder());
     GradleDependencies reader = new GradleDependencies(script, build.catalog(), variables);
     for (GradleScript.Block found : block.named("dependencies")) {
-      said.dependencies.addAll(reader.read(found));
-      build.settings().ifPresent(known -> said.libraries.addAll(reader.projects(found, known)));
+      given.dependencies.addAll(reader.read(found));
+      build.settings().ifPresent(known -> given.libraries.addAll(reader.projects(found, known)));
     }
     for (GradleScript.Block managed : block.named("dependencyManagement")) {
-      managed.named("imports").forEach(found -> said.dependencies.addAll(reader.read(found)));
+      managed.named("imports").forEach(found -> given.dependencies.addAll(reader.read(found)));
     }
     for (GradleScript.Block found : block.named("plugins")) {
-      addPlugins(PLUGIN, script, found, build.catalog(), said.plugins);
+      addPlugins(PLUGIN, script, found, build.catalog(), given.plugins);
     }
-    addPlugins(APPLY, script, block, build.catalog(), said.plugins);
+    addPlugins(APPLY, script, block, build.catalog(), given.plugins);
   }
 
   private static void addPlugins(

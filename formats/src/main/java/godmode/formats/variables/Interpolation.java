@@ -186,7 +186,7 @@ public final class Interpolation {
   }
 
   private static Expansion required(String name, String message) {
-    String said = message.isBlank() ? "" : " (" + message.strip() + ")";
-    return Expansion.none("variable " + name + " is required and not in the repository" + said);
+    String given = message.isBlank() ? "" : " (" + message.strip() + ")";
+    return Expansion.none("variable " + name + " is required and not in the repository" + given);
   }
 }

@@ -41,7 +41,7 @@ final class ConflictAdvice {
   }
 
   private static boolean clocksUnknown(DecisionContext it) {
-    return it.text("clocks.synchronised").filter(said -> !said.equals("monitored")).isPresent();
+    return it.text("clocks.synchronised").filter(given -> !given.equals("monitored")).isPresent();
   }
 
   private static Recommendation merge(String data, String strategy) {

@@ -18,7 +18,7 @@ public final class SettingKeys {
             () ->
                 ProductLookup.of(store).stream()
                     .flatMap(product -> product.settings().stream())
-                    .filter(documented -> documented.says().containsKey(name))
+                    .filter(documented -> documented.mappings().containsKey(name))
                     .map(DocumentedSetting::key)
                     .findFirst())
         .orElse("the " + name.replace('-', ' '));

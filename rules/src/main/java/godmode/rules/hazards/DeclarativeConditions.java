@@ -27,7 +27,7 @@ interface DeclarativeConditions extends DataDefinedRule {
   }
 
   @Override
-  default RuleMetadata card() {
+  default RuleMetadata metadata() {
     return HazardMetadata.of(rule());
   }
 

@@ -82,7 +82,10 @@ record FactValues(RuleSubject subject, Design design) {
             ? cluster.technology().stream().flatMap(known -> known.settings().stream())
             : Stream.empty();
     Optional<String> documented =
-        settings.filter(it -> it.says().containsKey(name)).map(DocumentedSetting::key).findFirst();
+        settings
+            .filter(it -> it.mappings().containsKey(name))
+            .map(DocumentedSetting::key)
+            .findFirst();
     return needed(name).key().or(() -> documented).orElse(name);
   }
 

@@ -75,7 +75,7 @@ final class HazardRule implements Rule.OfWorkload, DataDefinedRule {
   }
 
   @Override
-  public RuleMetadata card() {
+  public RuleMetadata metadata() {
     return HazardMetadata.of(hazards.stream().map(Of::hazard).toList());
   }
 

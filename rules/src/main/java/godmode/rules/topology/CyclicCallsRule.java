@@ -63,6 +63,6 @@ public final class CyclicCallsRule implements Rule.OfService {
         .fix(
             Fix.needsDecision("Replace one of the " + (cycle.size() - 1) + " calls with a message.")
                 .or("Or move the shared logic into a service that calls none of them."))
-        .along(calls.steps(cycle));
+        .withSteps(calls.steps(cycle));
   }
 }

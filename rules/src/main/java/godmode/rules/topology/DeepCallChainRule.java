@@ -68,6 +68,6 @@ public final class DeepCallChainRule implements Rule.OfService {
                 "Publish the data of "
                     + chain.get(calls)
                     + " as messages, so that no request has to wait for it."))
-        .along(graph.steps(chain));
+        .withSteps(graph.steps(chain));
   }
 }

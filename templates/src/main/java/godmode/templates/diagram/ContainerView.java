@@ -121,7 +121,7 @@ public final class ContainerView {
    *
    * @param title what it shows; empty for the whole system
    */
-  public record Picture(String title, String diagram) {
+  public record Diagram(String title, String diagram) {
     /** Whether there is something to see. */
     public boolean hasNodes() {
       return diagram.contains("  n1");
@@ -134,12 +134,12 @@ public final class ContainerView {
   }
 
   /** The pictures, the one of the whole system first. */
-  public static List<Picture> of(Topology topology) {
+  public static List<Diagram> of(Topology topology) {
     ContainerView view = new ContainerView(topology);
     if (view.parts.size() < 2) {
       return List.of(view.whole());
     }
-    List<Picture> pictures = new ArrayList<>();
+    List<Diagram> pictures = new ArrayList<>();
     pictures.add(view.overview());
     for (int i = 0; i < view.parts.size(); i++) {
       if (view.parts.get(i).ids().size() > 1) {
@@ -149,7 +149,7 @@ public final class ContainerView {
     return pictures;
   }
 
-  private Picture whole() {
+  private Diagram whole() {
     Flowchart chart = new Flowchart("LR");
     graph.boxes().forEach(box -> node(chart, box));
     for (Arrow arrow : graph.arrows()) {
@@ -157,7 +157,7 @@ public final class ContainerView {
           arrow.source(), arrow.target(), line(arrow), DiagramLabels.flow(arrow.connections()));
     }
     chart.colour();
-    return new Picture("", chart.toString());
+    return new Diagram("", chart.toString());
   }
 
   private void node(Flowchart chart, Box box) {
@@ -188,7 +188,7 @@ public final class ContainerView {
         .isPresent();
   }
 
-  private Picture overview() {
+  private Diagram overview() {
     Flowchart chart = new Flowchart("LR");
     graph.boxes().stream().filter(box -> isUser(box.id())).forEach(box -> node(chart, box));
     for (int i = 0; i < parts.size(); i++) {
@@ -210,7 +210,7 @@ public final class ContainerView {
     }
     between.forEach((ends, same) -> chart.edge(ends.get(0), ends.get(1), line(same), count(same)));
     chart.colour();
-    return new Picture("", chart.toString());
+    return new Diagram("", chart.toString());
   }
 
   private NodeShape shape(String id) {
@@ -226,7 +226,7 @@ public final class ContainerView {
   }
 
   /** One part in full, plus the components of other parts that it connects to, grouped by part. */
-  private Picture focus(int index) {
+  private Diagram focus(int index) {
     GraphPartitioner.Part part = parts.get(index);
     Flowchart chart = new Flowchart("LR");
     chart.open(part.title());
@@ -251,7 +251,7 @@ public final class ContainerView {
     }
     drawn.forEach((ends, same) -> chart.edge(ends.get(0), ends.get(1), line(same), count(same)));
     chart.colour();
-    return new Picture(part.title(), chart.toString());
+    return new Diagram(part.title(), chart.toString());
   }
 
   private static String which(List<String> names) {

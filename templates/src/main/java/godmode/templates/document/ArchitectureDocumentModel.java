@@ -31,8 +31,8 @@ public record ArchitectureDocumentModel(
     DocumentInputs.Heading head,
     List<About> about,
     List<CapDocumentModel.Need> needs,
-    ContainerView.Picture picture,
-    List<ContainerView.Picture> parts,
+    ContainerView.Diagram picture,
+    List<ContainerView.Diagram> parts,
     Table decisions,
     Table failures,
     Table components,
@@ -45,7 +45,7 @@ public record ArchitectureDocumentModel(
   static ArchitectureDocumentModel of(DocumentInputs from) {
     Review review = from.review();
     Topology topology = review.topology();
-    List<ContainerView.Picture> pictures = ContainerView.of(topology);
+    List<ContainerView.Diagram> pictures = ContainerView.of(topology);
     return new ArchitectureDocumentModel(
         from.heading(),
         about(review),

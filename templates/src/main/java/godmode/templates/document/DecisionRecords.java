@@ -22,7 +22,7 @@ final class DecisionRecords {
      * @param existing the text that is there now, whose kept regions are carried over
      */
     Document render(Optional<String> existing) {
-      String fresh = TEMPLATES.fill("decision.ftl", decision);
+      String fresh = TEMPLATES.render("decision.ftl", decision);
       return new Document(
           path, existing.map(old -> UserEditedRegions.carry(old, fresh)).orElse(fresh));
     }

@@ -22,7 +22,7 @@ final class DecisionRuleResults {
 
   /** Whether a source is the name of a rule that judged something here. */
   boolean isRule(String source) {
-    return review.judgements().stream().anyMatch(judgement -> judgement.rule().equals(source));
+    return review.ruleResults().stream().anyMatch(judgement -> judgement.rule().equals(source));
   }
 
   /** The rules of these items that judged one of the subjects; of all subjects if none is named. */
@@ -48,7 +48,7 @@ final class DecisionRuleResults {
   private List<RuleRow> rows(Predicate<RuleResult> wanted) {
     Map<String, String> worst = new TreeMap<>();
     Map<String, Set<String>> on = new TreeMap<>();
-    for (RuleResult judgement : review.judgements()) {
+    for (RuleResult judgement : review.ruleResults()) {
       String now = now(judgement);
       if (wanted.test(judgement) && !now.isEmpty()) {
         worst.merge(judgement.rule(), now, (a, b) -> rank(a) >= rank(b) ? a : b);

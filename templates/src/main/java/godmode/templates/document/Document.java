@@ -77,7 +77,7 @@ public record Document(String path, String text) {
       String path = Documents.path(review.system(), this, folder);
       String up = "../".repeat((int) path.chars().filter(c -> c == '/').count());
       String fresh =
-          TEMPLATES.fill(word + ".ftl", facts(new DocumentInputs(review, this, up, led)));
+          TEMPLATES.render(word + ".ftl", facts(new DocumentInputs(review, this, up, led)));
       return new Document(
           path, existing.map(old -> UserEditedRegions.carry(old, fresh)).orElse(fresh));
     }

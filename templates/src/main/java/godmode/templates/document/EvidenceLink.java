@@ -27,7 +27,7 @@ public record EvidenceLink(String text, String href) {
 
   /** The main file that shows a component: near the root, with the plainest name. */
   static List<EvidenceLink> of(Component component, String up) {
-    return component.sightings().stream()
+    return component.detectionSites().stream()
         .map(DetectionSite::at)
         .sorted(CitedLocationChooser.FIRST)
         .limit(1)

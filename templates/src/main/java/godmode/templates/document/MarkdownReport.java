@@ -57,7 +57,7 @@ public final class MarkdownReport implements ReportWriter {
 
   @Override
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
-    out.append(GithubCommentTruncator.fitting(new Comment(review, request).text()));
+    out.append(GithubCommentTruncator.truncate(new Comment(review, request).text()));
   }
 
   /** One comment, while it is written. */
@@ -84,7 +84,7 @@ public final class MarkdownReport implements ReportWriter {
                   f ->
                       items.contains(f.item()) || f.rule().equals(FailureChangesSinceRevision.RULE))
               .toList();
-      this.fresh = gate.fresh(wanted);
+      this.fresh = gate.newFindings(wanted);
       this.known = gate.known(wanted);
       this.accepted =
           review.accepted().stream().filter(a -> items.contains(a.finding().item())).toList();

@@ -30,7 +30,7 @@ public record PartitionPlanModel(
     Table plan,
     Table data,
     Table scenarios,
-    List<Story> stories,
+    List<CounterexampleView> stories,
     Table verified,
     Table planned,
     Table suggested,
@@ -41,7 +41,7 @@ public record PartitionPlanModel(
    *
    * @param command shows the same again
    */
-  public record Story(String claim, String diagram, String command) {}
+  public record CounterexampleView(String claim, String diagram, String command) {}
 
   static PartitionPlanModel of(DocumentInputs from) {
     Review review = from.review();
@@ -68,9 +68,9 @@ public record PartitionPlanModel(
     return table;
   }
 
-  private static List<Story> stories(Review review) {
+  private static List<CounterexampleView> stories(Review review) {
     Set<String> told = new HashSet<>();
-    List<Story> stories = new ArrayList<>();
+    List<CounterexampleView> stories = new ArrayList<>();
     for (Finding finding : review.findings()) {
       finding
           .counterexample()
@@ -78,7 +78,7 @@ public record PartitionPlanModel(
           .ifPresent(
               how ->
                   stories.add(
-                      new Story(
+                      new CounterexampleView(
                           how.claim(),
                           SequenceDiagram.of(how),
                           ReplayCommands.again(finding, how))));
@@ -96,7 +96,7 @@ public record PartitionPlanModel(
       violated.add(finding.component());
     }
     Table table = Table.of("guarantee", "checked with");
-    for (PassedModelCheck tried : review.tried()) {
+    for (PassedModelCheck tried : review.modelChecks()) {
       if (tried.complete()
           && !violated.contains(tried.subject())
           && !violated.contains(tried.component())) {

@@ -147,7 +147,7 @@ public final class TechnologyPage {
         "`"
             + setting.key()
             + "` is "
-            + setting.standard()
+            + setting.defaultValue()
             + setting.versions().map(versions -> " (" + versions + ")").orElse("")
             + "; safe: "
             + setting.safe()

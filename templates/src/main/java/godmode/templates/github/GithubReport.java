@@ -34,7 +34,7 @@ public final class GithubReport implements ReportWriter {
 
   @Override
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
-    List<Finding> fresh = request.gate().fresh(review.findings());
+    List<Finding> fresh = request.gate().newFindings(review.findings());
     List<ChangeRow> changes = ChangeRow.of(review, request);
     for (ChangeRow change : changes) {
       out.append(
@@ -105,7 +105,7 @@ public final class GithubReport implements ReportWriter {
             ? review.verdictWords() + ": "
             : SummaryLines.established(review) + "; ";
     return (request.changes().isPresent() ? SummaryLines.ofChanges(changes) + ": " : result)
-        + ValueFormat.count(request.gate().fresh(review.findings()).size(), "new finding")
+        + ValueFormat.count(request.gate().newFindings(review.findings()).size(), "new finding")
         + ", "
         + request.gate().known(review.findings()).size()
         + " known, "

@@ -86,7 +86,7 @@ public record ComponentCard(
             .toList(),
         mine,
         mine.isEmpty() ? "" : mine.get(0).severity(),
-        seen(component.sightings()));
+        seen(component.detectionSites()));
   }
 
   private static Peer peer(Connection connection, String id, Map<String, String> keys) {
@@ -98,7 +98,7 @@ public record ComponentCard(
         keys.getOrDefault(id, ""),
         id,
         how,
-        connection.sightings().stream().findFirst().map(s -> s.at().toString()).orElse(""));
+        connection.detectionSites().stream().findFirst().map(s -> s.at().toString()).orElse(""));
   }
 
   private static List<Line> facts(Component component, Review review) {

@@ -55,7 +55,7 @@ public record HtmlPageModel(
     List<String> environments,
     List<Accepted> accepted,
     List<Row> open,
-    List<Held> tried,
+    List<PassedCheck> tried,
     List<Row> unread,
     HtmlFailureModel failures,
     String hidden) {
@@ -74,7 +74,7 @@ public record HtmlPageModel(
   public record Accepted(String rule, String subject, String because, String owner, String until) {}
 
   /** A rule that held in every checked execution. */
-  public record Held(String rule, String subject, String claim, String bounds) {}
+  public record PassedCheck(String rule, String subject, String claim, String bounds) {}
 
   /**
    * A finding with all that is known of it.
@@ -95,15 +95,16 @@ public record HtmlPageModel(
       String confidence,
       List<String> environments,
       boolean fresh,
-      List<Spot> where,
-      Optional<Story> story,
+      List<Location> where,
+      Optional<CounterexampleView> story,
       String text) {}
 
   /** A location with its description and, if available, its source line. */
-  public record Spot(String label, String text, int line, Optional<HighlightedSourceLine> frame) {}
+  public record Location(
+      String label, String text, int line, Optional<HighlightedSourceLine> frame) {}
 
   /** The counterexample of a finding. */
-  public record Story(
+  public record CounterexampleView(
       String claim,
       SpaceTimeDiagram timeline,
       String ending,
@@ -212,10 +213,10 @@ public record HtmlPageModel(
   }
 
   private static FindingCard card(String key, Finding finding, ReportRequest request) {
-    List<Spot> where = new ArrayList<>();
+    List<Location> where = new ArrayList<>();
     Map<SourceLocation, String> said = new LinkedHashMap<>();
     finding
-        .grounds()
+        .supportingFacts()
         .forEach(
             ground ->
                 ground
@@ -225,7 +226,7 @@ public record HtmlPageModel(
     said.forEach(
         (at, text) ->
             where.add(
-                new Spot(
+                new Location(
                     at.toString(),
                     text,
                     at.line(),
@@ -249,7 +250,7 @@ public record HtmlPageModel(
             .counterexample()
             .map(
                 how ->
-                    new Story(
+                    new CounterexampleView(
                         how.claim(),
                         SpaceTimeDiagram.of(how),
                         how.ending(),
@@ -293,10 +294,10 @@ public record HtmlPageModel(
         decision.path(), decision.question() + " " + ValueFormat.waiting(decision) + ".");
   }
 
-  private static List<Held> tried(Review review, List<ChecklistItem> items) {
-    return review.tried().stream()
+  private static List<PassedCheck> tried(Review review, List<ChecklistItem> items) {
+    return review.modelChecks().stream()
         .filter(tried -> items.contains(tried.item()))
-        .map(tried -> new Held(tried.rule(), tried.subject(), tried.claim(), bounds(tried)))
+        .map(tried -> new PassedCheck(tried.rule(), tried.subject(), tried.claim(), bounds(tried)))
         .toList();
   }
 

@@ -38,7 +38,7 @@ public final class HtmlReport implements ReportWriter {
             + hash(script)
             + "'; base-uri 'none'; form-action 'none'";
     out.append(
-        TEMPLATES.fill(
+        TEMPLATES.render(
             "page.ftl", new Page(HtmlPageModel.of(review, request), style, script, policy)));
   }
 

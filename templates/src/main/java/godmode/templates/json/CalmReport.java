@@ -113,7 +113,7 @@ public final class CalmReport implements ReportWriter {
               json.number("replicas", replicas.get());
             }
             json.environments(component.environments());
-            places(component.sightings());
+            places(component.detectionSites());
           });
     }
 
@@ -191,7 +191,7 @@ public final class CalmReport implements ReportWriter {
               json.text("protocol", connection.protocol());
             }
             json.environments(connection.environments());
-            places(connection.sightings());
+            places(connection.detectionSites());
           });
     }
   }

@@ -85,7 +85,7 @@ public final class ReviewJson {
           }
         });
     RecommendationsJson.field(json, Recommendations.of(review, request.parts()));
-    CounterexampleJson.tried(json, review.tried());
+    CounterexampleJson.tried(json, review.modelChecks());
     TopologyJson.unread(json, review.topology().unread());
     json.list(
         "notChecked",
@@ -151,7 +151,7 @@ public final class ReviewJson {
             json.item(() -> json.place(at));
           }
         });
-    json.list("grounds", () -> grounds(json, finding.grounds()));
+    json.list("grounds", () -> grounds(json, finding.supportingFacts()));
     if (!finding.path().isEmpty()) {
       json.list(
           "path",

@@ -199,7 +199,7 @@ public final class SarifReport implements ReportWriter {
   private static void related(JsonWriter json, Finding finding, ReportRequest request)
       throws IOException {
     int id = 0;
-    for (SupportingFact ground : finding.grounds()) {
+    for (SupportingFact ground : finding.supportingFacts()) {
       Optional<SourceLocation> place = ground.origin().place();
       if (place.isPresent()) {
         int number = ++id;

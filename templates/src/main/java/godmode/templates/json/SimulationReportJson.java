@@ -30,9 +30,9 @@ public final class SimulationReportJson {
             json.text("mutant", report.mutant().get());
           }
           json.number("seed", report.seed());
-          json.number("asked", report.asked());
+          json.number("asked", report.requestedRuns());
           json.number("runs", report.runs());
-          json.number("wrong", report.wrong());
+          json.number("wrong", report.failedRuns());
           json.number("events", report.events());
           if (report.first().isPresent()) {
             Failure failure = report.first().get();
@@ -75,12 +75,12 @@ public final class SimulationReportJson {
     json.text("name", one.name());
     json.text("unit", one.isTime() ? "ns" : "count");
     json.number("count", one.count());
-    json.number("least", one.least());
+    json.number("least", one.min());
     json.number("p10", one.p10());
     json.number("p50", one.p50());
     json.number("p90", one.p90());
     json.number("p99", one.p99());
-    json.number("most", one.most());
+    json.number("most", one.max());
     json.text("parts", one.isSkewed() ? "equal-ratio" : "equal-width");
     json.numbers("histogram", one.histogram());
   }
@@ -91,7 +91,7 @@ public final class SimulationReportJson {
     json.list(
         "happenings",
         () -> {
-          for (Event one : report.timeline().happenings()) {
+          for (Event one : report.timeline().events()) {
             json.item(
                 () -> {
                   json.text("kind", one.kind().name().toLowerCase(Locale.ROOT));

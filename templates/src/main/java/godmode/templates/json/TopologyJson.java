@@ -115,7 +115,7 @@ public final class TopologyJson {
             }
           });
     }
-    evidence(json, component.sightings());
+    evidence(json, component.detectionSites());
   }
 
   /** What differs from environment to environment: one object each. */
@@ -146,7 +146,7 @@ public final class TopologyJson {
     json.text("style", connection.isSynchronous() ? "synchronous" : "asynchronous");
     json.environments(connection.environments());
     attributes(json, connection.facts());
-    evidence(json, connection.sightings());
+    evidence(json, connection.detectionSites());
   }
 
   private static void topic(JsonWriter json, TopicDefinition topic) throws IOException {
@@ -159,7 +159,7 @@ public final class TopologyJson {
             ? Facts.none(topic.name())
             : topic.facts().getOrDefault(environments.get(0), Facts.none(topic.name()));
     attributes(json, facts);
-    evidence(json, topic.sightings());
+    evidence(json, topic.detectionSites());
   }
 
   private static void attributes(JsonWriter json, Facts facts) throws IOException {

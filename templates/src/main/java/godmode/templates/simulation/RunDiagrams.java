@@ -40,7 +40,7 @@ public final class RunDiagrams {
 
   /** The last steps of a run, without what was left out of the timeline before. */
   private static List<Event> shown(EventTimeline timeline) {
-    List<Event> all = timeline.happenings();
+    List<Event> all = timeline.events();
     return all.subList(Math.max(0, all.size() - STEPS_MAX), all.size());
   }
 
@@ -78,7 +78,7 @@ public final class RunDiagrams {
           Map.of(
               "id", "p" + node, "name", UntrustedTextEscaper.mermaid(timeline.nodes().get(node))));
     }
-    return PLAIN.fill("sequence.ftl", Map.of("nodes", people, "steps", steps));
+    return PLAIN.render("sequence.ftl", Map.of("nodes", people, "steps", steps));
   }
 
   /** An SVG: a line for each node, messages between them, and charts of what was measured. */
@@ -124,8 +124,8 @@ public final class RunDiagrams {
     List<Map<String, Object>> charts = charts(report, bottom + 2 * ROW);
     List<String> fixed =
         report.distributions().stream()
-            .filter(one -> one.least() == one.most())
-            .map(one -> one.name() + ": always " + DurationFormat.value(one.most(), one.isTime()))
+            .filter(one -> one.min() == one.max())
+            .map(one -> one.name() + ": always " + DurationFormat.value(one.max(), one.isTime()))
             .toList();
     int end = bottom + 2 * ROW + charts.size() * CHART;
     facts.put("charts", charts);
@@ -134,7 +134,7 @@ public final class RunDiagrams {
     facts.put("end", end + ROW);
     facts.put("width", Math.max(x(nodes.size()) + COLUMN, 2 * COLUMN + 20 * BAR));
     facts.put("height", end + (fixed.size() + 1) * ROW);
-    return SVG.fill("space-time.ftl", facts);
+    return SVG.render("space-time.ftl", facts);
   }
 
   private static boolean isSame(String field, Map<String, Object> one, Map<String, Object> other) {
@@ -183,7 +183,7 @@ public final class RunDiagrams {
     List<Map<String, Object>> charts = new ArrayList<>();
     int y = top;
     for (Distribution one : report.distributions()) {
-      if (one.least() == one.most()) {
+      if (one.min() == one.max()) {
         continue;
       }
       int most = Math.max(1, Collections.max(one.histogram()));
@@ -216,11 +216,11 @@ public final class RunDiagrams {
               "bars",
               bars,
               "least",
-              DurationFormat.value(one.least(), one.isTime()),
+              DurationFormat.value(one.min(), one.isTime()),
               "median",
               DurationFormat.value(one.p50(), one.isTime()),
               "most",
-              DurationFormat.value(one.most(), one.isTime())));
+              DurationFormat.value(one.max(), one.isTime())));
       y += CHART;
     }
     return charts;

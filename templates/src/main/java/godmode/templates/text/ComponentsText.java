@@ -122,7 +122,7 @@ final class ComponentsText {
    * lies nearest to the root, and has the shortest name.
    */
   private static String place(Component component) {
-    List<DetectionSite> sightings = component.sightings();
+    List<DetectionSite> sightings = component.detectionSites();
     return sightings.stream()
         .filter(seen -> seen.detector().startsWith("compose-") || isManifest(seen))
         .min(

@@ -235,7 +235,7 @@ final class FindingText {
   /** What the finding rests on; below each of the first places, the line that stands there. */
   private void grounds(Finding finding, int column) {
     Map<Row, Set<String>> rows = new LinkedHashMap<>();
-    for (SupportingFact ground : finding.grounds()) {
+    for (SupportingFact ground : finding.supportingFacts()) {
       rows.computeIfAbsent(
               new Row(ground.origin().place(), ground.text()), row -> new LinkedHashSet<>())
           .add(ground.origin().label());
@@ -308,7 +308,7 @@ final class FindingText {
 
   /** The first place that a finding points at. */
   static Optional<SourceLocation> firstPlace(Finding finding) {
-    return finding.grounds().stream().flatMap(g -> g.origin().place().stream()).findFirst();
+    return finding.supportingFacts().stream().flatMap(g -> g.origin().place().stream()).findFirst();
   }
 
   static String words(List<Environment> environments) {

@@ -192,13 +192,13 @@ public final class QuestionText {
 
   /** The lines of a form: what each field says now. */
   public static List<Row> rows(
-      List<QuestionField> fields, Map<String, String> said, ReportRequest request) {
+      List<QuestionField> fields, Map<String, String> given, ReportRequest request) {
     int widest =
         fields.stream().mapToInt(field -> WrappingTextBuilder.width(field.label())).max().orElse(0);
     int column = Math.min(widest, request.columns() / 3);
     List<Row> rows = new ArrayList<>();
     for (QuestionField field : fields) {
-      String now = said.getOrDefault(field.path(), "");
+      String now = given.getOrDefault(field.path(), "");
       String none = field.mayStayEmpty() ? "-" : "?";
       rows.add(new Row(field.label(), now.isEmpty() ? none : now, column));
     }

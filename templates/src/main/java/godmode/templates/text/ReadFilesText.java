@@ -46,10 +46,10 @@ final class ReadFilesText {
 
   private static Stream<SourceLocation> places(Topology topology) {
     return Stream.of(
-            topology.components().stream().flatMap(c -> c.sightings().stream()),
-            topology.connections().stream().flatMap(c -> c.sightings().stream()),
-            topology.topics().stream().flatMap(t -> t.sightings().stream()),
-            topology.guards().stream().flatMap(g -> g.sightings().stream()))
+            topology.components().stream().flatMap(c -> c.detectionSites().stream()),
+            topology.connections().stream().flatMap(c -> c.detectionSites().stream()),
+            topology.topics().stream().flatMap(t -> t.detectionSites().stream()),
+            topology.guards().stream().flatMap(g -> g.detectionSites().stream()))
         .flatMap(sightings -> sightings)
         .map(sighting -> sighting.at());
   }

@@ -17,7 +17,7 @@ public final class RuleTraceText {
 
   /** What a rule judged, sorted. */
   public static List<String> subjects(Review review, String rule) {
-    return review.judgements().stream()
+    return review.ruleResults().stream()
         .filter(judgement -> judgement.rule().equals(rule))
         .map(judgement -> UntrustedTextEscaper.line(judgement.subject().id()))
         .distinct()
@@ -33,7 +33,7 @@ public final class RuleTraceText {
   public static String of(Review review, String rule, String name) {
     String id = review.topology().named(name).map(component -> component.id()).orElse(name);
     StringBuilder out = new StringBuilder();
-    for (RuleResult judgement : review.judgements()) {
+    for (RuleResult judgement : review.ruleResults()) {
       if (judgement.rule().equals(rule) && isAbout(judgement.subject(), id)) {
         out.append(
             String.format(
@@ -56,7 +56,7 @@ public final class RuleTraceText {
   }
 
   private static void outcome(RuleOutcome outcome, StringBuilder out) {
-    String said =
+    String given =
         outcome.match(
             holds -> "did not fire, because " + UntrustedTextEscaper.line(holds.because()),
             violated ->
@@ -68,7 +68,7 @@ public final class RuleTraceText {
             undecided -> "could not be judged",
             notApplicable ->
                 "does not apply: " + UntrustedTextEscaper.line(notApplicable.because()));
-    out.append(said).append('\n');
+    out.append(given).append('\n');
     List<SupportingFact> grounds =
         outcome.match(
             holds -> holds.grounds(),

@@ -98,15 +98,15 @@ public final class SessionSummary {
   /** Two values on one line; what nobody decided, or what does not apply, is left out. */
   private static void line(
       WrappingTextBuilder page, String first, String value, String second, String otherValue) {
-    List<String> said = new ArrayList<>();
+    List<String> given = new ArrayList<>();
     if (isSaid(value)) {
-      said.add(first + ": " + value);
+      given.add(first + ": " + value);
     }
     if (isSaid(otherValue)) {
-      said.add(second + ": " + otherValue);
+      given.add(second + ": " + otherValue);
     }
-    if (!said.isEmpty()) {
-      page.paragraph(0, String.join(" | ", said));
+    if (!given.isEmpty()) {
+      page.paragraph(0, String.join(" | ", given));
     }
   }
 

@@ -65,12 +65,12 @@ public final class SimulationReportText {
             report.runs() == 1 ? "run" : "runs",
             report.seed(),
             report.events());
-    if (report.runs() < report.asked()) {
-      runs += String.format(Locale.ROOT, "; stopped, %,d were asked for", report.asked());
+    if (report.runs() < report.requestedRuns()) {
+      runs += String.format(Locale.ROOT, "; stopped, %,d were asked for", report.requestedRuns());
     }
     page.paragraph(0, runs + ".");
     String checked = String.join(", ", report.properties());
-    if (report.wrong() == 0) {
+    if (report.failedRuns() == 0) {
       page.paragraph(0, "Held in every run: " + checked + ".");
       page.paragraph(
           page.ink()::faint, 0, "Other orders of events were not tried; it proves nothing.");
@@ -88,7 +88,7 @@ public final class SimulationReportText {
           page.ink()::bad,
           0,
           String.format(
-              Locale.ROOT, "Goes wrong in %,d of %,d runs.", report.wrong(), report.runs()));
+              Locale.ROOT, "Goes wrong in %,d of %,d runs.", report.failedRuns(), report.runs()));
       page.paragraph(0, "Checked: " + checked + ".");
     }
     page.blank();
@@ -139,15 +139,15 @@ public final class SimulationReportText {
               + " "
               + right(one.p90(), one)
               + " "
-              + right(one.most(), one));
-      if (one.most() > one.least()) {
+              + right(one.max(), one));
+      if (one.max() > one.min()) {
         page.line(
             String.format(
                 Locale.ROOT,
                 "  %10s |%s| %-10s %,d values%s",
-                DurationFormat.value(one.least(), one.isTime()),
+                DurationFormat.value(one.min(), one.isTime()),
                 bars(one.histogram()),
-                DurationFormat.value(one.most(), one.isTime()),
+                DurationFormat.value(one.max(), one.isTime()),
                 one.count(),
                 one.isSkewed() ? ", log scale" : ""));
       }
@@ -173,7 +173,7 @@ public final class SimulationReportText {
       page.paragraph(page.ink()::faint, 0, "Earlier messages are left out.");
     }
     page.line(String.format(Locale.ROOT, "%12s", "ms"));
-    for (Event one : timeline.happenings()) {
+    for (Event one : timeline.events()) {
       page.item(
           WrappingTextBuilder.Paint.NONE,
           String.format(Locale.ROOT, "%12s", DurationFormat.moment(one.at())),

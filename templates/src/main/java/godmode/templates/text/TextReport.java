@@ -30,7 +30,7 @@ public final class TextReport implements ReportWriter {
     ChangesText.print(all, request, page);
     // Known and hidden findings are only counted; those about changes were just printed.
     Review review =
-        all.withOnlyFindings(ChangeRow.otherFindings(request.gate().fresh(all.findings())));
+        all.withOnlyFindings(ChangeRow.otherFindings(request.gate().newFindings(all.findings())));
     if (!request.shown().isEmpty() && !request.explained()) {
       afterInterview(review, request, page);
       hidden(all, request, page);

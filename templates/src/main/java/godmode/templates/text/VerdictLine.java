@@ -26,7 +26,7 @@ final class VerdictLine {
             : List.of("--failures");
     boolean showsVerdict = SummaryLines.showsVerdict(review, request);
     boolean hasMore =
-        !request.gate().fresh(review.findings()).isEmpty()
+        !request.gate().newFindings(review.findings()).isEmpty()
             || !review.unchecked().isEmpty()
             || (showsVerdict && !review.open().isEmpty());
     List<String> explain = hasMore ? List.of("--explain") : List.of();
@@ -108,7 +108,7 @@ final class VerdictLine {
     int gaps = review.unchecked().size();
     String rest =
         accepted + (gaps == 0 ? "" : ", " + ValueFormat.count(gaps, "part") + " not checked");
-    List<Finding> fresh = request.gate().fresh(review.findings());
+    List<Finding> fresh = request.gate().newFindings(review.findings());
     if (fresh.isEmpty()) {
       return (compared ? "no new findings" : "no findings") + rest;
     }

@@ -27,7 +27,7 @@ public final class CheckstyleReport implements ReportWriter {
   @Override
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
     SortedMap<String, List<Located>> files = new TreeMap<>();
-    for (Finding finding : request.gate().fresh(review.findings())) {
+    for (Finding finding : request.gate().newFindings(review.findings())) {
       SourceLocation at = FindingLocation.of(finding, review);
       files.computeIfAbsent(at.file(), unused -> new ArrayList<>()).add(new Located(at, finding));
     }

@@ -3,7 +3,7 @@ package godmode.templates.diagram;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.templates.Town;
-import godmode.templates.diagram.ContainerView.Picture;
+import godmode.templates.diagram.ContainerView.Diagram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,13 +16,13 @@ class ContainerViewTest {
   private static final Pattern ARROW =
       Pattern.compile("^ *[nm]\\d+.* (-->|-\\.->|==>)", Pattern.MULTILINE);
 
-  private static long nodes(Picture picture) {
+  private static long nodes(Diagram picture) {
     return NODE.matcher(picture.diagram()).results().count();
   }
 
   @Test
   void three_services_are_one_picture() {
-    List<Picture> pictures = ContainerView.of(Town.of(3));
+    List<Diagram> pictures = ContainerView.of(Town.of(3));
 
     assertThat(pictures).hasSize(1);
     assertThat(nodes(pictures.get(0))).isEqualTo(8);
@@ -30,12 +30,12 @@ class ContainerViewTest {
 
   @Test
   void forty_services_are_a_picture_of_the_parts_and_one_of_each() {
-    List<Picture> pictures = ContainerView.of(Town.of(40));
+    List<Diagram> pictures = ContainerView.of(Town.of(40));
 
     assertThat(pictures).hasSizeBetween(6, 13);
     assertThat(pictures).allSatisfy(p -> assertThat(nodes(p)).isBetween(2L, 24L));
-    assertThat(pictures).extracting(Picture::title).startsWith("").doesNotHaveDuplicates();
-    assertThat(pictures.stream().map(Picture::diagram).collect(Collectors.joining()))
+    assertThat(pictures).extracting(Diagram::title).startsWith("").doesNotHaveDuplicates();
+    assertThat(pictures.stream().map(Diagram::diagram).collect(Collectors.joining()))
         .as("a store is drawn inside its only user, and a registry not at all")
         .contains("service-40", "with db-40")
         .doesNotContain("registry", "\"db-40");
@@ -46,7 +46,7 @@ class ContainerViewTest {
     for (int services : List.of(300, 600)) {
       List<String> diagrams =
           new ArrayList<>(
-              ContainerView.of(Town.of(services)).stream().map(Picture::diagram).toList());
+              ContainerView.of(Town.of(services)).stream().map(Diagram::diagram).toList());
       diagrams.add(TopologyChart.of(Town.of(services)));
       assertThat(diagrams)
           .allSatisfy(

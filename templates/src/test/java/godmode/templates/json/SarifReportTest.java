@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class SarifReportTest {
   private static final ReportRequest COMPARED =
-      ReportRequest.WHOLE.behind(
+      ReportRequest.WHOLE.withGate(
           new MergeGate(
               Optional.of(Severity.ERROR),
               Optional.of(new PreviousFindings("baseline", new TreeSet<>(List.of("f2"))))));
@@ -105,7 +105,7 @@ class SarifReportTest {
     String line = "      READS: 1 # " + "x".repeat(120);
     List<String> file = java.util.Collections.nCopies(60, line);
 
-    String sarif = print(Shop.review(), ReportRequest.WHOLE.quoting(path -> file));
+    String sarif = print(Shop.review(), ReportRequest.WHOLE.withSources(path -> file));
 
     assertThat(errors(sarif)).isEmpty();
     assertThat(sarif)

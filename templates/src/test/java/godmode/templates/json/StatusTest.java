@@ -19,7 +19,7 @@ class StatusTest {
     PreviousFindings before = new PreviousFindings("baseline b.json", new TreeSet<>(List.of("f2")));
     MergeGate gate = new MergeGate(Optional.of(Severity.ERROR), Optional.of(before));
 
-    assertThat(statuses(ReportRequest.WHOLE.behind(gate)))
+    assertThat(statuses(ReportRequest.WHOLE.withGate(gate)))
         .containsExactly("\"status\": \"new\",", "\"status\": \"known\",");
   }
 

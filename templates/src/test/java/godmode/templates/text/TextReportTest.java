@@ -41,7 +41,7 @@ class TextReportTest {
                   open.path().endsWith(".purpose")
                       ? List.of("efficiency", "correctness")
                       : List.of())
-          .having(List.of(".godmode/shop.design.yaml"));
+          .withArtifacts(List.of(".godmode/shop.design.yaml"));
 
   @Test
   void the_whole_report_reads_from_what_was_found_to_the_summary() throws IOException {
@@ -51,7 +51,7 @@ class TextReportTest {
   @Test
   void the_explained_report_has_evidence_reasons_counterexamples_and_the_checklist()
       throws IOException {
-    Golden.matches("shop.explained.txt", print(Shop.review(), REQUEST.explaining(true)));
+    Golden.matches("shop.explained.txt", print(Shop.review(), REQUEST.withExplanation(true)));
   }
 
   @Test
@@ -62,7 +62,7 @@ class TextReportTest {
             Shop.review(),
             REQUEST
                 .forParts(List.of(ReviewSection.VALIDATE))
-                .ending(new ExitReason(1, "there are findings", true))));
+                .withExit(new ExitReason(1, "there are findings", true))));
   }
 
   @Test
@@ -84,7 +84,7 @@ class TextReportTest {
   @Test
   void colour_changes_nothing_but_the_escape_sequences() throws IOException {
     for (boolean explained : new boolean[] {false, true}) {
-      ReportRequest request = REQUEST.explaining(explained);
+      ReportRequest request = REQUEST.withExplanation(explained);
       String plain = print(Shop.review(), request);
       String painted = print(Shop.review(), request.in(TextStyle.ANSI));
 
@@ -97,8 +97,8 @@ class TextReportTest {
   void no_line_but_the_commit_message_is_wider_than_the_terminal() throws IOException {
     for (int columns : new int[] {60, 80, 120}) {
       assertThat(
-              (print(Shop.review(), REQUEST.wide(columns))
-                      + print(Shop.review(), REQUEST.explaining(true).wide(columns)))
+              (print(Shop.review(), REQUEST.withColumns(columns))
+                      + print(Shop.review(), REQUEST.withExplanation(true).withColumns(columns)))
                   .lines()
                   .filter(line -> !line.startsWith("  distributed: "))
                   .filter(line -> WrappingTextBuilder.width(line) > columns))
@@ -150,7 +150,7 @@ class TextReportTest {
                 db.because(),
                 fix,
                 db.environments(),
-                db.grounds(),
+                db.supportingFacts(),
                 db.fingerprint())),
         SourceLines.NONE,
         page);

@@ -37,7 +37,7 @@ public final class ActuatorHealthDetector implements Detector {
                         Attributes.HEALTH_PATH,
                         text(base).replaceFirst("/+$", "") + "/health",
                         base.value().place()))
-            .ifPresent(said -> out.stated(new AttributeSeen(module, said), said.at()));
+            .ifPresent(observed -> out.stated(new AttributeSeen(module, observed), observed.at()));
       }
     }
   }

@@ -38,10 +38,10 @@ public final class ApplicationSettingsDetector implements Detector {
           perspective.settings().stream().map(ApplicationSettingsDetector::written).toList();
       if (!written.isEmpty()) {
         EvidenceSink.Scoped out = perspective.sink(id(), sink);
-        for (ObservedValue<?> said :
+        for (ObservedValue<?> observed :
             ServerSettingsReader.described(framework.get(), written, written.get(0).at())
                 .values()) {
-          out.stated(new AttributeSeen(perspective.module().id(), said), said.at());
+          out.stated(new AttributeSeen(perspective.module().id(), observed), observed.at());
         }
       }
     }

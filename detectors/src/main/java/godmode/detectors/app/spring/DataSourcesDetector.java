@@ -144,7 +144,7 @@ public final class DataSourcesDetector implements Detector {
   /** The database and the write concern: {@code mongodb://…?w=majority}. */
   private static ObservedValue<?>[] properties(
       String database, Technology technology, ConfigNode value) {
-    List<ObservedValue<?>> said = new ArrayList<>(List.of(database(database, value.place())));
+    List<ObservedValue<?>> observed = new ArrayList<>(List.of(database(database, value.place())));
     Matcher concern = WRITE_CONCERN.matcher(value.written());
     if (technology.id().equals("mongodb") && concern.find()) {
       WriteAcknowledgment by =
@@ -153,9 +153,9 @@ public final class DataSourcesDetector implements Detector {
             case "1" -> WriteAcknowledgment.LEADER;
             default -> WriteAcknowledgment.MAJORITY;
           };
-      said.add(ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, by, value.place()));
+      observed.add(ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, by, value.place()));
     }
-    return said.toArray(ObservedValue<?>[]::new);
+    return observed.toArray(ObservedValue<?>[]::new);
   }
 
   private static ObservedValue<?>[] database(String name, SourceLocation at) {

@@ -51,10 +51,10 @@ public final class PoolSizeDetector implements Detector {
                           ObservedValue.inferred(
                               Attributes.POOL_SIZE, HIKARI, url.value().place()));
       size.ifPresent(
-          said ->
+          observed ->
               perspective
                   .sink(id(), sink)
-                  .stated(new AttributeSeen(perspective.module().id(), said), said.at()));
+                  .stated(new AttributeSeen(perspective.module().id(), observed), observed.at()));
     }
   }
 

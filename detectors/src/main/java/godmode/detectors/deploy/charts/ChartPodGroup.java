@@ -21,7 +21,7 @@ public final class ChartPodGroup {
 
   private <T> ResolvedChartValue<T> ask(
       BiFunction<PublicChart.Servers, ChartValues, Optional<T>> question) {
-    return server.told(
+    return server.resolve(
         values ->
             values.servers().flatMap(group).flatMap(servers -> question.apply(servers, values)));
   }

@@ -68,6 +68,6 @@ final class ChartPublishers {
     Optional<String> repository = chart.repository().map(text -> text.toLowerCase(Locale.ROOT));
     return repository.isEmpty()
         || facts.repositories().stream().anyMatch(repository.get()::equals)
-        || repository.get().contains(facts.maker());
+        || repository.get().contains(facts.publisher());
   }
 }

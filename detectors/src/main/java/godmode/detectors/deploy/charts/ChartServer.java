@@ -104,7 +104,7 @@ public final class ChartServer {
     return technology;
   }
 
-  <T> ResolvedChartValue<T> told(Function<ChartValues, Optional<T>> question) {
+  <T> ResolvedChartValue<T> resolve(Function<ChartValues, Optional<T>> question) {
     if (candidates.isEmpty()) {
       return new ResolvedChartValue<>(
           Optional.empty(),
@@ -131,12 +131,12 @@ public final class ChartServer {
   }
 
   private ResolvedChartValue<Integer> number(Function<PublicChart.Servers, List<String>> terms) {
-    return told(values -> values.servers().flatMap(servers -> values.sum(terms.apply(servers))));
+    return resolve(values -> values.servers().flatMap(servers -> values.sum(terms.apply(servers))));
   }
 
   /** How many of its servers have data. */
   public ResolvedChartValue<Integer> members() {
-    return told(
+    return resolve(
         values ->
             values
                 .servers()
@@ -151,7 +151,7 @@ public final class ChartServer {
 
   /** Into how many shards its members are divided. */
   public ResolvedChartValue<Integer> shards() {
-    return told(
+    return resolve(
         values ->
             values
                 .servers()
@@ -185,13 +185,13 @@ public final class ChartServer {
         .flatMap(one -> one.facts().facts().stream())
         .flatMap(one -> one.says().keySet().stream())
         .distinct()
-        .forEach(attribute -> facts.put(attribute, told(values -> values.fact(attribute))));
+        .forEach(attribute -> facts.put(attribute, resolve(values -> values.fact(attribute))));
     return facts;
   }
 
   /** Whether the Service of that name selects the primary and its replicas alike. */
   public boolean selectsAnyMember(String service) {
-    return told(values -> values.servers().map(PublicChart.Servers::anyMember))
+    return resolve(values -> values.servers().map(PublicChart.Servers::anyMember))
         .value()
         .orElse(List.of())
         .stream()
@@ -305,13 +305,15 @@ public final class ChartServer {
 
   /** The default that all candidates share, if the repository does not override it. */
   private Optional<String> standard(String path) {
-    ResolvedChartValue<String> told = told(values -> values.value(path).flatMap(ConfigNode::text));
+    ResolvedChartValue<String> told =
+        resolve(values -> values.value(path).flatMap(ConfigNode::text));
     return told.isWritten() ? Optional.empty() : told.value();
   }
 
   /** Whose defaults these are: {@code default of chart bitnami/redis 19.0.0}. */
   public String source() {
-    List<String> makers = candidates.stream().map(one -> one.facts().maker()).distinct().toList();
+    List<String> makers =
+        candidates.stream().map(one -> one.facts().publisher()).distinct().toList();
     String maker = makers.size() == 1 ? makers.get(0) + "/" : "";
     return "default of chart " + maker + chart.chart();
   }
@@ -321,9 +323,9 @@ public final class ChartServer {
     List<ExternalChart> found = new ArrayList<>();
     Optional<PublicChart> facts = candidates.stream().map(Candidate::facts).findFirst();
     for (Map.Entry<String, String> part :
-        facts.map(PublicChart::brings).orElse(Collections.emptySortedMap()).entrySet()) {
+        facts.map(PublicChart::subcharts).orElse(Collections.emptySortedMap()).entrySet()) {
       ResolvedChartValue<Boolean> isOn =
-          told(values -> Optional.of(values.holds(List.of(part.getValue()))));
+          resolve(values -> Optional.of(values.holds(List.of(part.getValue()))));
       if (isOn.value().orElse(false)) {
         found.add(chart.part(part.getKey()));
       }
@@ -336,7 +338,7 @@ public final class ChartServer {
     Optional<PublicChart> facts = candidates.stream().map(Candidate::facts).findFirst();
     return ChartResourceNames.of(
         chart,
-        facts.map(PublicChart::called),
+        facts.map(PublicChart::aliases),
         path -> chart.value(path).flatMap(ConfigNode::text).or(() -> standard(path)));
   }
 }

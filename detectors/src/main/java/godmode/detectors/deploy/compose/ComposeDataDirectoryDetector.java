@@ -31,9 +31,9 @@ public final class ComposeDataDirectoryDetector implements Detector {
     for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
       for (Container container : project.containers()) {
         if (container.isPulled() && project.identity(container).isStateful()) {
-          List<ObservedValue<?>> said = directory(container);
+          List<ObservedValue<?>> observed = directory(container);
           for (EvidenceSink.Scoped out : project.evidenceSinks(id(), sink, container)) {
-            said.forEach(one -> out.stated(new AttributeSeen(container.name(), one), one.at()));
+            observed.forEach(one -> out.stated(new AttributeSeen(container.name(), one), one.at()));
           }
         }
       }

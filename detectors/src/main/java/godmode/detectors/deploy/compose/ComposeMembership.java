@@ -93,8 +93,8 @@ record ComposeMembership(List<Container> members, SourceLocation at) {
 
   private static SourceLocation place(FactsFromSettings reading, Container container) {
     return reading.values().stream()
-        .filter(said -> said.attribute().name().equals("peers"))
-        .map(said -> said.at())
+        .filter(observed -> observed.attribute().name().equals("peers"))
+        .map(observed -> observed.at())
         .findFirst()
         .orElse(container.at());
   }

@@ -58,18 +58,20 @@ public final class ComposePersistenceDetector implements Detector {
     for (AnalyzedComposeProject project : AnalyzedComposeProject.of(units, known)) {
       for (Container container : project.containers()) {
         ContainerProduct identity = project.identity(container);
-        Optional<ObservedValue<Boolean>> said =
+        Optional<ObservedValue<Boolean>> observed =
             identity.isStateful()
                     && !StorageKindResolver.isInObjectStore(container.settings())
                     && NatsJetStreamCheck.storesMessages(identity.technology(), container::settings)
                 ? storage(container, identity)
                 : Optional.empty();
-        if (said.isPresent()) {
+        if (observed.isPresent()) {
           project
               .evidenceSinks(id(), sink, container)
               .forEach(
                   out ->
-                      out.stated(new AttributeSeen(container.name(), said.get()), said.get().at()));
+                      out.stated(
+                          new AttributeSeen(container.name(), observed.get()),
+                          observed.get().at()));
         }
       }
     }

@@ -71,9 +71,9 @@ public final class ComposeServerSettingsDetector implements Detector {
     boolean set = false;
     for (Container sentinel : sentinels) {
       FactsFromSettings reading = ServerSettingsReader.of("redis", sentinel.settings());
-      for (ObservedValue<?> said : reading.values()) {
-        if (said.attribute().equals(Attributes.SENTINEL_QUORUM)) {
-          out.stated(new AttributeSeen(primary.name(), said), said.at());
+      for (ObservedValue<?> observed : reading.values()) {
+        if (observed.attribute().equals(Attributes.SENTINEL_QUORUM)) {
+          out.stated(new AttributeSeen(primary.name(), observed), observed.at());
           set = true;
         }
       }
@@ -92,8 +92,8 @@ public final class ComposeServerSettingsDetector implements Detector {
 
   private static void settings(
       Container container, FactsFromSettings reading, EvidenceSink.Scoped out) {
-    for (ObservedValue<?> said : reading.values()) {
-      out.stated(new AttributeSeen(container.name(), said), said.at());
+    for (ObservedValue<?> observed : reading.values()) {
+      out.stated(new AttributeSeen(container.name(), observed), observed.at());
     }
     for (FactsFromSettings.Gap gap : reading.gaps()) {
       out.stated(new AttributeUnread(container.name(), gap.attribute(), gap.why()), gap.at());

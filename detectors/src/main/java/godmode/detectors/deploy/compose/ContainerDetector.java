@@ -73,7 +73,8 @@ public final class ContainerDetector implements Detector {
     if (isVendors && identity.technology().isPresent()) {
       VersionFromImageTag.of(image)
           .map(version -> ObservedValue.stated(Attributes.VERSION, version, container.imageAt()))
-          .ifPresent(said -> out.stated(new AttributeSeen(container.name(), said), said.at()));
+          .ifPresent(
+              observed -> out.stated(new AttributeSeen(container.name(), observed), observed.at()));
     }
   }
 

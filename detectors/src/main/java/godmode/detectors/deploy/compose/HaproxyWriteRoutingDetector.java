@@ -43,7 +43,7 @@ public final class HaproxyWriteRoutingDetector implements Detector {
           }
           for (Section section : HaproxyConfiguration.read(file)) {
             if (isForWrites(section, project)) {
-              say(proxy, section, project, sink);
+              report(proxy, section, project, sink);
             }
           }
         }
@@ -51,16 +51,16 @@ public final class HaproxyWriteRoutingDetector implements Detector {
     }
   }
 
-  private void say(
+  private void report(
       Container proxy, Section section, AnalyzedComposeProject project, EvidenceSink sink) {
-    ObservedValue<WriteRouting> said =
+    ObservedValue<WriteRouting> observed =
         ObservedValue.stated(
             Attributes.WRITES_ROUTED_BY,
             section.asksForRole() ? WriteRouting.ROLE : WriteRouting.LIVENESS,
             section.at());
     project
         .evidenceSinks(id(), sink, proxy)
-        .forEach(out -> out.stated(new AttributeSeen(proxy.name(), said), said.at()));
+        .forEach(out -> out.stated(new AttributeSeen(proxy.name(), observed), observed.at()));
     ObservedValue<Boolean> follows =
         ObservedValue.stated(Attributes.FOLLOWS_PRIMARY, section.asksForRole(), section.at());
     project

@@ -47,10 +47,12 @@ public final class KafkaControllerCountDetector implements Detector {
                 .filter(other -> peers(other).equals(listed))
                 .count();
     if (!listed.isEmpty()) {
-      ObservedValue<Integer> said = ObservedValue.byDefault(Attributes.VOTERS, running, role.at());
+      ObservedValue<Integer> observed =
+          ObservedValue.byDefault(Attributes.VOTERS, running, role.at());
       project
           .evidenceSinks(id(), sink, container)
-          .forEach(out -> out.inferred(new AttributeSeen(container.name(), said), said.at()));
+          .forEach(
+              out -> out.inferred(new AttributeSeen(container.name(), observed), observed.at()));
     }
   }
 

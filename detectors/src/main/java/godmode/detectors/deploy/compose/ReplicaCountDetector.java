@@ -42,7 +42,7 @@ public final class ReplicaCountDetector implements Detector {
           at(container),
           out);
     } else if (written.isEmpty()) {
-      say(container, 1, container.at(), out);
+      report(container, 1, container.at(), out);
     } else {
       written.forEach(value -> members(container, value, out));
     }
@@ -80,11 +80,11 @@ public final class ReplicaCountDetector implements Detector {
           written.place(),
           out);
     } else {
-      say(container, number.get(), written.place(), out);
+      report(container, number.get(), written.place(), out);
     }
   }
 
-  private static void say(
+  private static void report(
       Container container, int members, SourceLocation at, EvidenceSink.Scoped out) {
     out.stated(
         new AttributeSeen(container.name(), ObservedValue.stated(Attributes.MEMBERS, members, at)),

@@ -50,7 +50,7 @@ public final class SchedulerAndListenerSettingsDetector implements Detector {
       Map<String, Set<Integer>> ports = ports(project, new ConnectionTargets(project, known));
       for (Container container : project.containers()) {
         if (!project.identity(container).isJob()) {
-          List<ObservedValue<?>> said = said(project, ports, container);
+          List<ObservedValue<?>> observed = observed(project, ports, container);
           container
               .service()
               .build()
@@ -60,32 +60,32 @@ public final class SchedulerAndListenerSettingsDetector implements Detector {
                           .builtInto(build)
                           .or(() -> build.context().text().flatMap(modules::in)))
               .map(module -> PoolAndSchedulerScanner.of(module, units))
-              .ifPresent(said::addAll);
+              .ifPresent(observed::addAll);
           for (EvidenceSink.Scoped out : project.evidenceSinks(id(), sink, container)) {
-            said.forEach(one -> out.stated(new AttributeSeen(container.name(), one), one.at()));
+            observed.forEach(one -> out.stated(new AttributeSeen(container.name(), one), one.at()));
           }
         }
       }
     }
   }
 
-  private static List<ObservedValue<?>> said(
+  private static List<ObservedValue<?>> observed(
       AnalyzedComposeProject project, Map<String, Set<Integer>> ports, Container container) {
-    List<ObservedValue<?>> said = new ArrayList<>();
+    List<ObservedValue<?>> observed = new ArrayList<>();
     SourceLocation command =
         container.service().command().map(ConfigNode::place).orElseGet(container::imageAt);
     EmbeddedSchedulers.in(container.words())
         .map(what -> ObservedValue.stated(Attributes.EMBEDDED_SCHEDULER, what, command))
-        .ifPresent(said::add);
+        .ifPresent(observed::add);
     EmbeddedSchedulers.processes(container.words())
         .map(number -> ObservedValue.stated(Attributes.PROCESSES, number, command))
-        .ifPresent(said::add);
-    ConnectionLimits.pool(container.settings()).ifPresent(said::add);
-    said.addAll(CeleryRedisQueues.in(container.settings()));
-    ProxyRetries.in(container.settings()).ifPresent(said::add);
-    memory(container).forEach(said::add);
+        .ifPresent(observed::add);
+    ConnectionLimits.pool(container.settings()).ifPresent(observed::add);
+    observed.addAll(CeleryRedisQueues.in(container.settings()));
+    ProxyRetries.in(container.settings()).ifPresent(observed::add);
+    memory(container).forEach(observed::add);
     if (UnreplicatedImages.isAlone(container.image())) {
-      volume(container).forEach(said::add);
+      volume(container).forEach(observed::add);
     }
     String technology = project.technology(container).map(Technology::id).orElse("");
     if (!technology.isEmpty()) {
@@ -93,11 +93,11 @@ public final class SchedulerAndListenerSettingsDetector implements Detector {
               technology,
               withHealthcheck(container),
               ports.getOrDefault(container.name(), Set.of()))
-          .ifPresent(said::add);
+          .ifPresent(observed::add);
       ConnectionLimits.of(technology, container.settings(), container.imageAt())
-          .ifPresent(said::add);
+          .ifPresent(observed::add);
     }
-    return said;
+    return observed;
   }
 
   /**

@@ -39,7 +39,8 @@ public final class SwarmPlacementDetector implements Detector {
                     mount ->
                         ObservedValue.stated(Attributes.HOST_PATH, mount.source(), mount.place()))
                 .ifPresent(
-                    said -> out.stated(new AttributeSeen(container.name(), said), said.at()));
+                    observed ->
+                        out.stated(new AttributeSeen(container.name(), observed), observed.at()));
           }
         }
       }

@@ -63,14 +63,14 @@ public final class SwarmVoterPlacementDetector implements Detector {
     for (List<Container> together : byNode.values()) {
       if (together.size() > 1 && 2 * together.size() >= voters.size()) {
         for (Container voter : together) {
-          ObservedValue<SpreadConstraint> said =
+          ObservedValue<SpreadConstraint> observed =
               ObservedValue.stated(
                   Attributes.NODE_SPREAD,
                   SpreadConstraint.PINNED,
                   pin(voter).orElseThrow().place());
           project
               .evidenceSinks(id(), sink, voter)
-              .forEach(out -> out.stated(new AttributeSeen(voter.name(), said), said.at()));
+              .forEach(out -> out.stated(new AttributeSeen(voter.name(), observed), observed.at()));
         }
       }
     }

@@ -31,12 +31,13 @@ public final class UnanalyzedCodeDetector implements Detector {
             .map(context -> context.replaceFirst("^\\./?", "").replaceFirst("/$", ""))
             .flatMap(languages::unanalyzedIn)
             .ifPresent(
-                said ->
+                observed ->
                     project
                         .evidenceSinks(id(), sink, container)
                         .forEach(
                             out ->
-                                out.stated(new AttributeSeen(container.name(), said), said.at())));
+                                out.stated(
+                                    new AttributeSeen(container.name(), observed), observed.at())));
       }
     }
   }

@@ -51,10 +51,10 @@ public final class DatabaseStatementDetector implements Detector {
           deployed.isEmpty() && technology.id().equals(CASSANDRA)
               ? shownByKeyspace(units, servers, sink)
               : deployed;
-      for (FactExtractionPattern clue :
-          names.isEmpty() ? List.<FactExtractionPattern>of() : technology.spelling().clues()) {
-        for (SourceFile file : units.files().ending(clue.in())) {
-          for (ObservedValue<String> said : said(technology, clue, file)) {
+      for (FactExtractionPattern extraction :
+          names.isEmpty() ? List.<FactExtractionPattern>of() : technology.spelling().patterns()) {
+        for (SourceFile file : units.files().ending(extraction.in())) {
+          for (ObservedValue<String> said : said(technology, extraction, file)) {
             String unit = said.at() + " " + said.value();
             EvidenceSink.Scoped out =
                 sink.of(
@@ -99,13 +99,13 @@ public final class DatabaseStatementDetector implements Detector {
   }
 
   private static List<ObservedValue<String>> said(
-      Technology technology, FactExtractionPattern clue, SourceFile file) {
+      Technology technology, FactExtractionPattern extraction, SourceFile file) {
     String text = isTest(file) ? "" : file.text().orElse("");
-    if (clue.with().stream().noneMatch(text::contains)) {
+    if (extraction.with().stream().noneMatch(text::contains)) {
       return List.of();
     }
     List<ObservedValue<String>> said = new ArrayList<>();
-    Matcher found = FactExtractionPattern.pattern(clue.value()).matcher(text);
+    Matcher found = FactExtractionPattern.pattern(extraction.value()).matcher(text);
     for (int line = 1, from = 0; found.find(); from = found.start(1)) {
       line += (int) text.substring(from, found.start(1)).chars().filter(c -> c == '\n').count();
       SourceLocation at = new SourceLocation(file.path(), line, 1);
@@ -113,7 +113,8 @@ public final class DatabaseStatementDetector implements Detector {
           IntStream.rangeClosed(1, found.groupCount())
               .mapToObj(i -> String.valueOf(found.group(i)))
               .toList();
-      clue.says()
+      extraction
+          .says()
           .forEach(
               (key, value) ->
                   said.add(

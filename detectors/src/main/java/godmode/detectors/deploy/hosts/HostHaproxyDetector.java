@@ -54,18 +54,18 @@ public final class HostHaproxyDetector implements Detector {
           .filter(section -> section.servers().size() > 1 && !section.isForReads())
           .filter(section -> SINGLE_PRIMARY.contains(section.ports()))
           .findFirst()
-          .ifPresent(section -> say(section, out));
+          .ifPresent(section -> report(section, out));
     }
   }
 
-  private static void say(Section section, EvidenceSink.Scoped out) {
+  private static void report(Section section, EvidenceSink.Scoped out) {
     Optional<ComponentType> type = Optional.of(ComponentType.LOAD_BALANCER);
     out.stated(
         new ComponentSeen(HAPROXY, type, Optional.of(HAPROXY), ExistenceEvidenceKind.DEPLOYED),
         section.at());
     WriteRouting by = section.asksForRole() ? WriteRouting.ROLE : WriteRouting.LIVENESS;
-    ObservedValue<WriteRouting> said =
+    ObservedValue<WriteRouting> observed =
         ObservedValue.stated(Attributes.WRITES_ROUTED_BY, by, section.at());
-    out.stated(new AttributeSeen(HAPROXY, said), said.at());
+    out.stated(new AttributeSeen(HAPROXY, observed), observed.at());
   }
 }

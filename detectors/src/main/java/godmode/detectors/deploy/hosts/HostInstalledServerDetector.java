@@ -122,8 +122,8 @@ public final class HostInstalledServerDetector implements Detector {
       return Optional.of(group.files().size());
     }
     return reading.values().stream()
-        .filter(said -> said.attribute().equals(Attributes.PEERS))
-        .map(said -> (Integer) said.value())
+        .filter(observed -> observed.attribute().equals(Attributes.PEERS))
+        .map(observed -> (Integer) observed.value())
         .filter(peers -> peers > 1 && group.technology().quorum("members").isPresent())
         .filter(peers -> !reading.peers().isEmpty() || group.files().get(0).hosts() == peers)
         .findFirst();

@@ -72,11 +72,11 @@ final class ChartServerFacts {
     value.fact(attribute).ifPresent(this::say);
   }
 
-  private void say(ObservedValue<?> said, boolean isWritten) {
+  private void say(ObservedValue<?> observed, boolean isWritten) {
     if (isWritten) {
-      written.stated(new AttributeSeen(component, said), said.at());
+      written.stated(new AttributeSeen(component, observed), observed.at());
     } else {
-      standard.inferred(new AttributeSeen(component, said), said.at());
+      standard.inferred(new AttributeSeen(component, observed), observed.at());
     }
   }
 
@@ -174,7 +174,7 @@ final class ChartServerFacts {
             ConfigNode.mapping(at, List.of(new ConfigNode.Entry(field, at, value))),
             Optional.empty(),
             at)
-        .said();
+        .observedValues();
   }
 
   /** The configured settings, and the chart's defaults for the others. */
@@ -187,10 +187,10 @@ final class ChartServerFacts {
       Set<Attribute<?>> known =
           reading.values().stream().map(ObservedValue::attribute).collect(Collectors.toSet());
       reading.gaps().forEach(gap -> known.add(gap.attribute()));
-      for (ObservedValue<?> said :
+      for (ObservedValue<?> observed :
           ServerSettingsReader.of(server.technology(), defaults, at).values()) {
-        if (!known.contains(said.attribute())) {
-          say(said.asDefault(), false);
+        if (!known.contains(observed.attribute())) {
+          say(observed.asDefault(), false);
         }
       }
     }

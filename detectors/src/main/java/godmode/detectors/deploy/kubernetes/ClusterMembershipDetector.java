@@ -44,7 +44,7 @@ public final class ClusterMembershipDetector implements Detector {
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
         if (isResource(object, known)) {
-          say(OperatorStoreNames.of(object, cluster, known), true, object.at(), out);
+          report(OperatorStoreNames.of(object, cluster, known), true, object.at(), out);
         }
         cluster
             .workload(object)
@@ -64,9 +64,9 @@ public final class ClusterMembershipDetector implements Detector {
     PodConfigurationText texts = PodConfigurationText.of(workload, cluster);
     Optional<SourceLocation> joined = texts.joining();
     if (joined.isPresent()) {
-      say(workload.name(), true, joined.get(), out);
+      report(workload.name(), true, joined.get(), out);
     } else if (texts.isComplete() && workload.keepsState()) {
-      say(workload.name(), false, workload.object().at(), out);
+      report(workload.name(), false, workload.object().at(), out);
     }
     if (!workload.keepsState()) {
       return;
@@ -132,7 +132,8 @@ public final class ClusterMembershipDetector implements Detector {
             .toList();
   }
 
-  private static void say(String name, boolean joined, SourceLocation at, EvidenceSink.Scoped out) {
+  private static void report(
+      String name, boolean joined, SourceLocation at, EvidenceSink.Scoped out) {
     out.inferred(
         new AttributeSeen(name, ObservedValue.byDefault(Attributes.JOINED, joined, at)), at);
   }

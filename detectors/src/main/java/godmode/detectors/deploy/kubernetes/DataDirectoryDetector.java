@@ -38,7 +38,7 @@ public final class DataDirectoryDetector implements Detector {
       ObjectReferenceResolver cluster = ObjectReferenceResolver.around(unit, units, known);
       EvidenceSink.Scoped out = sink.of(id(), unit.source());
       for (KubernetesObject object : unit.objects()) {
-        List<ObservedValue<?>> said =
+        List<ObservedValue<?>> observed =
             object.group().equals("elasticsearch.k8s.elastic.co")
                 ? nodeSets(object)
                 : cluster
@@ -46,7 +46,7 @@ public final class DataDirectoryDetector implements Detector {
                     .filter(workload -> !workload.isJob() && workload.keepsState())
                     .map(DataDirectoryDetector::directory)
                     .orElse(List.of());
-        said.forEach(one -> out.stated(new AttributeSeen(object.name(), one), one.at()));
+        observed.forEach(one -> out.stated(new AttributeSeen(object.name(), one), one.at()));
       }
     }
   }
@@ -109,7 +109,7 @@ public final class DataDirectoryDetector implements Detector {
    * none of its own, and the data stays in the container.
    */
   private static List<ObservedValue<?>> nodeSets(KubernetesObject search) {
-    List<ObservedValue<?>> said = new ArrayList<>();
+    List<ObservedValue<?>> observed = new ArrayList<>();
     for (ConfigNode set :
         search.root().get("spec.nodeSets").map(ConfigNode::items).orElse(List.of())) {
       List<ConfigNode> claims =
@@ -124,13 +124,13 @@ public final class DataDirectoryDetector implements Detector {
       if (other.flatMap(ConfigNode::text).isPresent()
           && !mounted
           && claims.stream().noneMatch(claim -> claim.written().equals(SEARCH_CLAIM))) {
-        said.add(ObservedValue.byDefault(Attributes.DATA_DIRECTORY, SEARCH_DATA, search.at()));
-        said.add(
+        observed.add(ObservedValue.byDefault(Attributes.DATA_DIRECTORY, SEARCH_DATA, search.at()));
+        observed.add(
             ObservedValue.stated(
                 Attributes.MISPLACED_VOLUME, other.get().written(), other.get().place()));
-        return said;
+        return observed;
       }
     }
-    return said;
+    return observed;
   }
 }

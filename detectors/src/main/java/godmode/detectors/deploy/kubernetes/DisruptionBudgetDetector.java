@@ -62,16 +62,17 @@ public final class DisruptionBudgetDetector implements Detector {
         near.stream().filter(budget -> selects(budget, workload)).toList();
     if (selecting.size() == 1 && !workload.keepsState()) {
       limit(selecting.get(0), workload, cluster)
-          .ifPresent(said -> out.stated(new AttributeSeen(workload.name(), said), said.at()));
+          .ifPresent(
+              observed -> out.stated(new AttributeSeen(workload.name(), observed), observed.at()));
     }
     // Only within one folder or chart: others may be alternatives.
     List<KubernetesObject> together =
         own.stream().filter(budget -> selects(budget, workload)).toList();
     if (together.size() > 1) {
       KubernetesObject second = together.get(1);
-      ObservedValue<String> said =
+      ObservedValue<String> observed =
           ObservedValue.stated(Attributes.OVERLAPPING_BUDGET, second.name(), second.at());
-      out.stated(new AttributeSeen(workload.name(), said), said.at());
+      out.stated(new AttributeSeen(workload.name(), observed), observed.at());
     }
     if (selecting.isEmpty()) {
       near.stream()
@@ -83,7 +84,8 @@ public final class DisruptionBudgetDetector implements Detector {
               selector ->
                   ObservedValue.stated(
                       Attributes.MISMATCHED_BUDGET, workload.name(), selector.place()))
-          .ifPresent(said -> out.stated(new AttributeSeen(workload.name(), said), said.at()));
+          .ifPresent(
+              observed -> out.stated(new AttributeSeen(workload.name(), observed), observed.at()));
     }
   }
 

@@ -39,7 +39,8 @@ public final class HostPathDetector implements Detector {
             .filter(workload -> !workload.isJob() && !STAYS.contains(object.kind()))
             .filter(workload -> workload.keepsState() && !isPinned(object))
             .flatMap(HostPathDetector::folder)
-            .ifPresent(said -> out.stated(new AttributeSeen(object.name(), said), said.at()));
+            .ifPresent(
+                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
       }
     }
   }

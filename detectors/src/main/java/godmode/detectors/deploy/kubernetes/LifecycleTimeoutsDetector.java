@@ -42,10 +42,10 @@ public final class LifecycleTimeoutsDetector implements Detector {
             .ifPresent(
                 workload -> {
                   if (workload.keepsState()) {
-                    start(workload).ifPresent(said -> say(workload, said, out));
-                    hastyProbe(workload).ifPresent(said -> say(workload, said, out));
+                    start(workload).ifPresent(observed -> report(workload, observed, out));
+                    hastyProbe(workload).ifPresent(observed -> report(workload, observed, out));
                   }
-                  say(workload, stop(object), out);
+                  report(workload, stop(object), out);
                 });
       }
     }
@@ -98,8 +98,9 @@ public final class LifecycleTimeoutsDetector implements Detector {
             Attributes.SHUTDOWN_GRACE, Duration.ofSeconds(GRACE), object.at());
   }
 
-  private static void say(Workload workload, ObservedValue<?> said, EvidenceSink.Scoped out) {
-    out.stated(new AttributeSeen(workload.name(), said), said.at());
+  private static void report(
+      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped out) {
+    out.stated(new AttributeSeen(workload.name(), observed), observed.at());
   }
 
   /**

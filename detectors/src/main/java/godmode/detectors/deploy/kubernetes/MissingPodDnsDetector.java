@@ -35,7 +35,8 @@ public final class MissingPodDnsDetector implements Detector {
             .workload(object)
             .filter(store -> !store.isJob() && store.keepsState())
             .flatMap(store -> unnamed(store, cluster))
-            .ifPresent(said -> out.stated(new AttributeSeen(object.name(), said), said.at()));
+            .ifPresent(
+                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
       }
     }
   }

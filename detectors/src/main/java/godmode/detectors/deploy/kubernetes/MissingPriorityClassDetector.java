@@ -35,10 +35,10 @@ public final class MissingPriorityClassDetector implements Detector {
             && !store.isJob()
             && store.keepsState()
             && priority(store).isEmpty()) {
-          ObservedValue<String> said =
+          ObservedValue<String> observed =
               ObservedValue.stated(
                   Attributes.OUTRANKED_BY, ranked.get().name(), store.object().at());
-          out.stated(new AttributeSeen(store.name(), said), said.at());
+          out.stated(new AttributeSeen(store.name(), observed), observed.at());
         }
       }
     }

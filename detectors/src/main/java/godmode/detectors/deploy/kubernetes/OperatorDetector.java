@@ -114,7 +114,7 @@ public final class OperatorDetector implements Detector {
     CustomResource resource = match.resource();
     List<ObservedValue<?>> groups = OperatorMemberCounter.of(object, unit);
     if (!groups.isEmpty()) {
-      groups.forEach(said -> say(name, said, out));
+      groups.forEach(observed -> report(name, observed, out));
       return;
     }
     Optional<ConfigNode> written = resource.members().flatMap(path -> object.root().get(path));
@@ -148,12 +148,12 @@ public final class OperatorDetector implements Detector {
     }
   }
 
-  private static void say(String name, ObservedValue<?> said, EvidenceSink.Scoped out) {
-    AttributeSeen claim = new AttributeSeen(name, said);
-    if (said.directness() == InferenceLevel.STATED) {
-      out.stated(claim, said.at());
+  private static void report(String name, ObservedValue<?> observed, EvidenceSink.Scoped out) {
+    AttributeSeen claim = new AttributeSeen(name, observed);
+    if (observed.directness() == InferenceLevel.STATED) {
+      out.stated(claim, observed.at());
     } else {
-      out.inferred(claim, said.at());
+      out.inferred(claim, observed.at());
     }
   }
 

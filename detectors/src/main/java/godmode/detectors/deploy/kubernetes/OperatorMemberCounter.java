@@ -153,10 +153,10 @@ final class OperatorMemberCounter {
     Stream<ConfigNode> data =
         sets.stream().filter(set -> plays(set, role -> role.startsWith("data")));
     Stream<ConfigNode> masters = sets.stream().filter(set -> plays(set, MASTERS::contains));
-    List<ObservedValue<?>> said = new ArrayList<>();
-    OperatorNodePools.sum(Attributes.MEMBERS, data.toList(), count, -1).ifPresent(said::add);
-    OperatorNodePools.sum(Attributes.VOTERS, masters.toList(), count, -1).ifPresent(said::add);
-    return said;
+    List<ObservedValue<?>> observed = new ArrayList<>();
+    OperatorNodePools.sum(Attributes.MEMBERS, data.toList(), count, -1).ifPresent(observed::add);
+    OperatorNodePools.sum(Attributes.VOTERS, masters.toList(), count, -1).ifPresent(observed::add);
+    return observed;
   }
 
   private static boolean plays(ConfigNode set, Predicate<String> role) {
@@ -189,10 +189,10 @@ final class OperatorMemberCounter {
         controllers.add(spec.get());
       }
     }
-    List<ObservedValue<?>> said = new ArrayList<>();
-    OperatorNodePools.sum(Attributes.MEMBERS, brokers, "replicas", -1).ifPresent(said::add);
-    OperatorNodePools.sum(Attributes.VOTERS, controllers, "replicas", -1).ifPresent(said::add);
-    return said;
+    List<ObservedValue<?>> observed = new ArrayList<>();
+    OperatorNodePools.sum(Attributes.MEMBERS, brokers, "replicas", -1).ifPresent(observed::add);
+    OperatorNodePools.sum(Attributes.VOTERS, controllers, "replicas", -1).ifPresent(observed::add);
+    return observed;
   }
 
   /**
@@ -216,10 +216,10 @@ final class OperatorMemberCounter {
     if (data.isEmpty()) {
       return List.of();
     }
-    List<ObservedValue<?>> said = new ArrayList<>();
-    said.add(ObservedValue.stated(Attributes.MEMBERS, data.get(), members.get().place()));
-    spec.at("arbiters").ifPresent(arbiters -> arbiters(arbiters, data.get(), said));
-    return said;
+    List<ObservedValue<?>> observed = new ArrayList<>();
+    observed.add(ObservedValue.stated(Attributes.MEMBERS, data.get(), members.get().place()));
+    spec.at("arbiters").ifPresent(arbiters -> arbiters(arbiters, data.get(), observed));
+    return observed;
   }
 
   private static void arbiters(ConfigNode written, int data, List<ObservedValue<?>> into) {
@@ -245,11 +245,11 @@ final class OperatorMemberCounter {
     if (data.isEmpty()) {
       return List.of();
     }
-    List<ObservedValue<?>> said = new ArrayList<>();
-    said.add(ObservedValue.stated(Attributes.MEMBERS, data.get(), size.get().place()));
+    List<ObservedValue<?>> observed = new ArrayList<>();
+    observed.add(ObservedValue.stated(Attributes.MEMBERS, data.get(), size.get().place()));
     if (sets.get(0).text("arbiter.enabled").filter("true"::equals).isPresent()) {
-      sets.get(0).get("arbiter.size").ifPresent(written -> arbiters(written, data.get(), said));
+      sets.get(0).get("arbiter.size").ifPresent(written -> arbiters(written, data.get(), observed));
     }
-    return said;
+    return observed;
   }
 }

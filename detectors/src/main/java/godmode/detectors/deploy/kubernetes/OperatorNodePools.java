@@ -47,7 +47,7 @@ final class OperatorNodePools {
   }
 
   /** What is said, if anything is. */
-  static List<ObservedValue<?>> list(Optional<ObservedValue<Integer>> said) {
-    return said.<List<ObservedValue<?>>>map(List::of).orElse(List.of());
+  static List<ObservedValue<?>> list(Optional<ObservedValue<Integer>> observed) {
+    return observed.<List<ObservedValue<?>>>map(List::of).orElse(List.of());
   }
 }

@@ -51,9 +51,9 @@ public final class PlacementDetector implements Detector {
         PodSpecs.labels(object).map(KubernetesObject::texts).orElse(new TreeMap<>());
     PodSpecs.of(object)
         .map(spec -> PodPlacement.of(spec, Optional.of(labels), object.at()))
-        .map(PodPlacement::said)
+        .map(PodPlacement::observedValues)
         .orElse(List.of())
-        .forEach(said -> say(workload, said, out));
+        .forEach(observed -> report(workload, observed, out));
     Optional<Integer> replicas = workload.replicas().map(ObservedValue::value);
     List<KubernetesObject> budgets =
         cluster.all("PodDisruptionBudget").stream()
@@ -68,11 +68,12 @@ public final class PlacementDetector implements Detector {
             .toList();
     Optional<ConfigNode> budget = budgets.stream().findFirst().flatMap(b -> b.root().at("spec"));
     if (budgets.size() == 1 && budget.isPresent() && workload.keepsState()) {
-      DisruptionBudget.in(budget.get(), replicas).ifPresent(said -> say(workload, said, out));
+      DisruptionBudget.in(budget.get(), replicas)
+          .ifPresent(observed -> report(workload, observed, out));
     } else if (budgets.isEmpty()) {
       replicas.ifPresent(
           all ->
-              say(
+              report(
                   workload,
                   ObservedValue.byDefault(Attributes.MAX_UNAVAILABLE, all, object.at()),
                   out));
@@ -85,12 +86,13 @@ public final class PlacementDetector implements Detector {
         || a.namespace().equals(b.namespace());
   }
 
-  private static void say(Workload workload, ObservedValue<?> said, EvidenceSink.Scoped out) {
-    AttributeSeen claim = new AttributeSeen(workload.name(), said);
-    if (said.directness() == InferenceLevel.STATED) {
-      out.stated(claim, said.at());
+  private static void report(
+      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped out) {
+    AttributeSeen claim = new AttributeSeen(workload.name(), observed);
+    if (observed.directness() == InferenceLevel.STATED) {
+      out.stated(claim, observed.at());
     } else {
-      out.inferred(claim, said.at());
+      out.inferred(claim, observed.at());
     }
   }
 }

@@ -58,7 +58,8 @@ public final class PodPersistenceDetector implements Detector {
             .workload(object)
             .filter(workload -> workload.keepsState())
             .flatMap(PodPersistenceDetector::deletedClaims)
-            .ifPresent(said -> out.stated(new AttributeSeen(object.name(), said), said.at()));
+            .ifPresent(
+                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
       }
     }
   }
@@ -67,11 +68,11 @@ public final class PodPersistenceDetector implements Detector {
   private static void storage(Workload workload, EvidenceSink.Scoped out) {
     Optional<ObservedValue<Boolean>> found = storage(workload);
     if (found.isPresent()) {
-      ObservedValue<Boolean> said = found.get();
+      ObservedValue<Boolean> observed = found.get();
       ObservedValue<Boolean> given =
           workload.product().directness() == InferenceLevel.STATED
-              ? said
-              : ObservedValue.inferred(Attributes.PERSISTENT, said.value(), said.at());
+              ? observed
+              : ObservedValue.inferred(Attributes.PERSISTENT, observed.value(), observed.at());
       out.stated(new AttributeSeen(workload.name(), given), given.at());
     }
   }

@@ -70,12 +70,12 @@ final class PodPlacement {
   }
 
   /** How the pods are kept apart on nodes and in zones, and in how many zones they may be. */
-  List<ObservedValue<?>> said() {
-    List<ObservedValue<?>> said = new ArrayList<>();
-    said.add(apart(Attributes.NODE_SPREAD, NODE));
-    said.add(apart(Attributes.ZONE_SPREAD, ZONE));
-    zones().ifPresent(said::add);
-    return said;
+  List<ObservedValue<?>> observedValues() {
+    List<ObservedValue<?>> observed = new ArrayList<>();
+    observed.add(apart(Attributes.NODE_SPREAD, NODE));
+    observed.add(apart(Attributes.ZONE_SPREAD, ZONE));
+    zones().ifPresent(observed::add);
+    return observed;
   }
 
   /** What required anti-affinity on a key says; empty for keys of neither nodes nor zones. */
@@ -95,7 +95,9 @@ final class PodPlacement {
 
   /** Only the configured values; the rest is up to whatever creates the pods. */
   List<ObservedValue<?>> written() {
-    return said().stream().filter(said -> said.value() != SpreadConstraint.NONE).toList();
+    return observedValues().stream()
+        .filter(observed -> observed.value() != SpreadConstraint.NONE)
+        .toList();
   }
 
   private record Found(SpreadConstraint strength, SourceLocation at) {}

@@ -72,9 +72,10 @@ public final class PortMismatchDetector implements Detector {
             && !cluster.exposes(workload, address.port())) {
           ConfigNode ports = service.get().root().get("spec.ports").orElseThrow();
           String at = address.host() + ":" + address.port();
-          say(workload, ObservedValue.stated(Attributes.UNSERVED_ADDRESS, at, setting.at()), out);
+          report(
+              workload, ObservedValue.stated(Attributes.UNSERVED_ADDRESS, at, setting.at()), out);
           String served = String.join(", ", served(service.get()));
-          say(workload, ObservedValue.stated(Attributes.SERVED_PORTS, served, port(ports)), out);
+          report(workload, ObservedValue.stated(Attributes.SERVED_PORTS, served, port(ports)), out);
           return;
         }
       }
@@ -122,9 +123,10 @@ public final class PortMismatchDetector implements Detector {
         && !number.equals(listens.get().value())
         && !declares(workload, number)) {
       SourceLocation at = target.orElseThrow().place();
-      say(workload, ObservedValue.stated(Attributes.TARGET_PORT, Integer.valueOf(number), at), out);
+      report(
+          workload, ObservedValue.stated(Attributes.TARGET_PORT, Integer.valueOf(number), at), out);
       Integer port = Integer.valueOf(listens.get().value());
-      say(workload, ObservedValue.stated(Attributes.LISTEN_PORT, port, listens.get().at()), out);
+      report(workload, ObservedValue.stated(Attributes.LISTEN_PORT, port, listens.get().at()), out);
     }
   }
 
@@ -135,7 +137,8 @@ public final class PortMismatchDetector implements Detector {
         .anyMatch(one -> one.text("containerPort").filter(port::equals).isPresent());
   }
 
-  private static void say(Workload workload, ObservedValue<?> said, EvidenceSink.Scoped out) {
-    out.stated(new AttributeSeen(workload.name(), said), said.at());
+  private static void report(
+      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped out) {
+    out.stated(new AttributeSeen(workload.name(), observed), observed.at());
   }
 }

@@ -47,10 +47,11 @@ public final class ProbesDetector implements Detector {
         .get("livenessProbe.httpGet.path")
         .filter(path -> path.text().isPresent())
         .map(path -> ObservedValue.stated(Attributes.LIVENESS_PATH, path.written(), path.place()))
-        .ifPresent(said -> out.stated(new AttributeSeen(workload.name(), said), said.at()));
+        .ifPresent(
+            observed -> out.stated(new AttributeSeen(workload.name(), observed), observed.at()));
     if (cluster.isServed(workload)) {
-      ObservedValue<Boolean> said = readiness(workload);
-      out.stated(new AttributeSeen(workload.name(), said), said.at());
+      ObservedValue<Boolean> observed = readiness(workload);
+      out.stated(new AttributeSeen(workload.name(), observed), observed.at());
     }
   }
 

@@ -71,13 +71,13 @@ public final class PublishedChartDefaultsDetector implements Detector {
                   .get(object)
                   .filter(workload -> workload.keepsState())
                   .isPresent()) {
-            say(object.name(), choices(object, units.snapshot()), object.at(), out);
+            report(object.name(), choices(object, units.snapshot()), object.at(), out);
           }
         }
         for (ExternalChart chart : unit.absent()) {
           String name = ChartResourceNames.name(chart);
           if (!deployed.contains(name) && ChartServer.of(chart, known).isPresent()) {
-            say(name, List.of("members", "placement"), chart.at(), out);
+            report(name, List.of("members", "placement"), chart.at(), out);
           }
         }
       }
@@ -107,7 +107,7 @@ public final class PublishedChartDefaultsDetector implements Detector {
     }
   }
 
-  private static void say(
+  private static void report(
       String name, List<String> choices, SourceLocation at, EvidenceSink.Scoped out) {
     if (!choices.isEmpty()) {
       String all = String.join(", ", choices);

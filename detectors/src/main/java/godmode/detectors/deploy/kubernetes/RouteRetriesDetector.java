@@ -67,7 +67,7 @@ public final class RouteRetriesDetector implements Detector {
         String what = methods(route) + " after " + String.join(", ", after);
         for (ConfigNode to : items(route, "route")) {
           to.text("destination.host")
-              .ifPresent(host -> say(host, what, conditions.get().place(), cluster, out));
+              .ifPresent(host -> report(host, what, conditions.get().place(), cluster, out));
         }
       }
     }
@@ -95,7 +95,7 @@ public final class RouteRetriesDetector implements Detector {
       boolean writes =
           route.text("condition.method").filter(m -> WRITES.matcher(m).matches()).isPresent();
       if (switched.isPresent() && writes) {
-        say(object.name(), "POST after 5xx", switched.get().place(), cluster, out);
+        report(object.name(), "POST after 5xx", switched.get().place(), cluster, out);
       }
     }
   }
@@ -116,12 +116,12 @@ public final class RouteRetriesDetector implements Detector {
         path.text("backend.service.name")
             .or(() -> path.text("backend.serviceName"))
             .ifPresent(
-                name -> say(name, "POST after error", conditions.get().place(), cluster, out));
+                name -> report(name, "POST after error", conditions.get().place(), cluster, out));
       }
     }
   }
 
-  private static void say(
+  private static void report(
       String host,
       String what,
       SourceLocation at,

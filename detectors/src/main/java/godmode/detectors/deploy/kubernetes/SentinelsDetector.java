@@ -61,7 +61,7 @@ public final class SentinelsDetector implements Detector {
       }
       Optional<Workload> watched = watched(servers, groups);
       if (watched.isPresent() && counted) {
-        say(watched.get(), groups, cluster, sink.of(id(), unit.source()));
+        report(watched.get(), groups, cluster, sink.of(id(), unit.source()));
       }
     }
   }
@@ -91,7 +91,7 @@ public final class SentinelsDetector implements Detector {
         .findFirst();
   }
 
-  private static void say(
+  private static void report(
       Workload watched,
       List<Group> groups,
       ObjectReferenceResolver cluster,
@@ -110,10 +110,10 @@ public final class SentinelsDetector implements Detector {
         at);
     for (Group group : groups) {
 
-      for (ObservedValue<?> said :
+      for (ObservedValue<?> observed :
           ServerSettingsReader.of("redis", cluster.settings(group.workload())).values()) {
-        if (said.attribute().equals(Attributes.SENTINEL_QUORUM)) {
-          out.stated(new AttributeSeen(watched.name(), said), said.at());
+        if (observed.attribute().equals(Attributes.SENTINEL_QUORUM)) {
+          out.stated(new AttributeSeen(watched.name(), observed), observed.at());
         }
       }
     }

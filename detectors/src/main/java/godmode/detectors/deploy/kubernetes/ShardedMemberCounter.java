@@ -56,7 +56,7 @@ final class ShardedMemberCounter {
               .orElse(cluster.place());
       copies = Optional.of(ObservedValue.stated(Attributes.REPLICATION_FACTOR, replicas.get(), at));
     }
-    return said(
+    return observed(
         nodes, clusters.size() == 1 ? copies : Optional.empty(), copies.map(ObservedValue::at));
   }
 
@@ -91,7 +91,7 @@ final class ShardedMemberCounter {
     int nodes = shards.stream().mapToInt(ObservedValue::value).sum();
     boolean alike = shards.stream().map(ObservedValue::value).distinct().count() == 1;
     Optional<ObservedValue<Integer>> first = shards.stream().findFirst();
-    return said(nodes, alike ? first : Optional.empty(), first.map(ObservedValue::at));
+    return observed(nodes, alike ? first : Optional.empty(), first.map(ObservedValue::at));
   }
 
   private static Optional<ObservedValue<Integer>> tablets(ConfigNode shard) {
@@ -105,24 +105,24 @@ final class ShardedMemberCounter {
 
   /** Data is in TiKV; PD votes, and says where it is. */
   static List<ObservedValue<?>> tidb(ConfigNode spec) {
-    List<ObservedValue<?>> said = new ArrayList<>();
+    List<ObservedValue<?>> observed = new ArrayList<>();
     spec.at("tikv")
         .flatMap(group -> OperatorNodePools.sum(Attributes.MEMBERS, List.of(group), "replicas", -1))
-        .ifPresent(said::add);
+        .ifPresent(observed::add);
     spec.at("pd")
         .flatMap(group -> OperatorNodePools.sum(Attributes.VOTERS, List.of(group), "replicas", -1))
-        .ifPresent(said::add);
-    return said;
+        .ifPresent(observed::add);
+    return observed;
   }
 
   /** The same for version 2 of the operator, in which each group is a resource that names it. */
   static List<ObservedValue<?>> tidbGroups(KubernetesObject cluster, KubernetesObjects unit) {
-    List<ObservedValue<?>> said = new ArrayList<>();
+    List<ObservedValue<?>> observed = new ArrayList<>();
     OperatorNodePools.sum(Attributes.MEMBERS, groups("TiKVGroup", cluster, unit), "replicas", -1)
-        .ifPresent(said::add);
+        .ifPresent(observed::add);
     OperatorNodePools.sum(Attributes.VOTERS, groups("PDGroup", cluster, unit), "replicas", -1)
-        .ifPresent(said::add);
-    return said;
+        .ifPresent(observed::add);
+    return observed;
   }
 
   private static List<ConfigNode> groups(
@@ -151,13 +151,13 @@ final class ShardedMemberCounter {
     }
     SourceLocation at = written.map(ConfigNode::place).orElse(spec.place());
     return List.of(
-        say(Attributes.MEMBERS, nodes.get(), storage.or(() -> written), at),
-        say(Attributes.REPLICATION_FACTOR, mode.get().copies(), written, at),
-        say(Attributes.VOTERS, mode.get().coordinators(), written, at));
+        report(Attributes.MEMBERS, nodes.get(), storage.or(() -> written), at),
+        report(Attributes.REPLICATION_FACTOR, mode.get().copies(), written, at),
+        report(Attributes.VOTERS, mode.get().coordinators(), written, at));
   }
 
   /** A stated value if it is configured, and otherwise one inferred from the operator's default. */
-  private static ObservedValue<Integer> say(
+  private static ObservedValue<Integer> report(
       Attribute<Integer> attribute,
       int value,
       Optional<ConfigNode> written,
@@ -177,11 +177,11 @@ final class ShardedMemberCounter {
     };
   }
 
-  private static List<ObservedValue<?>> said(
+  private static List<ObservedValue<?>> observed(
       int nodes, Optional<ObservedValue<Integer>> copies, Optional<SourceLocation> at) {
-    List<ObservedValue<?>> said = new ArrayList<>();
-    at.ifPresent(place -> said.add(ObservedValue.stated(Attributes.MEMBERS, nodes, place)));
-    copies.ifPresent(said::add);
-    return said;
+    List<ObservedValue<?>> observed = new ArrayList<>();
+    at.ifPresent(place -> observed.add(ObservedValue.stated(Attributes.MEMBERS, nodes, place)));
+    copies.ifPresent(observed::add);
+    return observed;
   }
 }

@@ -65,15 +65,15 @@ public final class SharedVolumeClaimDetector implements Detector {
     if (claim.isEmpty() || mounts.stream().anyMatch(VolumeMount::ofTemplate)) {
       return;
     }
-    say(
+    report(
         workload,
         ObservedValue.stated(Attributes.SHARED_CLAIM, claim.get().written(), claim.get().place()),
         out);
     if (!staysOnOneNode(workload.object())) {
-      access(claim.get().written(), cluster).ifPresent(said -> say(workload, said, out));
+      access(claim.get().written(), cluster).ifPresent(observed -> report(workload, observed, out));
     }
     if (ROLLING.contains(workload.object().kind())) {
-      say(workload, order(workload.object()), out);
+      report(workload, order(workload.object()), out);
     }
   }
 
@@ -204,7 +204,8 @@ public final class SharedVolumeClaimDetector implements Detector {
     return (percent * replicas + (up ? 99 : 0)) / 100;
   }
 
-  private static void say(Workload workload, ObservedValue<?> said, EvidenceSink.Scoped out) {
-    out.stated(new AttributeSeen(workload.name(), said), said.at());
+  private static void report(
+      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped out) {
+    out.stated(new AttributeSeen(workload.name(), observed), observed.at());
   }
 }

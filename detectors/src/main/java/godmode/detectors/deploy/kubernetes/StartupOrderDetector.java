@@ -59,11 +59,13 @@ public final class StartupOrderDetector implements Detector {
         found
             .filter(workload -> isAsked(workload) && !isReadyOnceStarted(workload, cluster))
             .flatMap(workload -> addresses(workload, cluster))
-            .ifPresent(said -> out.stated(new AttributeSeen(object.name(), said), said.at()));
+            .ifPresent(
+                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
         found
             .filter(workload -> isAsked(workload) && workload.technology().isEmpty())
             .flatMap(workload -> grid(workload, cluster))
-            .ifPresent(said -> out.stated(new AttributeSeen(object.name(), said), said.at()));
+            .ifPresent(
+                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
       }
     }
   }
@@ -80,7 +82,7 @@ public final class StartupOrderDetector implements Detector {
     return workload.keepsState()
         && workload.container().at("readinessProbe").filter(ConfigNode::isMapping).isEmpty()
         && needs(workload, cluster)
-            .filter(said -> said.value() == ReadinessDependency.MAJORITY)
+            .filter(observed -> observed.value() == ReadinessDependency.MAJORITY)
             .isEmpty();
   }
 
@@ -116,8 +118,8 @@ public final class StartupOrderDetector implements Detector {
                 () ->
                     ObservedValue.byDefault(
                         Attributes.START_ORDER, StartOrder.ONE_BY_ONE, object.at()));
-    say(workload, order, out);
-    needs(workload, cluster).ifPresent(said -> say(workload, said, out));
+    report(workload, order, out);
+    needs(workload, cluster).ifPresent(observed -> report(workload, observed, out));
   }
 
   private static Optional<ObservedValue<ReadinessDependency>> needs(
@@ -207,7 +209,8 @@ public final class StartupOrderDetector implements Detector {
             && Pattern.compile("(^|[/,@])" + name + "($|[.:,])").matcher(setting.value()).find());
   }
 
-  private static void say(Workload workload, ObservedValue<?> said, EvidenceSink.Scoped out) {
-    out.stated(new AttributeSeen(workload.name(), said), said.at());
+  private static void report(
+      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped out) {
+    out.stated(new AttributeSeen(workload.name(), observed), observed.at());
   }
 }

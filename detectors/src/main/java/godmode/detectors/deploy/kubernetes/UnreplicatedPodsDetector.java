@@ -41,7 +41,8 @@ public final class UnreplicatedPodsDetector implements Detector {
                 workload ->
                     ObservedValue.inferred(
                         Attributes.SEPARATE_DATA, true, replicas.orElseThrow().place()))
-            .ifPresent(said -> out.stated(new AttributeSeen(object.name(), said), said.at()));
+            .ifPresent(
+                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
       }
     }
   }

@@ -80,8 +80,8 @@ public final class VoterCountDetector implements Detector {
         .filter(sum -> sum.value() > 0 && sum.value() < 100)
         .map(sum -> ObservedValue.byDefault(Attributes.VOTERS, sum.value(), sum.at()))
         .ifPresent(
-            said ->
+            observed ->
                 voting.forEach(
-                    one -> out.inferred(new AttributeSeen(one.name(), said), said.at())));
+                    one -> out.inferred(new AttributeSeen(one.name(), observed), observed.at())));
   }
 }

@@ -129,7 +129,7 @@ public final class WorkloadDetector implements Detector {
     SourceLocation at = object.at();
     switch (object.kind()) {
       case "Job", "CronJob" -> {}
-      case "Pod" -> say(workload, ObservedValue.stated(Attributes.MEMBERS, 1, at), out);
+      case "Pod" -> report(workload, ObservedValue.stated(Attributes.MEMBERS, 1, at), out);
       case "DaemonSet" -> unread(workload, "a DaemonSet runs one on each node", at, out);
       default -> {
         Optional<ConfigNode> written =
@@ -142,7 +142,7 @@ public final class WorkloadDetector implements Detector {
           scaled(workload, scaler.get().object(), written.map(ConfigNode::place).orElse(at), out);
         } else if (written.isEmpty()) {
           // "Defaults to 1" (API reference, DeploymentSpec and StatefulSetSpec)
-          say(workload, ObservedValue.byDefault(Attributes.MEMBERS, 1, at), out);
+          report(workload, ObservedValue.byDefault(Attributes.MEMBERS, 1, at), out);
         } else {
           replicas(workload, written.get(), out);
         }
@@ -158,7 +158,8 @@ public final class WorkloadDetector implements Detector {
     } else if (number.get() == 0) {
       unread(workload, "replicas is 0: it is off until it is scaled up", written.place(), out);
     } else {
-      say(workload, ObservedValue.stated(Attributes.MEMBERS, number.get(), written.place()), out);
+      report(
+          workload, ObservedValue.stated(Attributes.MEMBERS, number.get(), written.place()), out);
     }
   }
 
@@ -170,7 +171,7 @@ public final class WorkloadDetector implements Detector {
     out.stated(new AttributeSeen(workload.name(), by), scaler.at());
   }
 
-  private static void say(
+  private static void report(
       Workload workload, ObservedValue<Integer> members, EvidenceSink.Scoped out) {
     AttributeSeen claim = new AttributeSeen(workload.name(), members);
     if (members.directness() == InferenceLevel.STATED) {

@@ -46,15 +46,16 @@ public final class WorkloadSchedulerAndListenerDetector implements Detector {
         cluster
             .workload(object)
             .filter(workload -> !workload.isJob())
-            .map(workload -> said(workload, cluster))
+            .map(workload -> observed(workload, cluster))
             .orElse(List.of())
             .forEach(one -> out.stated(new AttributeSeen(object.name(), one), one.at()));
       }
     }
   }
 
-  private static List<ObservedValue<?>> said(Workload workload, ObjectReferenceResolver cluster) {
-    List<ObservedValue<?>> said = new ArrayList<>();
+  private static List<ObservedValue<?>> observed(
+      Workload workload, ObjectReferenceResolver cluster) {
+    List<ObservedValue<?>> observed = new ArrayList<>();
     List<String> command = new ArrayList<>();
     Optional<SourceLocation> at = Optional.empty();
     for (String field : List.of("command", "args")) {
@@ -68,14 +69,14 @@ public final class WorkloadSchedulerAndListenerDetector implements Detector {
     SourceLocation place = at.orElseGet(() -> workload.object().at());
     EmbeddedSchedulers.in(command)
         .map(what -> ObservedValue.stated(Attributes.EMBEDDED_SCHEDULER, what, place))
-        .ifPresent(said::add);
+        .ifPresent(observed::add);
     EmbeddedSchedulers.processes(command)
         .map(number -> ObservedValue.stated(Attributes.PROCESSES, number, place))
-        .ifPresent(said::add);
+        .ifPresent(observed::add);
     ConnectionLimits.pool(MainContainerSettings.environment(workload, cluster))
-        .ifPresent(said::add);
-    said.addAll(CeleryRedisQueues.in(MainContainerSettings.environment(workload, cluster)));
-    ProxyRetries.in(cluster.settings(workload)).ifPresent(said::add);
+        .ifPresent(observed::add);
+    observed.addAll(CeleryRedisQueues.in(MainContainerSettings.environment(workload, cluster)));
+    ProxyRetries.in(cluster.settings(workload)).ifPresent(observed::add);
     Optional<ObservedValue<Integer>> limit =
         workload
             .container()
@@ -83,17 +84,17 @@ public final class WorkloadSchedulerAndListenerDetector implements Detector {
             .flatMap(value -> MemorySizes.limit(value.written(), value.place()));
     if (limit.isPresent()) {
       MemorySizes.own(cluster.settings(workload))
-          .ifPresent(own -> said.addAll(List.of(limit.get(), own)));
+          .ifPresent(own -> observed.addAll(List.of(limit.get(), own)));
     }
     String technology = workload.technology().map(Technology::id).orElse("");
     if (!technology.isEmpty() && cluster.isServed(workload)) {
       LoopbackAdvertisedAddresses.unreachableOnAllPorts(
               technology, cluster.settings(workload), ports(workload))
-          .ifPresent(said::add);
+          .ifPresent(observed::add);
       ConnectionLimits.of(technology, cluster.settings(workload), workload.object().at())
-          .ifPresent(said::add);
+          .ifPresent(observed::add);
     }
-    return said;
+    return observed;
   }
 
   private static Set<Integer> ports(Workload workload) {

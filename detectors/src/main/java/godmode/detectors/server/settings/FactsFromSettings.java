@@ -29,7 +29,7 @@ public final class FactsFromSettings {
    */
   public record Gap(Attribute<?> attribute, String why, SourceLocation at) {}
 
-  private final List<ObservedValue<?>> said = new ArrayList<>();
+  private final List<ObservedValue<?>> observed = new ArrayList<>();
   private final List<Gap> gaps = new ArrayList<>();
   private final List<String> peers = new ArrayList<>();
 
@@ -37,7 +37,7 @@ public final class FactsFromSettings {
 
   /** The attributes, in the order in which the technology asks for them. */
   public List<ObservedValue<?>> values() {
-    return List.copyOf(said);
+    return List.copyOf(observed);
   }
 
   /** What is set to something that cannot be read. */
@@ -52,19 +52,19 @@ public final class FactsFromSettings {
 
   /** Tells all of it about a component. */
   public void report(String component, EvidenceSink.Scoped out) {
-    said.forEach(one -> out.stated(new AttributeSeen(component, one), one.at()));
+    observed.forEach(one -> out.stated(new AttributeSeen(component, one), one.at()));
     gaps.forEach(
         gap -> out.stated(new AttributeUnread(component, gap.attribute(), gap.why()), gap.at()));
   }
 
   private boolean has(Attribute<?> attribute) {
-    return said.stream().anyMatch(known -> known.attribute().equals(attribute))
+    return observed.stream().anyMatch(known -> known.attribute().equals(attribute))
         || gaps.stream().anyMatch(gap -> gap.attribute().equals(attribute));
   }
 
   <T> void say(Attribute<T> attribute, T value, SourceLocation at) {
     if (!has(attribute)) {
-      said.add(ObservedValue.stated(attribute, value, at));
+      observed.add(ObservedValue.stated(attribute, value, at));
     }
   }
 
@@ -88,7 +88,8 @@ public final class FactsFromSettings {
           .map(attribute.type()::cast)
           .ifPresentOrElse(
               value ->
-                  said.add(new ObservedValue<>(attribute, value, setting.at(), how, setting.key())),
+                  observed.add(
+                      new ObservedValue<>(attribute, value, setting.at(), how, setting.key())),
               () -> gap(attribute, setting));
     }
   }

@@ -48,8 +48,8 @@ public final class ServerSettingsReader {
     others.forEach(one -> all.add(Map.entry(one.key(), one)));
     technology
         .spelling()
-        .clues()
-        .forEach(clue -> new SettingExtractor(technology.id(), all).read(clue, reading));
+        .patterns()
+        .forEach(pattern -> new SettingExtractor(technology.id(), all).read(pattern, reading));
     meanings();
   }
 
@@ -115,8 +115,8 @@ public final class ServerSettingsReader {
                         .anyMatch(one -> one.value().strip().equals(voter[1])));
     for (DocumentedSetting setting : technology.settings()) {
       List<RawSetting> same = described.get(setting.key());
-      if (same != null && (!onlyVotes || setting.says().containsKey(Attributes.PEERS.name()))) {
-        setting.says().forEach((name, words) -> say(setting, name, words, same));
+      if (same != null && (!onlyVotes || setting.mappings().containsKey(Attributes.PEERS.name()))) {
+        setting.mappings().forEach((name, words) -> say(setting, name, words, same));
       }
     }
   }

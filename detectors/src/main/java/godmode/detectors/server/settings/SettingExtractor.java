@@ -33,7 +33,7 @@ record SettingExtractor(String technology, List<Map.Entry<String, RawSetting>> s
               : List.of();
       if (!found.isEmpty()) {
         around(clue, groups(found))
-            .ifPresent(all -> say(clue, all, found.size(), one.getValue(), into));
+            .ifPresent(all -> report(clue, all, found.size(), one.getValue(), into));
         return;
       }
     }
@@ -70,7 +70,7 @@ record SettingExtractor(String technology, List<Map.Entry<String, RawSetting>> s
         .toList();
   }
 
-  private void say(
+  private void report(
       FactExtractionPattern clue,
       List<String> groups,
       int times,

@@ -38,13 +38,13 @@ public final class StorePurposeDetector implements Detector {
               .filter(Dependency::runs)
               .filter(dependency -> use.getValue().contains(dependency.coordinate()))
               .findFirst()
-              .ifPresent(dependency -> say(module, technology, use.getKey(), dependency, sink));
+              .ifPresent(dependency -> report(module, technology, use.getKey(), dependency, sink));
         }
       }
     }
   }
 
-  private void say(
+  private void report(
       BuildModule module,
       Technology technology,
       String use,
@@ -52,10 +52,10 @@ public final class StorePurposeDetector implements Detector {
       EvidenceSink sink) {
     Evidence.Source source =
         new Evidence.Source(module.folder(), SourceFileKind.APPLICATION, Environment.DEFAULT);
-    ObservedValue<String> said =
+    ObservedValue<String> observed =
         ObservedValue.stated(
             Attribute.setting("uses-" + technology.id(), "as"), use, dependency.at());
     sink.of(id(), source)
-        .stated(new AttributeSeen(Module.id(module.folder()), said), dependency.at());
+        .stated(new AttributeSeen(Module.id(module.folder()), observed), dependency.at());
   }
 }

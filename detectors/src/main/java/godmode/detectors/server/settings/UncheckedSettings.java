@@ -33,9 +33,9 @@ final class UncheckedSettings {
 
   /** Of the settings that the catalog does not describe, those that no clue is about. */
   static void read(Technology technology, List<RawSetting> written, FactsFromSettings into) {
-    List<Pattern> clues =
-        technology.spelling().clues().stream()
-            .flatMap(clue -> clue.key().stream())
+    List<Pattern> extractions =
+        technology.spelling().patterns().stream()
+            .flatMap(extraction -> extraction.key().stream())
             .map(FactExtractionPattern::pattern)
             .toList();
     List<RawSetting> others =
@@ -44,7 +44,8 @@ final class UncheckedSettings {
             .filter(setting -> !setting.key().contains("$")) // a line of a script
             .filter(setting -> !ADDRESS.matcher(setting.key()).matches())
             .filter(
-                setting -> clues.stream().noneMatch(key -> key.matcher(setting.key()).matches()))
+                setting ->
+                    extractions.stream().noneMatch(key -> key.matcher(setting.key()).matches()))
             .toList();
     if (!others.isEmpty()) {
       List<String> names = others.stream().map(RawSetting::key).distinct().sorted().toList();

@@ -82,14 +82,14 @@ public final class TopicsInCodeDetector implements Detector {
         String text = file.text().orElse("");
         for (Call call : CALLS) {
           if (text.contains(call.word()) && !CONDITIONAL.matcher(text).find()) {
-            say(call, text, file.path(), sink);
+            report(call, text, file.path(), sink);
           }
         }
       }
     }
   }
 
-  private void say(Call call, String text, String path, EvidenceSink sink) {
+  private void report(Call call, String text, String path, EvidenceSink sink) {
     EvidenceSink.Scoped out =
         sink.of(id(), new Evidence.Source(path, SourceFileKind.APPLICATION, Environment.DEFAULT));
     Matcher found = call.call().matcher(text);
@@ -100,9 +100,9 @@ public final class TopicsInCodeDetector implements Detector {
       if (name.isPresent() && replicas > 0 && !COMMENT.matcher(before).matches()) {
         long above = text.chars().limit(found.start("replicas")).filter(c -> c == '\n').count();
         SourceLocation at = new SourceLocation(path, (int) above + 1, 1);
-        ObservedValue<Integer> said =
+        ObservedValue<Integer> observed =
             ObservedValue.stated(Attributes.REPLICATION_FACTOR, replicas, at);
-        out.stated(new ChannelSeen("tech:" + call.technology(), name.get(), List.of(said)), at);
+        out.stated(new ChannelSeen("tech:" + call.technology(), name.get(), List.of(observed)), at);
       }
     }
   }

@@ -36,7 +36,7 @@ public final class TopicsInScriptsDetector implements Detector {
             sink.of(
                 id(),
                 new Evidence.Source(file.path(), SourceFileKind.APPLICATION, Environment.DEFAULT));
-        file.text().ifPresent(text -> say(text, SourceLocation.startOf(file.path()), out));
+        file.text().ifPresent(text -> report(text, SourceLocation.startOf(file.path()), out));
       }
     }
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
@@ -54,14 +54,14 @@ public final class TopicsInScriptsDetector implements Detector {
             .flatMap(field -> container.at(field).map(ConfigNode::items).orElse(List.of()).stream())
             .toList();
     List<ConfigNode> scripts = words.stream().filter(word -> word.written().contains(" ")).toList();
-    scripts.forEach(script -> say(script.written(), script.textPlace(), out));
+    scripts.forEach(script -> report(script.written(), script.textPlace(), out));
     if (scripts.isEmpty() && !words.isEmpty()) {
       String command = words.stream().map(ConfigNode::written).collect(Collectors.joining(" "));
-      say(command, words.get(0).place(), out);
+      report(command, words.get(0).place(), out);
     }
   }
 
-  private static void say(String text, SourceLocation start, EvidenceSink.Scoped out) {
+  private static void report(String text, SourceLocation start, EvidenceSink.Scoped out) {
     for (CreatedTopic topic : CreatedTopic.in(text, start)) {
       String broker = "tech:" + topic.technology();
       out.stated(new ChannelSeen(broker, topic.name(), topic.properties()), topic.at());

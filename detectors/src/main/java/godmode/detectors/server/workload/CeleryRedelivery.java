@@ -70,12 +70,12 @@ final class CeleryRedelivery {
     if (longest.isEmpty() || !(redelivers || visible.isPresent())) {
       return List.of();
     }
-    List<ObservedValue<?>> said = new ArrayList<>();
-    said.add(longest.get());
-    said.add(
+    List<ObservedValue<?>> observed = new ArrayList<>();
+    observed.add(longest.get());
+    observed.add(
         visible.orElse(
             ObservedValue.byDefault(Attributes.VISIBILITY_TIMEOUT, STANDARD, longest.get().at())));
-    return said;
+    return observed;
   }
 
   private static boolean finds(Pattern pattern, SourceFile file) {

@@ -62,13 +62,13 @@ public final class DataDirectoryMountCheck {
    */
   public static List<ObservedValue<?>> compare(
       DataDirectory directory, List<Folder> folders, boolean stable, SourceLocation at) {
-    List<ObservedValue<?>> said = new ArrayList<>();
+    List<ObservedValue<?>> observed = new ArrayList<>();
     Optional<Folder> holding =
         folders.stream().filter(folder -> directory.isIn(folder.path())).findFirst();
     if (holding.isPresent() && directory.isNamedAfterContainer()) {
-      said.add(
+      observed.add(
           ObservedValue.byDefault(Attributes.DATA_DIRECTORY, directory.path(), holding.get().at()));
-      said.add(ObservedValue.byDefault(Attributes.STABLE_HOSTNAME, stable, at));
+      observed.add(ObservedValue.byDefault(Attributes.STABLE_HOSTNAME, stable, at));
     }
     if (holding.isEmpty()) {
       folders.stream()
@@ -76,11 +76,12 @@ public final class DataDirectoryMountCheck {
           .findFirst()
           .ifPresent(
               folder -> {
-                said.add(ObservedValue.byDefault(Attributes.DATA_DIRECTORY, directory.path(), at));
-                said.add(
+                observed.add(
+                    ObservedValue.byDefault(Attributes.DATA_DIRECTORY, directory.path(), at));
+                observed.add(
                     ObservedValue.stated(Attributes.MISPLACED_VOLUME, folder.path(), folder.at()));
               });
     }
-    return said;
+    return observed;
   }
 }

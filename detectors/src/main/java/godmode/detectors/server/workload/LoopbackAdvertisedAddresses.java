@@ -62,7 +62,7 @@ public final class LoopbackAdvertisedAddresses {
         ? advertised.flatMap(setting -> listener(setting, settings, ports))
         : advertised
             .filter(setting -> LOCAL.matcher(setting.value()).find())
-            .map(setting -> said(setting.value(), setting));
+            .map(setting -> observed(setting.value(), setting));
   }
 
   /**
@@ -85,7 +85,7 @@ public final class LoopbackAdvertisedAddresses {
     for (RawSetting setting : settings) {
       Matcher member = REPLICA_SET.matcher(setting.value());
       if (member.find() && LOCAL.matcher(member.group(2)).find()) {
-        return Optional.of(said(member.group(2).replaceAll("['\"]", ""), setting));
+        return Optional.of(observed(member.group(2).replaceAll("['\"]", ""), setting));
       }
     }
     return Optional.empty();
@@ -106,7 +106,7 @@ public final class LoopbackAdvertisedAddresses {
         Matcher told = LISTENER.matcher(advertised.value());
         while (told.find()) {
           if (told.group(1).equals(each.group(1)) && LOCAL.matcher(told.group(2)).find()) {
-            return Optional.of(said(told.group(2) + ":" + told.group(3), advertised));
+            return Optional.of(observed(told.group(2) + ":" + told.group(3), advertised));
           }
         }
       }
@@ -114,7 +114,7 @@ public final class LoopbackAdvertisedAddresses {
     return Optional.empty();
   }
 
-  private static ObservedValue<String> said(String address, RawSetting setting) {
+  private static ObservedValue<String> observed(String address, RawSetting setting) {
     return ObservedValue.stated(Attributes.ADVERTISED_ADDRESS, address, setting.at());
   }
 

@@ -29,12 +29,13 @@ public final class PoolAndSchedulerDetector implements Detector {
           sink.of(
               id(),
               new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
-      for (ObservedValue<?> said : PoolAndSchedulerScanner.of(module, units)) {
-        out.stated(new AttributeSeen(module.id(), said), said.at());
+      for (ObservedValue<?> observed : PoolAndSchedulerScanner.of(module, units)) {
+        out.stated(new AttributeSeen(module.id(), observed), observed.at());
       }
       languages
           .unanalyzedIn(module.folder())
-          .ifPresent(said -> out.stated(new AttributeSeen(module.id(), said), said.at()));
+          .ifPresent(
+              observed -> out.stated(new AttributeSeen(module.id(), observed), observed.at()));
     }
   }
 }

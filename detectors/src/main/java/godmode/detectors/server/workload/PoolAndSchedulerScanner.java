@@ -88,7 +88,7 @@ public final class PoolAndSchedulerScanner {
       }
     }
     PoolAndSchedulerScanner code = new PoolAndSchedulerScanner();
-    files.forEach((folder, own) -> code.byFolder.put(folder, said(own)));
+    files.forEach((folder, own) -> code.byFolder.put(folder, observed(own)));
     return code;
   }
 
@@ -104,40 +104,40 @@ public final class PoolAndSchedulerScanner {
     }
   }
 
-  private static List<ObservedValue<?>> said(List<SourceFile> files) {
-    List<ObservedValue<?>> said = new ArrayList<>();
+  private static List<ObservedValue<?>> observed(List<SourceFile> files) {
+    List<ObservedValue<?>> observed = new ArrayList<>();
     for (SourceFile file : files) {
       String text = file.text().orElse("");
-      if (isNew(said, Attributes.POOL_SIZE) && POOL_WORDS.stream().anyMatch(text::contains)) {
+      if (isNew(observed, Attributes.POOL_SIZE) && POOL_WORDS.stream().anyMatch(text::contains)) {
         Matcher pool = POOL.matcher(text);
         if (pool.find()) {
-          said.add(number(Attributes.POOL_SIZE, pool, file, text));
+          observed.add(number(Attributes.POOL_SIZE, pool, file, text));
         }
       }
       if (file.name().matches("(ecosystem|pm2|process)(\\.config)?\\.(c?js|json)")) {
         Matcher processes = PROCESSES.matcher(text);
         if (processes.find()) {
-          said.add(processes(processes, file, text));
+          observed.add(processes(processes, file, text));
         }
       }
       clock(file, text)
-          .filter(one -> isNew(said, Attributes.EMBEDDED_SCHEDULER))
-          .ifPresent(said::add);
+          .filter(one -> isNew(observed, Attributes.EMBEDDED_SCHEDULER))
+          .ifPresent(observed::add);
     }
-    CeleryRedelivery.in(files).forEach(said::add);
-    if (!isNew(said, Attributes.EMBEDDED_SCHEDULER)
+    CeleryRedelivery.in(files).forEach(observed::add);
+    if (!isNew(observed, Attributes.EMBEDDED_SCHEDULER)
         && files.stream().anyMatch(PoolAndSchedulerScanner::isGuarded)) {
-      said.removeIf(one -> one.attribute().equals(Attributes.EMBEDDED_SCHEDULER));
+      observed.removeIf(one -> one.attribute().equals(Attributes.EMBEDDED_SCHEDULER));
     }
-    return said;
+    return observed;
   }
 
   private static boolean isGuarded(SourceFile file) {
     return GUARDED.matcher(file.text().orElse("")).find();
   }
 
-  private static boolean isNew(List<ObservedValue<?>> said, Attribute<?> attribute) {
-    return said.stream().noneMatch(one -> one.attribute().equals(attribute));
+  private static boolean isNew(List<ObservedValue<?>> observed, Attribute<?> attribute) {
+    return observed.stream().noneMatch(one -> one.attribute().equals(attribute));
   }
 
   private static Optional<ObservedValue<String>> clock(SourceFile file, String text) {

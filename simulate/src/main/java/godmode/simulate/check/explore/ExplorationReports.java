@@ -14,7 +14,7 @@ public final class ExplorationReports {
   /** Runs a search and describes its result. */
   public static <W extends Record, A> CounterexampleSearchResult search(
       Scenario<W, A> scenario, Budget budget) {
-    ScenarioNarrator<W, A> telling = scenario.telling();
+    ScenarioNarrator<W, A> telling = scenario.narrator();
     ExplorationResult<W, A> end =
         scenario
             .packed()
@@ -49,9 +49,9 @@ public final class ExplorationReports {
               boolean wrong = found.stuck() || !scenario.property().holds().test(found.last());
               return told(
                   found,
-                  scenario.telling(),
+                  scenario.narrator(),
                   wrong
-                      ? scenario.telling().ending(found.last(), found.stuck())
+                      ? scenario.narrator().ending(found.last(), found.stuck())
                       : Counterexample.NOTHING_WRONG,
                   found.states());
             });
@@ -65,7 +65,7 @@ public final class ExplorationReports {
     return new Counterexample(
         telling.claim(),
         found.schedule().stream()
-            .map(t -> telling.tell(t.before(), t.action(), t.after(), t.fault()))
+            .map(t -> telling.describe(t.before(), t.action(), t.after(), t.fault()))
             .toList(),
         ending,
         telling.bounds(),

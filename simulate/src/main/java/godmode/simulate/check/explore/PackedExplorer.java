@@ -121,11 +121,11 @@ public final class PackedExplorer<W extends Record, A> {
       return new ExplorationResult.Counterexample<>(List.of(), stuck, worlds.size());
     }
     String token = choices.stream().map(Object::toString).collect(Collectors.joining("."));
-    ExplorationResult.Counterexample<W, A> told =
+    ExplorationResult.Counterexample<W, A> describe =
         Explorer.replay(scenario, token)
             .orElseThrow(
                 () -> new IllegalStateException("packed and plain model differ: " + token));
-    return new ExplorationResult.Counterexample<>(told.schedule(), stuck, worlds.size());
+    return new ExplorationResult.Counterexample<>(describe.schedule(), stuck, worlds.size());
   }
 
   private List<String> missed() {

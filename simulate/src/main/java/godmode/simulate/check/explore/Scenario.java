@@ -13,7 +13,7 @@ public record Scenario<W extends Record, A>(
     Model<W, A> model,
     Invariant<W> property,
     List<ReachabilityGoal<W>> goals,
-    ScenarioNarrator<W, A> telling,
+    ScenarioNarrator<W, A> narrator,
     Optional<PackedModel<W>> packed) {
   public Scenario {
     goals = List.copyOf(goals);
@@ -24,7 +24,7 @@ public record Scenario<W extends Record, A>(
       Model<W, A> model,
       Invariant<W> property,
       List<ReachabilityGoal<W>> goals,
-      ScenarioNarrator<W, A> telling) {
-    this(model, property, goals, telling, Optional.empty());
+      ScenarioNarrator<W, A> narrator) {
+    this(model, property, goals, narrator, Optional.empty());
   }
 }

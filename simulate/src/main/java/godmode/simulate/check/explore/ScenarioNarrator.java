@@ -12,7 +12,7 @@ public interface ScenarioNarrator<W, A> {
   List<String> bounds();
 
   /** One move as actor, action and change. */
-  Counterexample.Step tell(W before, A action, W after, boolean fault);
+  Counterexample.Step describe(W before, A action, W after, boolean fault);
 
   /**
    * Describes the violation in the final state, as a sentence.

@@ -35,13 +35,13 @@ public record ScenarioText<W, A>(
     }
 
     /** A copy with a state change. */
-    public StepText with(String said) {
-      return new StepText(actor, action, target, said);
+    public StepText with(String given) {
+      return new StepText(actor, action, target, given);
     }
   }
 
   @Override
-  public Step tell(W before, A action, W after, boolean fault) {
+  public Step describe(W before, A action, W after, boolean fault) {
     StepText told = words.tell(before, action, after);
     return new Step(told.actor(), told.action(), told.target(), told.change(), fault);
   }

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  */
 public record RecordingModel<W extends Record, A>(
     Model<W, A> model, Listener<W, A> listener, UnaryOperator<W> folding)
-    implements Model<RecordingModel.World<W>, A> {
+    implements Model<RecordingModel.State<W>, A> {
 
   /** Maps a transition to the events that clients observe. */
   @FunctionalInterface
@@ -26,20 +26,20 @@ public record RecordingModel<W extends Record, A>(
   }
 
   /** A state of the mechanism with its history. */
-  public record World<W extends Record>(W now, History history) {}
+  public record State<W extends Record>(W now, History history) {}
 
   /** Every history is consistent with a guarantee. */
-  public static <W extends Record> Invariant<World<W>> keeps(ClientGuarantee guarantee) {
+  public static <W extends Record> Invariant<State<W>> keeps(ClientGuarantee guarantee) {
     return Invariant.always(world -> guarantee.holdsFor(world.history));
   }
 
   @Override
-  public World<W> start() {
-    return new World<>(model.start(), History.EMPTY);
+  public State<W> start() {
+    return new State<>(model.start(), History.EMPTY);
   }
 
   @Override
-  public void moves(World<W> world, Successors<World<W>, A> out) {
+  public void moves(State<W> world, Successors<State<W>, A> out) {
     model.moves(
         world.now,
         new Successors<>() {
@@ -55,12 +55,12 @@ public record RecordingModel<W extends Record, A>(
         });
   }
 
-  private World<W> after(World<W> world, A action, W next) {
-    return new World<>(next, world.history.and(listener.events(world.now, action, next)));
+  private State<W> after(State<W> world, A action, W next) {
+    return new State<>(next, world.history.and(listener.events(world.now, action, next)));
   }
 
   @Override
-  public World<W> canonical(World<W> world) {
-    return new World<>(folding.apply(world.now), world.history);
+  public State<W> canonical(State<W> world) {
+    return new State<>(folding.apply(world.now), world.history);
   }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param sides how many of the two sides change the item: 1 or 2
  */
 public record ConflictingWrites(Resolution resolution, int sides)
-    implements Model<ConflictingWrites.World, ConflictingWrites.Action> {
+    implements Model<ConflictingWrites.State, ConflictingWrites.Action> {
 
   /** How two conflicting changes are resolved. */
   public enum Resolution {
@@ -26,7 +26,7 @@ public record ConflictingWrites(Resolution resolution, int sides)
   }
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     PARTITION,
     WRITE,
     HEAL,
@@ -36,7 +36,7 @@ public record ConflictingWrites(Resolution resolution, int sides)
   }
 
   /** An action on a side: 0 or 1. */
-  public record Action(Act act, int side) {}
+  public record Action(ActionKind act, int side) {}
 
   /** The state of the network. */
   public enum Network {
@@ -51,13 +51,13 @@ public record ConflictingWrites(Resolution resolution, int sides)
    *
    * @param said the acknowledged changes
    */
-  public record World(Network network, int first, int second, int said) {}
+  public record State(Network network, int first, int second, int said) {}
 
   /**
    * After the partition heals, both sides are equal and have every change, unless the design
    * discards one.
    */
-  public Invariant<World> settles() {
+  public Invariant<State> settles() {
     return Invariant.always(
         w ->
             w.network != Network.SETTLED
@@ -66,57 +66,58 @@ public record ConflictingWrites(Resolution resolution, int sides)
   }
 
   /** No change is given up, whatever the design says. */
-  public static final Invariant<World> NOTHING_LOST =
+  public static final Invariant<State> NOTHING_LOST =
       Invariant.always(w -> w.network != Network.SETTLED || (w.said & ~w.first) == 0);
 
   /** Changes are made, and the sides meet. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>(
               "the sides met after a change", w -> w.network == Network.SETTLED && w.said != 0));
 
   @Override
-  public World start() {
-    return new World(Network.WHOLE, 0, 0, 0);
+  public State start() {
+    return new State(Network.WHOLE, 0, 0, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     switch (w.network) {
       case WHOLE ->
-          out.fault(new Action(Act.PARTITION, 0), new World(Network.PARTITIONED, 0, 0, 0));
+          out.fault(new Action(ActionKind.PARTITION, 0), new State(Network.PARTITIONED, 0, 0, 0));
       case PARTITIONED -> {
         if ((w.said & 1) == 0) {
-          out.step(new Action(Act.WRITE, 0), new World(w.network, 1, w.second, w.said | 1));
+          out.step(new Action(ActionKind.WRITE, 0), new State(w.network, 1, w.second, w.said | 1));
         }
         if (sides == 2 && (w.said & 2) == 0) {
-          out.step(new Action(Act.WRITE, 1), new World(w.network, w.first, 2, w.said | 2));
+          out.step(new Action(ActionKind.WRITE, 1), new State(w.network, w.first, 2, w.said | 2));
         }
-        out.step(new Action(Act.HEAL, 0), new World(Network.HEALED, w.first, w.second, w.said));
+        out.step(
+            new Action(ActionKind.HEAL, 0), new State(Network.HEALED, w.first, w.second, w.said));
       }
       case HEALED -> settle(w, out);
       case SETTLED -> {}
     }
   }
 
-  private void settle(World w, Successors<World, Action> out) {
+  private void settle(State w, Successors<State, Action> out) {
     int both = w.first | w.second;
     if (w.first == 0 || w.second == 0) {
       int from = w.first == 0 ? 1 : 0;
-      out.step(new Action(Act.TAKE, from), new World(Network.SETTLED, both, both, w.said));
+      out.step(new Action(ActionKind.TAKE, from), new State(Network.SETTLED, both, both, w.said));
       return;
     }
     switch (resolution) {
       case MERGE ->
-          out.step(new Action(Act.MERGE, 0), new World(Network.SETTLED, both, both, w.said));
+          out.step(new Action(ActionKind.MERGE, 0), new State(Network.SETTLED, both, both, w.said));
       case UNSAID, LATER_WINS -> {
         if (resolution == Resolution.UNSAID) {
           out.step(
-              new Action(Act.KEEP_BOTH_APART, 0),
-              new World(Network.SETTLED, w.first, w.second, w.said));
+              new Action(ActionKind.KEEP_BOTH_APART, 0),
+              new State(Network.SETTLED, w.first, w.second, w.said));
         }
-        out.step(new Action(Act.TAKE, 0), new World(Network.SETTLED, 1, 1, w.said));
-        out.step(new Action(Act.TAKE, 1), new World(Network.SETTLED, 2, 2, w.said));
+        out.step(new Action(ActionKind.TAKE, 0), new State(Network.SETTLED, 1, 1, w.said));
+        out.step(new Action(ActionKind.TAKE, 1), new State(Network.SETTLED, 2, 2, w.said));
       }
     }
   }

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param way how the write and the message are coordinated
  */
-public record DualWrite(Strategy way) implements Model<DualWrite.World, DualWrite.Act> {
+public record DualWrite(Strategy way) implements Model<DualWrite.State, DualWrite.ActionKind> {
 
   /** How the write and the message are coordinated. */
   public enum Strategy {
@@ -25,7 +25,7 @@ public record DualWrite(Strategy way) implements Model<DualWrite.World, DualWrit
   }
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     ASK,
     CHANGE,
     CHANGE_AND_NOTE,
@@ -44,69 +44,75 @@ public record DualWrite(Strategy way) implements Model<DualWrite.World, DualWrit
    * @param published how often the broker got the message, up to 2
    * @param crashes so far, at most 1
    */
-  public record World(
+  public record State(
       boolean asked, boolean changed, boolean noted, int published, boolean down, int crashes) {}
 
   /** The system never comes to rest with only one of the two done. */
-  public static final Invariant<World> BOTH_OR_NEITHER =
+  public static final Invariant<State> BOTH_OR_NEITHER =
       new Invariant<>(w -> true, w -> w.changed != (w.published > 0));
 
   /** Both happen, also after a crash. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("both happened", w -> w.changed && w.published > 0),
           new ReachabilityGoal<>("the service crashed", w -> w.crashes > 0));
 
   @Override
-  public World start() {
-    return new World(false, false, false, 0, false, 0);
+  public State start() {
+    return new State(false, false, false, 0, false, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Act> out) {
+  public void moves(State w, Successors<State, ActionKind> out) {
     if (w.down) {
-      out.step(Act.RESTART, new World(false, w.changed, w.noted, w.published, false, w.crashes));
+      out.step(
+          ActionKind.RESTART, new State(false, w.changed, w.noted, w.published, false, w.crashes));
       return;
     }
     if (!w.asked && !w.changed && w.published == 0 && w.crashes == 0) {
-      out.step(Act.ASK, new World(true, false, false, 0, false, 0));
+      out.step(ActionKind.ASK, new State(true, false, false, 0, false, 0));
     }
     if (w.asked) {
       serve(w, out);
     }
     if (w.noted) {
       if (w.published < 2) {
-        out.step(Act.RELAY, new World(w.asked, w.changed, true, w.published + 1, false, w.crashes));
+        out.step(
+            ActionKind.RELAY,
+            new State(w.asked, w.changed, true, w.published + 1, false, w.crashes));
       }
       if (w.published > 0) {
         out.step(
-            Act.MARK_SENT, new World(w.asked, w.changed, false, w.published, false, w.crashes));
+            ActionKind.MARK_SENT,
+            new State(w.asked, w.changed, false, w.published, false, w.crashes));
       }
     }
     if (w.crashes == 0) {
-      out.fault(Act.CRASH, new World(false, w.changed, w.noted, w.published, true, 1));
+      out.fault(ActionKind.CRASH, new State(false, w.changed, w.noted, w.published, true, 1));
     }
   }
 
-  private void serve(World w, Successors<World, Act> out) {
+  private void serve(State w, Successors<State, ActionKind> out) {
     switch (way) {
       case OUTBOX -> {
         if (!w.changed) {
-          out.step(Act.CHANGE_AND_NOTE, new World(true, true, true, w.published, false, w.crashes));
+          out.step(
+              ActionKind.CHANGE_AND_NOTE,
+              new State(true, true, true, w.published, false, w.crashes));
         }
       }
       case DATABASE_THEN_BROKER -> {
         if (!w.changed) {
-          out.step(Act.CHANGE, new World(true, true, false, 0, false, w.crashes));
+          out.step(ActionKind.CHANGE, new State(true, true, false, 0, false, w.crashes));
         } else if (w.published == 0) {
-          out.step(Act.PUBLISH, new World(true, true, false, 1, false, w.crashes));
+          out.step(ActionKind.PUBLISH, new State(true, true, false, 1, false, w.crashes));
         }
       }
       case BROKER_THEN_DATABASE -> {
         if (w.published == 0) {
-          out.step(Act.PUBLISH, new World(true, false, false, 1, false, w.crashes));
+          out.step(ActionKind.PUBLISH, new State(true, false, false, 1, false, w.crashes));
         } else if (!w.changed) {
-          out.step(Act.CHANGE, new World(true, true, false, 1, false, w.crashes));
+          out.step(ActionKind.CHANGE, new State(true, true, false, 1, false, w.crashes));
         }
       }
     }

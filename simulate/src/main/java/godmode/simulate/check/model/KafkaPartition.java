@@ -30,7 +30,7 @@ public record KafkaPartition(
     boolean lags,
     int stops,
     int disks)
-    implements Model<KafkaPartition.World, KafkaPartition.Action> {
+    implements Model<KafkaPartition.State, KafkaPartition.Action> {
   private static final int COPIES = 7;
   private static final int LOG_BITS = 4;
   private static final int LOG = (1 << LOG_BITS) - 1;
@@ -39,7 +39,7 @@ public record KafkaPartition(
   public static final int NOBODY = -1;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     SEND,
     APPEND,
     FETCH,
@@ -55,7 +55,7 @@ public record KafkaPartition(
   }
 
   /** An action on a broker, from 0. */
-  public record Action(Act act, int broker) {}
+  public record Action(ActionKind act, int broker) {}
 
   /**
    * The partition; sets of brokers are bit masks.
@@ -68,7 +68,7 @@ public record KafkaPartition(
    * @param stopped how often a broker has stopped
    * @param lost brokers whose disk is gone
    */
-  public record World(
+  public record State(
       int leader,
       int isr,
       int alive,
@@ -88,29 +88,29 @@ public record KafkaPartition(
       return logs >> (LOG_BITS * broker) & LOG;
     }
 
-    World withLog(int broker, int code) {
+    State withLog(int broker, int code) {
       int shift = LOG_BITS * broker;
       int next = (logs & ~(LOG << shift)) | (code << shift);
-      return new World(leader, isr, alive, next, sent, pending, acknowledged, stopped, lost);
+      return new State(leader, isr, alive, next, sent, pending, acknowledged, stopped, lost);
     }
 
-    World with(int newLeader, int newIsr, int newAlive) {
-      return new World(
+    State with(int newLeader, int newIsr, int newAlive) {
+      return new State(
           newLeader, newIsr, newAlive, logs, sent, pending, acknowledged, stopped, lost);
     }
 
-    World with(int newSent, int newPending, int newAcknowledged, int newStopped, int newLost) {
-      return new World(
+    State with(int newSent, int newPending, int newAcknowledged, int newStopped, int newLost) {
+      return new State(
           leader, isr, alive, logs, newSent, newPending, newAcknowledged, newStopped, newLost);
     }
   }
 
   /** Every leader has every acknowledged record. */
-  public static final Invariant<World> LEADER_HAS_ALL =
+  public static final Invariant<State> LEADER_HAS_ALL =
       Invariant.always(w -> w.leader < 0 || (w.acknowledged & ~held(w.code(w.leader))) == 0);
 
   /** Every acknowledged record is on a surviving disk. */
-  public static final Invariant<World> ON_SOME_DISK =
+  public static final Invariant<State> ON_SOME_DISK =
       Invariant.always(
           w -> {
             int held = 0;
@@ -121,10 +121,10 @@ public record KafkaPartition(
           });
 
   /** The producer does not block indefinitely. */
-  public static final Invariant<World> ANSWERED = Invariant.neverStuck(w -> w.pending != 0);
+  public static final Invariant<State> ANSWERED = Invariant.neverStuck(w -> w.pending != 0);
 
   /** Records are acknowledged, also after something failed. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(new ReachabilityGoal<>("a record was acknowledged", w -> w.acknowledged != 0));
 
   public KafkaPartition {
@@ -148,13 +148,13 @@ public record KafkaPartition(
   }
 
   @Override
-  public World start() {
+  public State start() {
     int all = (1 << copies) - 1;
-    return new World(0, all, all, 0, 0, 0, 0, 0, 0);
+    return new State(0, all, all, 0, 0, 0, 0, 0, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     if (w.leader != NOBODY) {
       produce(w, out);
     }
@@ -172,7 +172,7 @@ public record KafkaPartition(
 
   /** Brokers are symmetric, so this sorts their states, the leader first. */
   @Override
-  public World canonical(World w) {
+  public State canonical(State w) {
     int[] columns = new int[copies];
     for (int broker = 0; broker < copies; broker++) {
       columns[broker] = column(w, broker);
@@ -190,11 +190,11 @@ public record KafkaPartition(
       lost |= (column >> (LOG_BITS + 2) & 1) << broker;
     }
     int leader = w.leader == NOBODY ? NOBODY : 0;
-    return new World(leader, isr, alive, logs, w.sent, w.pending, w.acknowledged, w.stopped, lost);
+    return new State(leader, isr, alive, logs, w.sent, w.pending, w.acknowledged, w.stopped, lost);
   }
 
   /** What is known of a broker. From the low bits on: log, in sync, alive, lost, leader. */
-  private static int column(World w, int broker) {
+  private static int column(State w, int broker) {
     int column = broker == w.leader ? 1 : 0;
     column = column << 1 | (w.lost >> broker & 1);
     column = column << 1 | (w.alive >> broker & 1);
@@ -202,12 +202,12 @@ public record KafkaPartition(
     return column << LOG_BITS | w.code(broker);
   }
 
-  private void produce(World w, Successors<World, Action> out) {
+  private void produce(State w, Successors<State, Action> out) {
     int log = w.code(w.leader);
     if (w.pending == 0) {
       if (w.sent < records) {
         out.step(
-            new Action(Act.SEND, w.leader),
+            new Action(ActionKind.SEND, w.leader),
             w.with(w.sent + 1, w.sent + 1, w.acknowledged, w.stopped, w.lost));
       }
       return;
@@ -216,16 +216,16 @@ public record KafkaPartition(
     boolean has = (held(log) & 1 << w.pending) != 0;
     if (!has && enough && length(log) < 2) {
       int appended = log == 0 ? w.pending : log | w.pending << 2;
-      out.step(new Action(Act.APPEND, w.leader), w.withLog(w.leader, appended));
+      out.step(new Action(ActionKind.APPEND, w.leader), w.withLog(w.leader, appended));
     }
     if (has && enough && (!acksAll || isOnAll(w, w.isr, w.pending))) {
       out.step(
-          new Action(Act.ACKNOWLEDGE, w.leader),
+          new Action(ActionKind.ACKNOWLEDGE, w.leader),
           w.with(w.sent, 0, w.acknowledged | 1 << w.pending, w.stopped, w.lost));
     }
   }
 
-  private boolean isOnAll(World w, int brokers, int record) {
+  private boolean isOnAll(State w, int brokers, int record) {
     for (int broker = 0; broker < copies; broker++) {
       if ((brokers & 1 << broker) != 0 && (held(w.code(broker)) & 1 << record) == 0) {
         return false;
@@ -234,7 +234,7 @@ public record KafkaPartition(
     return true;
   }
 
-  private void follow(World w, int broker, Successors<World, Action> out) {
+  private void follow(State w, int broker, Successors<State, Action> out) {
     int bit = 1 << broker;
     int mine = w.code(broker);
     int leaders = w.code(w.leader);
@@ -242,50 +242,50 @@ public record KafkaPartition(
     if (alive && mine != leaders) {
       if (isPrefix(mine, leaders)) {
         int fetched = length(mine) + 1 == length(leaders) ? leaders : leaders & 3;
-        out.step(new Action(Act.FETCH, broker), w.withLog(broker, fetched));
+        out.step(new Action(ActionKind.FETCH, broker), w.withLog(broker, fetched));
       } else {
         int common = length(mine) == 2 && (mine & 3) == (leaders & 3) ? mine & 3 : 0;
-        out.step(new Action(Act.TRUNCATE, broker), w.withLog(broker, common));
+        out.step(new Action(ActionKind.TRUNCATE, broker), w.withLog(broker, common));
       }
     }
     if ((w.isr & bit) != 0 && (!alive || (lags && mine != leaders))) {
-      out.step(new Action(Act.SHRINK, broker), w.with(w.leader, w.isr & ~bit, w.alive));
+      out.step(new Action(ActionKind.SHRINK, broker), w.with(w.leader, w.isr & ~bit, w.alive));
     }
     if ((w.isr & bit) == 0 && alive && mine == leaders) {
-      out.step(new Action(Act.EXPAND, broker), w.with(w.leader, w.isr | bit, w.alive));
+      out.step(new Action(ActionKind.EXPAND, broker), w.with(w.leader, w.isr | bit, w.alive));
     }
   }
 
-  private void elect(World w, int broker, Successors<World, Action> out) {
+  private void elect(State w, int broker, Successors<State, Action> out) {
     int bit = 1 << broker;
     if ((w.alive & bit) == 0) {
       return;
     }
     if ((w.isr & bit) != 0) {
-      out.step(new Action(Act.ELECT, broker), w.with(broker, w.isr & w.alive, w.alive));
+      out.step(new Action(ActionKind.ELECT, broker), w.with(broker, w.isr & w.alive, w.alive));
     } else if (unclean && (w.isr & w.alive) == 0) {
-      out.step(new Action(Act.ELECT_UNCLEAN, broker), w.with(broker, bit, w.alive));
+      out.step(new Action(ActionKind.ELECT_UNCLEAN, broker), w.with(broker, bit, w.alive));
     }
   }
 
-  private void fail(World w, int broker, Successors<World, Action> out) {
+  private void fail(State w, int broker, Successors<State, Action> out) {
     int bit = 1 << broker;
     int leader = broker == w.leader ? NOBODY : w.leader;
     if ((w.alive & bit) != 0 && w.stopped < stops) {
       out.fault(
-          new Action(Act.STOP, broker),
+          new Action(ActionKind.STOP, broker),
           w.with(leader, w.isr, w.alive & ~bit)
               .with(w.sent, w.pending, w.acknowledged, w.stopped + 1, w.lost));
     }
     if ((w.alive & bit) != 0 && Integer.bitCount(w.lost) < disks) {
       out.fault(
-          new Action(Act.LOSE_DISK, broker),
+          new Action(ActionKind.LOSE_DISK, broker),
           w.with(leader, w.isr, w.alive & ~bit)
               .withLog(broker, 0)
               .with(w.sent, w.pending, w.acknowledged, w.stopped, w.lost | bit));
     }
     if (((w.alive | w.lost) & bit) == 0) {
-      out.fault(new Action(Act.RETURN, broker), w.with(w.leader, w.isr, w.alive | bit));
+      out.fault(new Action(ActionKind.RETURN, broker), w.with(w.leader, w.isr, w.alive | bit));
     }
   }
 }

@@ -16,12 +16,12 @@ import java.util.List;
  * @param logical whether a replica's timestamps exceed all that it has seen
  */
 public record LastWriterWins(int skew, int apart, boolean logical)
-    implements Model<LastWriterWins.World, LastWriterWins.Act> {
+    implements Model<LastWriterWins.State, LastWriterWins.ActionKind> {
   private static final int NOTHING = -1;
   private static final int TICKS_MAX = 1_000;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     WRITE_FIRST,
     CARRY_OVER,
     READ_AND_WRITE_SECOND,
@@ -36,14 +36,14 @@ public record LastWriterWins(int skew, int apart, boolean logical)
    * @param secondIs whose write the second copy shows: 0 for none, 1 or 2
    * @param written whether the second user was told that the change is kept
    */
-  public record World(int first, int firstIs, int second, int secondIs, boolean written) {}
+  public record State(int first, int firstIs, int second, int secondIs, boolean written) {}
 
   /** Where the second write was acknowledged, no copy shows the first one again. */
-  public static final Invariant<World> LATER_STAYS =
+  public static final Invariant<State> LATER_STAYS =
       Invariant.always(w -> !w.written || w.secondIs == 2);
 
   /** Both are written, and the copies meet. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>(
               "both copies show the same after both writes",
@@ -57,28 +57,28 @@ public record LastWriterWins(int skew, int apart, boolean logical)
   }
 
   @Override
-  public World start() {
-    return new World(NOTHING, 0, NOTHING, 0, false);
+  public State start() {
+    return new State(NOTHING, 0, NOTHING, 0, false);
   }
 
   @Override
-  public void moves(World w, Successors<World, Act> out) {
+  public void moves(State w, Successors<State, ActionKind> out) {
     if (w.firstIs == 0) {
-      out.step(Act.WRITE_FIRST, new World(skew, 1, w.second, w.secondIs, false));
+      out.step(ActionKind.WRITE_FIRST, new State(skew, 1, w.second, w.secondIs, false));
       return;
     }
     if (w.secondIs == 0) {
-      out.step(Act.CARRY_OVER, new World(w.first, w.firstIs, w.first, 1, false));
+      out.step(ActionKind.CARRY_OVER, new State(w.first, w.firstIs, w.first, 1, false));
       return;
     }
     if (!w.written) {
       int stamp = logical ? Math.max(apart, w.second + 1) : apart;
       boolean kept = stamp > w.second;
       out.step(
-          Act.READ_AND_WRITE_SECOND,
-          new World(w.first, w.firstIs, kept ? stamp : w.second, kept ? 2 : w.secondIs, true));
+          ActionKind.READ_AND_WRITE_SECOND,
+          new State(w.first, w.firstIs, kept ? stamp : w.second, kept ? 2 : w.secondIs, true));
     } else if (w.firstIs != w.secondIs) {
-      out.step(Act.CARRY_BACK, new World(w.second, w.secondIs, w.second, w.secondIs, true));
+      out.step(ActionKind.CARRY_BACK, new State(w.second, w.secondIs, w.second, w.secondIs, true));
     }
   }
 }

@@ -19,7 +19,7 @@ import java.util.List;
  * @param slowClocks how many holders may have a clock that runs too slowly
  */
 public record Lease(int holders, boolean tokens, boolean checked, int pauses, int slowClocks)
-    implements Model<Lease.World, Lease.Action> {
+    implements Model<Lease.State, Lease.Action> {
   /** The lease is free. */
   public static final int NOBODY = -1;
 
@@ -33,7 +33,7 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
   }
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     GRANT,
     CHECK,
     WRITE,
@@ -45,7 +45,7 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
   }
 
   /** An action on one of those who want it, from 0. */
-  public record Action(Act act, int who) {}
+  public record Action(ActionKind act, int who) {}
 
   /**
    * One contender.
@@ -63,7 +63,7 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
    * @param newest the grant of the newest write in the store
    * @param overwritten whether the store took a write of an older grant after that of a newer one
    */
-  public record World(
+  public record State(
       int holder,
       int grants,
       List<Holder> all,
@@ -71,32 +71,32 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
       boolean overwritten,
       int pauses,
       int slowClocks) {
-    World with(int newHolder, int newGrants, int who, Holder changed) {
+    State with(int newHolder, int newGrants, int who, Holder changed) {
       List<Holder> next = new ArrayList<>(all);
       next.set(who, changed);
-      return new World(
+      return new State(
           newHolder, newGrants, List.copyOf(next), newest, overwritten, pauses, slowClocks);
     }
   }
 
   /** The store takes no write of an earlier holder after one of a later holder. */
-  public static final Invariant<World> EXCLUSIVE = Invariant.always(w -> !w.overwritten);
+  public static final Invariant<State> EXCLUSIVE = Invariant.always(w -> !w.overwritten);
 
   /** Somebody writes under a second grant. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(new ReachabilityGoal<>("two holders wrote one after the other", w -> w.newest == 2));
 
   @Override
-  public World start() {
+  public State start() {
     List<Holder> all = new ArrayList<>();
     for (int i = 0; i < holders; i++) {
       all.add(new Holder(Phase.WANTS, 0, false));
     }
-    return new World(NOBODY, 0, List.copyOf(all), 0, false, 0, 0);
+    return new State(NOBODY, 0, List.copyOf(all), 0, false, 0, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     for (int who = 0; who < holders; who++) {
       Holder h = w.all.get(who);
       switch (h.phase) {
@@ -107,30 +107,30 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
       }
       boolean cannotRenew = h.phase == Phase.PAUSED || h.slow;
       if (w.holder == who && cannotRenew) {
-        out.step(new Action(Act.EXPIRE, who), w.with(NOBODY, w.grants, who, h));
+        out.step(new Action(ActionKind.EXPIRE, who), w.with(NOBODY, w.grants, who, h));
       }
     }
   }
 
-  private static void grant(World w, int who, Holder h, Successors<World, Action> out) {
+  private static void grant(State w, int who, Holder h, Successors<State, Action> out) {
     if (w.holder == NOBODY) {
       out.step(
-          new Action(Act.GRANT, who),
+          new Action(ActionKind.GRANT, who),
           w.with(who, w.grants + 1, who, new Holder(Phase.HOLDS, w.grants + 1, h.slow)));
     }
   }
 
-  private void hold(World w, int who, Holder h, Successors<World, Action> out) {
+  private void hold(State w, int who, Holder h, Successors<State, Action> out) {
     if (w.holder == who || h.slow) {
       out.step(
-          new Action(Act.CHECK, who),
+          new Action(ActionKind.CHECK, who),
           w.with(w.holder, w.grants, who, new Holder(Phase.CHECKED, h.grant, h.slow)));
     }
     if (!h.slow && w.slowClocks < slowClocks) {
-      World next = w.with(w.holder, w.grants, who, new Holder(h.phase, h.grant, true));
+      State next = w.with(w.holder, w.grants, who, new Holder(h.phase, h.grant, true));
       out.fault(
-          new Action(Act.SLOW_CLOCK, who),
-          new World(
+          new Action(ActionKind.SLOW_CLOCK, who),
+          new State(
               next.holder,
               next.grants,
               next.all,
@@ -141,14 +141,14 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     }
   }
 
-  private void write(World w, int who, Holder h, Successors<World, Action> out) {
-    World after = w.with(w.holder, w.grants, who, new Holder(Phase.DONE, h.grant, h.slow));
+  private void write(State w, int who, Holder h, Successors<State, Action> out) {
+    State after = w.with(w.holder, w.grants, who, new Holder(Phase.DONE, h.grant, h.slow));
     if (tokens && checked && h.grant < w.newest) {
-      out.step(new Action(Act.REFUSE, who), after);
+      out.step(new Action(ActionKind.REFUSE, who), after);
     } else {
       out.step(
-          new Action(Act.WRITE, who),
-          new World(
+          new Action(ActionKind.WRITE, who),
+          new State(
               after.holder,
               after.grants,
               after.all,
@@ -158,10 +158,10 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
               w.slowClocks));
     }
     if (h.phase == Phase.CHECKED && w.pauses < pauses) {
-      World paused = w.with(w.holder, w.grants, who, new Holder(Phase.PAUSED, h.grant, h.slow));
+      State paused = w.with(w.holder, w.grants, who, new Holder(Phase.PAUSED, h.grant, h.slow));
       out.fault(
-          new Action(Act.PAUSE, who),
-          new World(
+          new Action(ActionKind.PAUSE, who),
+          new State(
               paused.holder,
               paused.grants,
               paused.all,
@@ -172,9 +172,9 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     }
   }
 
-  private static void release(World w, int who, Holder h, Successors<World, Action> out) {
+  private static void release(State w, int who, Holder h, Successors<State, Action> out) {
     if (w.holder == who) {
-      out.step(new Action(Act.RELEASE, who), w.with(NOBODY, w.grants, who, h));
+      out.step(new Action(ActionKind.RELEASE, who), w.with(NOBODY, w.grants, who, h));
     }
   }
 }

@@ -17,10 +17,10 @@ import java.util.List;
  * @param failures how many voters may be down
  */
 public record MajorityVoters(int voters, int needed, int splits, int failures)
-    implements Model<MajorityVoters.World, MajorityVoters.Action> {
+    implements Model<MajorityVoters.State, MajorityVoters.Action> {
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     SPLIT,
     FAIL,
     STAND,
@@ -33,7 +33,7 @@ public record MajorityVoters(int voters, int needed, int splits, int failures)
    *
    * @param who the voter, from 0; of a split, the bit mask of the side without voter 0
    */
-  public record Action(Act act, int who) {}
+  public record Action(ActionKind act, int who) {}
 
   /**
    * The voters; sets are bit masks.
@@ -44,17 +44,17 @@ public record MajorityVoters(int voters, int needed, int splits, int failures)
    * @param voted those who have voted
    * @param leads leaders
    */
-  public record World(int other, int down, int stands, int voted, int leads) {}
+  public record State(int other, int down, int stands, int voted, int leads) {}
 
   /** At most one leads. */
-  public static final Invariant<World> ONE_LEADER =
+  public static final Invariant<State> ONE_LEADER =
       Invariant.always(w -> Integer.bitCount(w.leads) <= 1);
 
   /** A leader is eventually elected. */
-  public static final Invariant<World> SOME_LEADER = Invariant.neverStuck(w -> w.leads == 0);
+  public static final Invariant<State> SOME_LEADER = Invariant.neverStuck(w -> w.leads == 0);
 
   /** Someone becomes leader, also after a failure. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("a leader was elected", w -> w.leads != 0),
           new ReachabilityGoal<>(
@@ -68,12 +68,12 @@ public record MajorityVoters(int voters, int needed, int splits, int failures)
   }
 
   @Override
-  public World start() {
-    return new World(0, 0, 0, 0, 0);
+  public State start() {
+    return new State(0, 0, 0, 0, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     if (w.stands == 0) {
       faults(w, out);
     }
@@ -82,43 +82,43 @@ public record MajorityVoters(int voters, int needed, int splits, int failures)
     side(w, w.other & ~w.down, out);
   }
 
-  private void faults(World w, Successors<World, Action> out) {
+  private void faults(State w, Successors<State, Action> out) {
     if (w.other == 0 && splits > 0) {
       for (int other = (1 << voters) - 2; other > 0; other -= 2) {
-        out.fault(new Action(Act.SPLIT, other), new World(other, w.down, 0, 0, 0));
+        out.fault(new Action(ActionKind.SPLIT, other), new State(other, w.down, 0, 0, 0));
       }
     }
     for (int who = 0; who < voters; who++) {
       if ((w.down & 1 << who) == 0 && Integer.bitCount(w.down) < failures) {
-        out.fault(new Action(Act.FAIL, who), new World(w.other, w.down | 1 << who, 0, 0, 0));
+        out.fault(new Action(ActionKind.FAIL, who), new State(w.other, w.down | 1 << who, 0, 0, 0));
       }
     }
   }
 
   /** The election on one side; those who cannot be reached neither stand nor vote. */
-  private void side(World w, int reachable, Successors<World, Action> out) {
+  private void side(State w, int reachable, Successors<State, Action> out) {
     if (reachable == 0) {
       return;
     }
     int candidate = Integer.lowestOneBit(reachable);
     if ((w.stands & candidate) == 0) {
       out.step(
-          new Action(Act.STAND, Integer.numberOfTrailingZeros(candidate)),
-          new World(w.other, w.down, w.stands | candidate, w.voted | candidate, w.leads));
+          new Action(ActionKind.STAND, Integer.numberOfTrailingZeros(candidate)),
+          new State(w.other, w.down, w.stands | candidate, w.voted | candidate, w.leads));
       return;
     }
     for (int who = 0; who < voters; who++) {
       int bit = 1 << who;
       if ((reachable & bit) != 0 && (w.voted & bit) == 0) {
         out.step(
-            new Action(Act.VOTE, who),
-            new World(w.other, w.down, w.stands, w.voted | bit, w.leads));
+            new Action(ActionKind.VOTE, who),
+            new State(w.other, w.down, w.stands, w.voted | bit, w.leads));
       }
     }
     if (Integer.bitCount(w.voted & reachable) >= needed && (w.leads & candidate) == 0) {
       out.step(
-          new Action(Act.LEAD, Integer.numberOfTrailingZeros(candidate)),
-          new World(w.other, w.down, w.stands, w.voted, w.leads | candidate));
+          new Action(ActionKind.LEAD, Integer.numberOfTrailingZeros(candidate)),
+          new State(w.other, w.down, w.stands, w.voted, w.leads | candidate));
     }
   }
 }

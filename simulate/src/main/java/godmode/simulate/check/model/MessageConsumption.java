@@ -15,11 +15,11 @@ import java.util.List;
  *     record first
  */
 public record MessageConsumption(boolean acknowledgesFirst, boolean inbox)
-    implements Model<MessageConsumption.World, MessageConsumption.Act> {
+    implements Model<MessageConsumption.State, MessageConsumption.ActionKind> {
   private static final int APPLIED_MAX = 2;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     DELIVER,
     APPLY,
     SKIP,
@@ -36,7 +36,7 @@ public record MessageConsumption(boolean acknowledgesFirst, boolean inbox)
    * @param acknowledged whether the broker has forgotten it
    * @param applied how often it took effect, up to 2
    */
-  public record World(
+  public record State(
       boolean held,
       boolean handled,
       boolean acknowledged,
@@ -45,47 +45,50 @@ public record MessageConsumption(boolean acknowledgesFirst, boolean inbox)
       int crashes) {}
 
   /** The message takes effect exactly once. */
-  public static final Invariant<World> ONCE =
+  public static final Invariant<State> ONCE =
       new Invariant<>(w -> w.applied < APPLIED_MAX, w -> w.acknowledged && w.applied == 0);
 
   /** It takes effect, also after a crash. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("the message took effect", w -> w.applied > 0),
           new ReachabilityGoal<>(
               "it was acknowledged after a crash", w -> w.acknowledged && w.crashes > 0));
 
   @Override
-  public World start() {
-    return new World(false, false, false, 0, false, 0);
+  public State start() {
+    return new State(false, false, false, 0, false, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Act> out) {
+  public void moves(State w, Successors<State, ActionKind> out) {
     if (w.down) {
-      out.step(Act.RESTART, new World(false, false, w.acknowledged, w.applied, false, w.crashes));
+      out.step(
+          ActionKind.RESTART, new State(false, false, w.acknowledged, w.applied, false, w.crashes));
       return;
     }
     if (!w.held && !w.acknowledged) {
-      out.step(Act.DELIVER, new World(true, false, false, w.applied, false, w.crashes));
+      out.step(ActionKind.DELIVER, new State(true, false, false, w.applied, false, w.crashes));
     }
     if (w.held) {
       handle(w, out);
     }
     if (w.crashes == 0) {
-      out.fault(Act.CRASH, new World(false, false, w.acknowledged, w.applied, true, 1));
+      out.fault(ActionKind.CRASH, new State(false, false, w.acknowledged, w.applied, true, 1));
     }
   }
 
-  private void handle(World w, Successors<World, Act> out) {
+  private void handle(State w, Successors<State, ActionKind> out) {
     boolean mayApply = !w.handled && (w.acknowledged || !acknowledgesFirst);
     if (mayApply && inbox && w.applied > 0) {
-      out.step(Act.SKIP, new World(true, true, w.acknowledged, w.applied, false, w.crashes));
+      out.step(ActionKind.SKIP, new State(true, true, w.acknowledged, w.applied, false, w.crashes));
     } else if (mayApply && w.applied < APPLIED_MAX) {
-      out.step(Act.APPLY, new World(true, true, w.acknowledged, w.applied + 1, false, w.crashes));
+      out.step(
+          ActionKind.APPLY, new State(true, true, w.acknowledged, w.applied + 1, false, w.crashes));
     }
     if (!w.acknowledged && (w.handled || acknowledgesFirst)) {
-      out.step(Act.ACKNOWLEDGE, new World(true, w.handled, true, w.applied, false, w.crashes));
+      out.step(
+          ActionKind.ACKNOWLEDGE, new State(true, w.handled, true, w.applied, false, w.crashes));
     }
   }
 }

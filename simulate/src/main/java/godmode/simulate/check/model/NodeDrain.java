@@ -16,18 +16,18 @@ import java.util.List;
  * @param allowed how many voters the budget allows to be down at once
  */
 public record NodeDrain(int voters, int needed, int allowed)
-    implements Model<NodeDrain.World, NodeDrain.Action> {
+    implements Model<NodeDrain.State, NodeDrain.Action> {
   private static final int VOTERS_MAX = 9;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     ASK,
     EVICT,
     RETURN
   }
 
   /** An action on a voter, from 0. */
-  public record Action(Act act, int voter) {}
+  public record Action(ActionKind act, int voter) {}
 
   /**
    * Sets of voters are bit masks.
@@ -36,20 +36,20 @@ public record NodeDrain(int voters, int needed, int allowed)
    * @param evicted of those, the ones that have left
    * @param away of those, the ones that are not back yet
    */
-  public record World(int asked, int evicted, int away) {
+  public record State(int asked, int evicted, int away) {
     boolean waits() {
       return asked != evicted;
     }
   }
 
   /** A quorum remains available, and no drain blocks indefinitely. */
-  public static Invariant<World> servesAndEnds(NodeDrain model) {
+  public static Invariant<State> servesAndEnds(NodeDrain model) {
     return new Invariant<>(
-        w -> model.voters - Integer.bitCount(w.away) >= model.needed, World::waits);
+        w -> model.voters - Integer.bitCount(w.away) >= model.needed, State::waits);
   }
 
   /** Drains go through. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(new ReachabilityGoal<>("a voter was moved", w -> (w.evicted & ~w.away) != 0));
 
   public NodeDrain {
@@ -60,23 +60,25 @@ public record NodeDrain(int voters, int needed, int allowed)
   }
 
   @Override
-  public World start() {
-    return new World(0, 0, 0);
+  public State start() {
+    return new State(0, 0, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     for (int voter = 0; voter < voters; voter++) {
       int bit = 1 << voter;
       if ((w.asked & bit) == 0 && (voter == 0 || (w.evicted & bit >> 1) != 0)) {
-        out.step(new Action(Act.ASK, voter), new World(w.asked | bit, w.evicted, w.away));
+        out.step(new Action(ActionKind.ASK, voter), new State(w.asked | bit, w.evicted, w.away));
       }
       boolean pending = (w.asked & ~w.evicted & bit) != 0;
       if (pending && Integer.bitCount(w.away) < allowed) {
-        out.step(new Action(Act.EVICT, voter), new World(w.asked, w.evicted | bit, w.away | bit));
+        out.step(
+            new Action(ActionKind.EVICT, voter), new State(w.asked, w.evicted | bit, w.away | bit));
       }
       if ((w.away & bit) != 0) {
-        out.step(new Action(Act.RETURN, voter), new World(w.asked, w.evicted, w.away & ~bit));
+        out.step(
+            new Action(ActionKind.RETURN, voter), new State(w.asked, w.evicted, w.away & ~bit));
       }
     }
   }

@@ -3,7 +3,7 @@ package godmode.simulate.check.model;
 import godmode.simulate.check.explore.PackedModel;
 import godmode.simulate.check.explore.PackedSuccessors;
 import godmode.simulate.check.model.QuorumRegister.Reader;
-import godmode.simulate.check.model.QuorumRegister.World;
+import godmode.simulate.check.model.QuorumRegister.State;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +14,7 @@ import java.util.List;
  * bit for each node that answered, one for each where it stored back, if it does; 2 of the best
  * answer, 3 of its floor and 3 of what it showed, both plus one.
  */
-public final class PackedQuorumRegister implements PackedModel<World> {
+public final class PackedQuorumRegister implements PackedModel<State> {
   private static final int COLUMNS = 8;
 
   private final QuorumRegister model;
@@ -66,7 +66,7 @@ public final class PackedQuorumRegister implements PackedModel<World> {
   }
 
   @Override
-  public void pack(World w, long[] to) {
+  public void pack(State w, long[] to) {
     to[readerWord] = 0;
     to[0] = w.stored() | (long) w.begun() << begun | (long) w.acknowledged() << acknowledged;
     for (int version = 0; version < model.writes(); version++) {
@@ -85,7 +85,7 @@ public final class PackedQuorumRegister implements PackedModel<World> {
   }
 
   @Override
-  public World unpack(long[] from) {
+  public State unpack(long[] from) {
     int takers = 0;
     for (int version = 0; version < model.writes(); version++) {
       takers |= (int) (from[0] >> (took + nodes * version) & everyNode) << (8 * version);
@@ -101,7 +101,7 @@ public final class PackedQuorumRegister implements PackedModel<World> {
               (int) (bits >> back & everyBack),
               (int) (bits >> shown & 7) - 1));
     }
-    return new World(
+    return new State(
         (int) (from[0] & (1L << took) - 1),
         takers,
         (int) (from[0] >> begun & 3),

@@ -22,12 +22,12 @@ import java.util.List;
  */
 public record PrimaryBackup(
     int replicas, int waits, int votes, int arbiters, boolean freshest, boolean failover)
-    implements Model<PrimaryBackup.World, PrimaryBackup.Action> {
+    implements Model<PrimaryBackup.State, PrimaryBackup.Action> {
   private static final int REPLICAS_MAX = 4;
   private static final int NOBODY = 0;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     SEND,
     STORE,
     SHIP,
@@ -49,7 +49,7 @@ public record PrimaryBackup(
   }
 
   /** An action on a node: 0 is the first primary. */
-  public record Action(Act act, int node) {}
+  public record Action(ActionKind act, int node) {}
 
   /**
    * Who has the write, as bits.
@@ -58,20 +58,20 @@ public record PrimaryBackup(
    * @param sent whether the client has sent the write
    * @param acknowledged whether the write was acknowledged
    */
-  public record World(int has, Primary primary, int leads, boolean sent, boolean acknowledged) {}
+  public record State(int has, Primary primary, int leads, boolean sent, boolean acknowledged) {}
 
   /** An acknowledged write is on the promoted replica. */
-  public static final Invariant<World> KEPT =
+  public static final Invariant<State> KEPT =
       Invariant.always(w -> !w.acknowledged || w.leads == NOBODY || (w.has & 1 << w.leads) != 0);
 
   /** The client does not block indefinitely. */
-  public static final Invariant<World> ANSWERED =
+  public static final Invariant<State> ANSWERED =
       Invariant.neverStuck(w -> w.sent && !w.acknowledged);
 
   /** Writes are acknowledged; a replica is promoted. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
-          new ReachabilityGoal<>("a write was acknowledged", World::acknowledged),
+          new ReachabilityGoal<>("a write was acknowledged", State::acknowledged),
           new ReachabilityGoal<>("a replica was promoted", w -> w.leads != NOBODY));
 
   public PrimaryBackup {
@@ -90,14 +90,14 @@ public record PrimaryBackup(
   }
 
   @Override
-  public World start() {
-    return new World(0, Primary.WELL, NOBODY, false, false);
+  public State start() {
+    return new State(0, Primary.WELL, NOBODY, false, false);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     if (!w.sent) {
-      out.step(new Action(Act.SEND, 0), new World(w.has, w.primary, w.leads, true, false));
+      out.step(new Action(ActionKind.SEND, 0), new State(w.has, w.primary, w.leads, true, false));
     }
     boolean serves = w.primary == Primary.WELL || w.primary == Primary.CUT_OFF;
     if (serves && w.sent && !w.acknowledged) {
@@ -105,17 +105,17 @@ public record PrimaryBackup(
     }
     if (w.primary == Primary.WELL) {
       out.fault(
-          new Action(Act.STOP, 0),
-          new World(w.has, Primary.STOPPED, w.leads, w.sent, w.acknowledged));
+          new Action(ActionKind.STOP, 0),
+          new State(w.has, Primary.STOPPED, w.leads, w.sent, w.acknowledged));
       out.fault(
-          new Action(Act.CUT, 0),
-          new World(w.has, Primary.CUT_OFF, w.leads, w.sent, w.acknowledged));
+          new Action(ActionKind.CUT, 0),
+          new State(w.has, Primary.CUT_OFF, w.leads, w.sent, w.acknowledged));
       return;
     }
     if (w.primary == Primary.CUT_OFF && votes > 1) {
       out.step(
-          new Action(Act.STEP_DOWN, 0),
-          new World(w.has, Primary.STEPPED_DOWN, w.leads, w.sent, w.acknowledged));
+          new Action(ActionKind.STEP_DOWN, 0),
+          new State(w.has, Primary.STEPPED_DOWN, w.leads, w.sent, w.acknowledged));
     }
     if (w.leads == NOBODY) {
       promote(w, out);
@@ -125,26 +125,28 @@ public record PrimaryBackup(
   }
 
   /** The first primary serves the write. */
-  private void first(World w, Successors<World, Action> out) {
+  private void first(State w, Successors<State, Action> out) {
     boolean stored = (w.has & 1) != 0;
     if (!stored) {
       out.step(
-          new Action(Act.STORE, 0), new World(w.has | 1, w.primary, w.leads, true, w.acknowledged));
+          new Action(ActionKind.STORE, 0),
+          new State(w.has | 1, w.primary, w.leads, true, w.acknowledged));
     }
     for (int replica = 1; replica <= replicas; replica++) {
       int bit = 1 << replica;
       if (stored && w.primary == Primary.WELL && (w.has & bit) == 0) {
         out.step(
-            new Action(Act.SHIP, replica),
-            new World(w.has | bit, w.primary, w.leads, true, w.acknowledged));
+            new Action(ActionKind.SHIP, replica),
+            new State(w.has | bit, w.primary, w.leads, true, w.acknowledged));
       }
     }
     if (stored && Integer.bitCount(w.has & ~1) >= waits) {
-      out.step(new Action(Act.ACKNOWLEDGE, 0), new World(w.has, w.primary, w.leads, true, true));
+      out.step(
+          new Action(ActionKind.ACKNOWLEDGE, 0), new State(w.has, w.primary, w.leads, true, true));
     }
   }
 
-  private void promote(World w, Successors<World, Action> out) {
+  private void promote(State w, Successors<State, Action> out) {
     if (!failover || replicas + arbiters < votes) {
       return;
     }
@@ -152,23 +154,23 @@ public record PrimaryBackup(
       boolean behind = (w.has & ~1) != 0 && (w.has & 1 << replica) == 0;
       if (!(freshest && behind)) {
         out.step(
-            new Action(Act.PROMOTE, replica),
-            new World(w.has, w.primary, replica, w.sent, w.acknowledged));
+            new Action(ActionKind.PROMOTE, replica),
+            new State(w.has, w.primary, replica, w.sent, w.acknowledged));
       }
     }
   }
 
   /** The client finds the new primary, which waits for no one that is gone. */
-  private void second(World w, Successors<World, Action> out) {
+  private void second(State w, Successors<State, Action> out) {
     int bit = 1 << w.leads;
     if ((w.has & bit) == 0) {
       out.step(
-          new Action(Act.STORE_AGAIN, w.leads),
-          new World(w.has | bit, w.primary, w.leads, true, false));
+          new Action(ActionKind.STORE_AGAIN, w.leads),
+          new State(w.has | bit, w.primary, w.leads, true, false));
     } else {
       out.step(
-          new Action(Act.ACKNOWLEDGE_AGAIN, w.leads),
-          new World(w.has, w.primary, w.leads, true, true));
+          new Action(ActionKind.ACKNOWLEDGE_AGAIN, w.leads),
+          new State(w.has, w.primary, w.leads, true, true));
     }
   }
 }

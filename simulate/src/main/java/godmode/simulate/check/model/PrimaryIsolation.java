@@ -17,10 +17,10 @@ import java.util.List;
  * @param failover whether a member is ever promoted
  */
 public record PrimaryIsolation(int members, int copies, int votes, boolean yields, boolean failover)
-    implements Model<PrimaryIsolation.World, PrimaryIsolation.Act> {
+    implements Model<PrimaryIsolation.State, PrimaryIsolation.ActionKind> {
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     SEND,
     CUT,
     YIELD,
@@ -38,17 +38,17 @@ public record PrimaryIsolation(int members, int copies, int votes, boolean yield
   }
 
   /** The state. */
-  public record World(boolean cut, boolean yielded, boolean promoted, Write write) {}
+  public record State(boolean cut, boolean yielded, boolean promoted, Write write) {}
 
   /** No member acknowledges a write while another one is primary. */
-  public static final Invariant<World> ALONE =
+  public static final Invariant<State> ALONE =
       Invariant.always(w -> w.write != Write.BESIDE_THE_NEW_PRIMARY);
 
   /** Writes are taken, and the primary is cut off. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("a write was acknowledged", w -> w.write == Write.SAFE),
-          new ReachabilityGoal<>("a member was promoted", World::promoted));
+          new ReachabilityGoal<>("a member was promoted", State::promoted));
 
   public PrimaryIsolation {
     if (members < 2 || copies < 0 || copies >= members || votes < 1 || votes > members) {
@@ -58,31 +58,31 @@ public record PrimaryIsolation(int members, int copies, int votes, boolean yield
   }
 
   @Override
-  public World start() {
-    return new World(false, false, false, Write.NOT_SENT);
+  public State start() {
+    return new State(false, false, false, Write.NOT_SENT);
   }
 
   @Override
-  public void moves(World w, Successors<World, Act> out) {
+  public void moves(State w, Successors<State, ActionKind> out) {
     if (w.write == Write.NOT_SENT) {
-      out.step(Act.SEND, new World(w.cut, w.yielded, w.promoted, Write.SENT));
+      out.step(ActionKind.SEND, new State(w.cut, w.yielded, w.promoted, Write.SENT));
     }
     if (!w.cut) {
-      out.fault(Act.CUT, new World(true, false, false, w.write));
+      out.fault(ActionKind.CUT, new State(true, false, false, w.write));
     } else if (yields && !w.yielded) {
-      out.step(Act.YIELD, new World(true, true, w.promoted, w.write));
+      out.step(ActionKind.YIELD, new State(true, true, w.promoted, w.write));
     }
     boolean elects = w.cut && failover && !w.promoted && members - 1 >= votes;
     if (elects && (!yields || w.yielded)) {
-      out.step(Act.PROMOTE, new World(true, w.yielded, true, w.write));
+      out.step(ActionKind.PROMOTE, new State(true, w.yielded, true, w.write));
     }
     if (w.write == Write.SENT) {
       if (!w.yielded && (!w.cut || copies == 0)) {
         Write taken = w.promoted ? Write.BESIDE_THE_NEW_PRIMARY : Write.SAFE;
-        out.step(Act.OLD_ACCEPTS, new World(w.cut, false, w.promoted, taken));
+        out.step(ActionKind.OLD_ACCEPTS, new State(w.cut, false, w.promoted, taken));
       }
       if (w.promoted) {
-        out.step(Act.NEW_ACCEPTS, new World(true, w.yielded, true, Write.SAFE));
+        out.step(ActionKind.NEW_ACCEPTS, new State(true, w.yielded, true, Write.SAFE));
       }
     }
   }

@@ -24,13 +24,13 @@ import java.util.List;
  */
 public record QuorumRegister(
     int nodes, int read, int write, int writes, int readers, boolean writeBack, boolean together)
-    implements Model<QuorumRegister.World, QuorumRegister.Action> {
+    implements Model<QuorumRegister.State, QuorumRegister.Action> {
   private static final int VERSION_BITS = 2;
   private static final int VERSION = (1 << VERSION_BITS) - 1;
   private static final int NODES = 8;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     BEGIN_WRITE,
     STORE,
     BEGIN_READ,
@@ -44,7 +44,7 @@ public record QuorumRegister(
    * @param by the version that is written, or the reader, from 0
    * @param node from 0; -1 where none is concerned
    */
-  public record Action(Act act, int by, int node) {}
+  public record Action(ActionKind act, int by, int node) {}
 
   /**
    * A reader; node sets are bit masks.
@@ -63,7 +63,7 @@ public record QuorumRegister(
    * @param begun the newest version that is being written
    * @param acknowledged the newest version that the writer knows to be safe
    */
-  public record World(int stored, int took, int begun, int acknowledged, List<Reader> readers) {
+  public record State(int stored, int took, int begun, int acknowledged, List<Reader> readers) {
     /** The version on a node. */
     public int version(int node) {
       return stored >> (VERSION_BITS * node) & VERSION;
@@ -71,12 +71,12 @@ public record QuorumRegister(
   }
 
   /** No reader returns less than its floor. */
-  public static final Invariant<World> FRESH =
+  public static final Invariant<State> FRESH =
       Invariant.always(
           world -> world.readers.stream().allMatch(r -> r.shown < 0 || r.shown >= r.floor));
 
   /** A write is acknowledged, and a read returns. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("a write was acknowledged", world -> world.acknowledged > 0),
           new ReachabilityGoal<>(
@@ -109,20 +109,20 @@ public record QuorumRegister(
   }
 
   @Override
-  public World start() {
+  public State start() {
     List<Reader> idle = new ArrayList<>();
     for (int i = 0; i < readers; i++) {
       idle.add(new Reader(-1, 0, 0, 0, -1));
     }
-    return new World(0, 0, 0, 0, List.copyOf(idle));
+    return new State(0, 0, 0, 0, List.copyOf(idle));
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     if (w.begun == w.acknowledged && w.begun < writes) {
       out.step(
-          new Action(Act.BEGIN_WRITE, w.begun + 1, -1),
-          new World(w.stored, w.took, w.begun + 1, w.acknowledged, w.readers));
+          new Action(ActionKind.BEGIN_WRITE, w.begun + 1, -1),
+          new State(w.stored, w.took, w.begun + 1, w.acknowledged, w.readers));
     }
     for (int version = 1; version <= w.begun; version++) {
       for (int node = 0; node < nodes; node++) {
@@ -134,7 +134,7 @@ public record QuorumRegister(
     }
   }
 
-  private void store(World w, int version, int node, Successors<World, Action> out) {
+  private void store(State w, int version, int node, Successors<State, Action> out) {
     int bit = 1 << (NODES * (version - 1) + node);
     if ((w.took & bit) != 0) {
       return;
@@ -143,18 +143,18 @@ public record QuorumRegister(
     int count = Integer.bitCount(took >> (NODES * (version - 1)) & 0xff);
     int acknowledged = count >= write ? Math.max(w.acknowledged, version) : w.acknowledged;
     out.step(
-        new Action(Act.STORE, version, node),
-        new World(newer(w, node, version), took, w.begun, acknowledged, w.readers));
+        new Action(ActionKind.STORE, version, node),
+        new State(newer(w, node, version), took, w.begun, acknowledged, w.readers));
   }
 
-  private static int newer(World w, int node, int version) {
+  private static int newer(State w, int node, int version) {
     int shift = VERSION_BITS * node;
     return w.version(node) >= version
         ? w.stored
         : (w.stored & ~(VERSION << shift)) | (version << shift);
   }
 
-  private void reader(World w, int i, Successors<World, Action> out) {
+  private void reader(State w, int i, Successors<State, Action> out) {
     Reader r = w.readers.get(i);
     if (r.floor < 0) {
       int floor = w.acknowledged;
@@ -162,7 +162,8 @@ public record QuorumRegister(
         floor = together ? Math.max(floor, other.shown) : floor;
       }
       out.step(
-          new Action(Act.BEGIN_READ, i, -1), with(w, w.stored, i, new Reader(floor, 0, 0, 0, -1)));
+          new Action(ActionKind.BEGIN_READ, i, -1),
+          with(w, w.stored, i, new Reader(floor, 0, 0, 0, -1)));
       return;
     }
     if (r.shown >= 0) {
@@ -176,14 +177,14 @@ public record QuorumRegister(
         int count = Integer.bitCount(r.answered | bit);
         int shown = count == read && !writeBack ? best : -1;
         out.step(
-            new Action(Act.ANSWER, i, node),
+            new Action(ActionKind.ANSWER, i, node),
             with(w, w.stored, i, new Reader(r.floor, r.answered | bit, best, 0, shown)));
       }
       if (answered && (r.storedBack & bit) == 0) {
         int storedBack = r.storedBack | bit;
         int shown = Integer.bitCount(storedBack) == write ? r.best : -1;
         out.step(
-            new Action(Act.STORE_BACK, i, node),
+            new Action(ActionKind.STORE_BACK, i, node),
             with(
                 w,
                 newer(w, node, r.best),
@@ -193,20 +194,20 @@ public record QuorumRegister(
     }
   }
 
-  private static World with(World w, int stored, int i, Reader reader) {
+  private static State with(State w, int stored, int i, Reader reader) {
     List<Reader> next = new ArrayList<>(w.readers);
     next.set(i, reader);
-    return new World(stored, w.took, w.begun, w.acknowledged, List.copyOf(next));
+    return new State(stored, w.took, w.begun, w.acknowledged, List.copyOf(next));
   }
 
   /** Nodes and readers are symmetric, so this sorts the readers and then the nodes. */
   @Override
-  public World canonical(World w) {
+  public State canonical(State w) {
     int order = readers == 2 ? order(w.readers.get(0), w.readers.get(1)) : -1;
-    World one = order > 0 ? swapped(w) : w;
+    State one = order > 0 ? swapped(w) : w;
     int[] columns = columns(one);
     if (order == 0) {
-      World two = swapped(w);
+      State two = swapped(w);
       int[] other = columns(two);
       if (Arrays.compare(other, columns) < 0) {
         return fromColumns(two, other);
@@ -224,13 +225,13 @@ public record QuorumRegister(
         : Integer.compare(first.best, second.best);
   }
 
-  private static World swapped(World w) {
-    return new World(
+  private static State swapped(State w) {
+    return new State(
         w.stored, w.took, w.begun, w.acknowledged, List.of(w.readers.get(1), w.readers.get(0)));
   }
 
   /** What is known of each node, sorted. */
-  private int[] columns(World w) {
+  private int[] columns(State w) {
     int[] columns = new int[nodes];
     for (int node = 0; node < nodes; node++) {
       int column = w.version(node);
@@ -246,7 +247,7 @@ public record QuorumRegister(
     return columns;
   }
 
-  private World fromColumns(World w, int[] columns) {
+  private State fromColumns(State w, int[] columns) {
     int stored = 0;
     int took = 0;
     int[] answered = new int[readers];
@@ -269,6 +270,6 @@ public record QuorumRegister(
       Reader r = w.readers.get(i);
       sorted.add(new Reader(r.floor, answered[i], r.best, storedBack[i], r.shown));
     }
-    return new World(stored, took, w.begun, w.acknowledged, List.copyOf(sorted));
+    return new State(stored, took, w.begun, w.acknowledged, List.copyOf(sorted));
   }
 }

@@ -17,13 +17,13 @@ import java.util.List;
  *     present one; the client then reads again
  */
 public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
-    implements Model<ReadThenWrite.World, ReadThenWrite.Action> {
+    implements Model<ReadThenWrite.State, ReadThenWrite.Action> {
   private static final int CLIENTS_MAX = 3;
   private static final int IDLE = -1;
   private static final int DONE = -2;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     READ,
     WRITE,
     REFUSE,
@@ -31,24 +31,24 @@ public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
   }
 
   /** An action by a client from 0; -1 for the replica. */
-  public record Action(Act act, int client) {}
+  public record Action(ActionKind act, int client) {}
 
   /**
    * The state.
    *
    * @param read what each client has read; -1 before, -2 when it is done
    */
-  public record World(int primary, int replica, List<Integer> read) {
+  public record State(int primary, int replica, List<Integer> read) {
     int done() {
       return (int) read.stream().filter(value -> value == DONE).count();
     }
   }
 
   /** The primary counts every increment that was acknowledged. */
-  public static final Invariant<World> COUNTED = Invariant.always(w -> w.primary >= w.done());
+  public static final Invariant<State> COUNTED = Invariant.always(w -> w.primary >= w.done());
 
   /** All clients finish. */
-  public List<ReachabilityGoal<World>> goals() {
+  public List<ReachabilityGoal<State>> goals() {
     return List.of(
         new ReachabilityGoal<>("every client was acknowledged", w -> w.done() == clients));
   }
@@ -60,36 +60,36 @@ public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
   }
 
   @Override
-  public World start() {
+  public State start() {
     List<Integer> idle = new ArrayList<>();
     for (int i = 0; i < clients; i++) {
       idle.add(IDLE);
     }
-    return new World(0, 0, List.copyOf(idle));
+    return new State(0, 0, List.copyOf(idle));
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     for (int client = 0; client < clients; client++) {
       int read = w.read.get(client);
       if (read == IDLE) {
         out.step(
-            new Action(Act.READ, client),
-            new World(w.primary, w.replica, with(w, client, fromReplica ? w.replica : w.primary)));
+            new Action(ActionKind.READ, client),
+            new State(w.primary, w.replica, with(w, client, fromReplica ? w.replica : w.primary)));
       } else if (read >= 0) {
         boolean refused = compares && read != w.primary;
         out.step(
-            new Action(refused ? Act.REFUSE : Act.WRITE, client),
-            new World(
+            new Action(refused ? ActionKind.REFUSE : ActionKind.WRITE, client),
+            new State(
                 refused ? w.primary : read + 1, w.replica, with(w, client, refused ? IDLE : DONE)));
       }
     }
     if (w.replica != w.primary) {
-      out.step(new Action(Act.FOLLOW, -1), new World(w.primary, w.primary, w.read));
+      out.step(new Action(ActionKind.FOLLOW, -1), new State(w.primary, w.primary, w.read));
     }
   }
 
-  private static List<Integer> with(World w, int client, int value) {
+  private static List<Integer> with(State w, int client, int value) {
     List<Integer> next = new ArrayList<>(w.read);
     next.set(client, value);
     return List.copyOf(next);
@@ -97,7 +97,7 @@ public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
 
   /** Clients are symmetric. */
   @Override
-  public World canonical(World w) {
-    return new World(w.primary, w.replica, w.read.stream().sorted().toList());
+  public State canonical(State w) {
+    return new State(w.primary, w.replica, w.read.stream().sorted().toList());
   }
 }

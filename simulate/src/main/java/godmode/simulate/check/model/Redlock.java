@@ -19,12 +19,12 @@ import java.util.List;
  * @param jumps how many clocks may jump ahead
  */
 public record Redlock(int nodes, int needed, int restarts, boolean remembers, int jumps)
-    implements Model<Redlock.World, Redlock.Action> {
+    implements Model<Redlock.State, Redlock.Action> {
   private static final int NODES_MAX = 7;
   private static final int CLIENTS = 2;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     GRANT,
     HOLD,
     RESTART,
@@ -32,7 +32,7 @@ public record Redlock(int nodes, int needed, int restarts, boolean remembers, in
   }
 
   /** An action by a client from 0 and on a node from 0; -1 where none is concerned. */
-  public record Action(Act act, int client, int node) {}
+  public record Action(ActionKind act, int client, int node) {}
 
   /**
    * Who has what, as bits of nodes.
@@ -42,14 +42,14 @@ public record Redlock(int nodes, int needed, int restarts, boolean remembers, in
    * @param told nodes that have granted the first client, in the low bits, and the second
    * @param holders clients that believe that they hold the lock
    */
-  public record World(int first, int second, int told, int holders, int restarted, int jumped) {}
+  public record State(int first, int second, int told, int holders, int restarted, int jumped) {}
 
   /** One client at most believes that it holds the lock, before its time has run out. */
-  public static final Invariant<World> EXCLUSIVE =
+  public static final Invariant<State> EXCLUSIVE =
       Invariant.always(w -> Integer.bitCount(w.holders) < CLIENTS);
 
   /** It is held. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(new ReachabilityGoal<>("the lock was held", w -> w.holders != 0));
 
   public Redlock {
@@ -63,12 +63,12 @@ public record Redlock(int nodes, int needed, int restarts, boolean remembers, in
   }
 
   @Override
-  public World start() {
-    return new World(0, 0, 0, 0, 0, 0);
+  public State start() {
+    return new State(0, 0, 0, 0, 0, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     for (int client = 0; client < CLIENTS; client++) {
       ask(w, client, out);
     }
@@ -77,36 +77,36 @@ public record Redlock(int nodes, int needed, int restarts, boolean remembers, in
       boolean taken = ((w.first | w.second) & bit) != 0;
       if (taken && !remembers && w.restarted < restarts) {
         out.fault(
-            new Action(Act.RESTART, -1, node),
-            new World(
+            new Action(ActionKind.RESTART, -1, node),
+            new State(
                 w.first & ~bit, w.second & ~bit, w.told, w.holders, w.restarted + 1, w.jumped));
       }
       if (taken && w.jumped < jumps) {
         out.fault(
-            new Action(Act.JUMP, -1, node),
-            new World(
+            new Action(ActionKind.JUMP, -1, node),
+            new State(
                 w.first & ~bit, w.second & ~bit, w.told, w.holders, w.restarted, w.jumped + 1));
       }
     }
   }
 
-  private void ask(World w, int client, Successors<World, Action> out) {
+  private void ask(State w, int client, Successors<State, Action> out) {
     int mine = w.told >> (NODES_MAX * client) & (1 << NODES_MAX) - 1;
     if ((w.holders & 1 << client) != 0) {
       return;
     }
     if (Integer.bitCount(mine) >= needed) {
       out.step(
-          new Action(Act.HOLD, client, -1),
-          new World(w.first, w.second, w.told, w.holders | 1 << client, w.restarted, w.jumped));
+          new Action(ActionKind.HOLD, client, -1),
+          new State(w.first, w.second, w.told, w.holders | 1 << client, w.restarted, w.jumped));
       return;
     }
     for (int node = 0; node < nodes; node++) {
       int bit = 1 << node;
       if (((w.first | w.second | mine) & bit) == 0) {
         out.step(
-            new Action(Act.GRANT, client, node),
-            new World(
+            new Action(ActionKind.GRANT, client, node),
+            new State(
                 client == 0 ? w.first | bit : w.first,
                 client == 1 ? w.second | bit : w.second,
                 w.told | bit << (NODES_MAX * client),

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * @param readsBack whether the first client reads what it wrote
  */
 public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
-    implements Model<ReplicaReads.World, ReplicaReads.Action> {
+    implements Model<ReplicaReads.State, ReplicaReads.Action> {
   private static final int REPLICAS_MAX = 3;
   private static final int NOWHERE = -1;
   private static final Operation READ = new Operation(false, 0);
@@ -45,14 +45,14 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
   private record Operation(boolean writes, int item) {}
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     WRITE,
     READ,
     FOLLOW
   }
 
   /** An action. A copy is 0 for the primary, or a replica; -1 where no client is concerned. */
-  public record Action(Act act, int client, int copy) {}
+  public record Action(ActionKind act, int client, int copy) {}
 
   /**
    * Where everyone is.
@@ -63,7 +63,7 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
    * @param seen up to where in the log each client has seen
    * @param home the replica that each client reads on, -1 before its first read
    */
-  public record World(
+  public record State(
       List<Integer> log,
       List<Integer> has,
       List<Integer> done,
@@ -76,7 +76,7 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
   }
 
   /** All clients finish. */
-  public List<ReachabilityGoal<World>> goals() {
+  public List<ReachabilityGoal<State>> goals() {
     return List.of(
         new ReachabilityGoal<>(
             "every client finished",
@@ -97,8 +97,8 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
   }
 
   @Override
-  public World start() {
-    return new World(List.of(), all(replicas + 1, 0), all(3, 0), all(3, 0), all(3, NOWHERE));
+  public State start() {
+    return new State(List.of(), all(replicas + 1, 0), all(3, 0), all(3, 0), all(3, NOWHERE));
   }
 
   private static List<Integer> all(int size, int value) {
@@ -106,7 +106,7 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     for (int client = 0; client < PROGRAMS.size(); client++) {
       int done = w.done.get(client);
       if (done < length(client)) {
@@ -121,17 +121,18 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
     for (int copy = 1; copy <= replicas; copy++) {
       if (w.has.get(copy) < w.log.size()) {
         List<Integer> has = with(w.has, copy, w.has.get(copy) + 1);
-        out.step(new Action(Act.FOLLOW, -1, copy), new World(w.log, has, w.done, w.seen, w.home));
+        out.step(
+            new Action(ActionKind.FOLLOW, -1, copy), new State(w.log, has, w.done, w.seen, w.home));
       }
     }
   }
 
-  private static void write(World w, int client, int item, Successors<World, Action> out) {
+  private static void write(State w, int client, int item, Successors<State, Action> out) {
     List<Integer> log = new ArrayList<>(w.log);
     log.add(item);
     out.step(
-        new Action(Act.WRITE, client, 0),
-        new World(
+        new Action(ActionKind.WRITE, client, 0),
+        new State(
             List.copyOf(log),
             with(w.has, 0, log.size()),
             with(w.done, client, w.done.get(client) + 1),
@@ -139,7 +140,7 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
             w.home));
   }
 
-  private void read(World w, int client, Successors<World, Action> out) {
+  private void read(State w, int client, Successors<State, Action> out) {
     for (int copy = 0; copy <= replicas; copy++) {
       boolean serves =
           switch (reads) {
@@ -151,8 +152,8 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
           };
       if (serves) {
         out.step(
-            new Action(Act.READ, client, copy),
-            new World(
+            new Action(ActionKind.READ, client, copy),
+            new State(
                 w.log,
                 w.has,
                 with(w.done, client, w.done.get(client) + 1),
@@ -169,18 +170,18 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
   }
 
   /** The item that a client reads or writes next. */
-  public int item(World w, int client) {
+  public int item(State w, int client) {
     return PROGRAMS.get(client).get(w.done.get(client)).item;
   }
 
   /** What the client of a move sees: each operation begins and ends in one move. */
-  public List<HistoryEvent> events(World before, Action action, World after) {
-    if (action.act == Act.FOLLOW) {
+  public List<HistoryEvent> events(State before, Action action, State after) {
+    if (action.act == ActionKind.FOLLOW) {
       return List.of();
     }
     int item = item(before, action.client);
     int value = after.value(action.copy, item);
-    boolean writes = action.act == Act.WRITE;
+    boolean writes = action.act == ActionKind.WRITE;
     return List.of(
         new HistoryEvent(action.client, writes ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value),
         new HistoryEvent(action.client, writes ? Edge.END_WRITE : Edge.END_READ, item, value));

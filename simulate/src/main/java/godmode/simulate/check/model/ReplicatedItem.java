@@ -14,32 +14,32 @@ import java.util.List;
  * @param away how many members may be down while the request waits
  */
 public record ReplicatedItem(int members, int copies, int away)
-    implements Model<ReplicatedItem.World, ReplicatedItem.Action> {
+    implements Model<ReplicatedItem.State, ReplicatedItem.Action> {
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     ASK,
     ANSWER,
     STOP
   }
 
   /** An action on a member, from 0; -1 for all. */
-  public record Action(Act act, int member) {}
+  public record Action(ActionKind act, int member) {}
 
   /**
    * The members and the request.
    *
    * @param down members that are away, as bits
    */
-  public record World(int down, boolean asked, boolean answered) {}
+  public record State(int down, boolean asked, boolean answered) {}
 
   /** The request is answered. */
-  public static final Invariant<World> ANSWERED = Invariant.neverStuck(w -> w.asked && !w.answered);
+  public static final Invariant<State> ANSWERED = Invariant.neverStuck(w -> w.asked && !w.answered);
 
   /** It is answered, also while a member is away. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
-          new ReachabilityGoal<>("the request was answered", World::answered),
+          new ReachabilityGoal<>("the request was answered", State::answered),
           new ReachabilityGoal<>("a member was away", w -> w.down != 0));
 
   public ReplicatedItem {
@@ -49,23 +49,24 @@ public record ReplicatedItem(int members, int copies, int away)
   }
 
   @Override
-  public World start() {
-    return new World(0, false, false);
+  public State start() {
+    return new State(0, false, false);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     if (!w.asked) {
-      out.step(new Action(Act.ASK, -1), new World(w.down, true, false));
+      out.step(new Action(ActionKind.ASK, -1), new State(w.down, true, false));
     }
     for (int member = 0; member < members; member++) {
       int bit = 1 << member;
       boolean runs = (w.down & bit) == 0;
       if (w.asked && !w.answered && runs && member < copies) {
-        out.step(new Action(Act.ANSWER, member), new World(w.down, true, true));
+        out.step(new Action(ActionKind.ANSWER, member), new State(w.down, true, true));
       }
       if (runs && Integer.bitCount(w.down) < away) {
-        out.fault(new Action(Act.STOP, member), new World(w.down | bit, w.asked, w.answered));
+        out.fault(
+            new Action(ActionKind.STOP, member), new State(w.down | bit, w.asked, w.answered));
       }
     }
   }

@@ -16,13 +16,13 @@ import java.util.List;
  * @param losses how many replies may be lost
  */
 public record Saga(int steps, boolean compensates, boolean idempotent, int losses)
-    implements Model<Saga.World, Saga.Action> {
+    implements Model<Saga.State, Saga.Action> {
   private static final int STEPS_MAX = 4;
   private static final int BITS = 2;
   private static final int COUNT = (1 << BITS) - 1;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     DO,
     REPLY,
     LOSE_REPLY,
@@ -38,7 +38,7 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
   }
 
   /** An action on a service, from 0. */
-  public record Action(Act act, int service) {}
+  public record Action(ActionKind act, int service) {}
 
   /**
    * The state.
@@ -48,7 +48,7 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
    * @param effects two bits for each service: how often its step is in effect
    * @param lost replies lost so far
    */
-  public record World(Phase phase, int at, boolean carriedOut, int effects, int lost) {
+  public record State(Phase phase, int at, boolean carriedOut, int effects, int lost) {
     /** How often the step of a service is in effect. */
     public int effect(int service) {
       return effects >> (BITS * service) & COUNT;
@@ -56,7 +56,7 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
   }
 
   /** When it has ended, every step is in effect once, or none is. */
-  public Invariant<World> allOrNothing() {
+  public Invariant<State> allOrNothing() {
     return Invariant.always(
         w -> {
           int once = 0;
@@ -68,7 +68,7 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
   }
 
   /** It ends, one way and the other. */
-  public List<ReachabilityGoal<World>> goals() {
+  public List<ReachabilityGoal<State>> goals() {
     return List.of(
         new ReachabilityGoal<>("all steps were done", w -> w.phase == Phase.ENDED && w.at == steps),
         new ReachabilityGoal<>(
@@ -83,12 +83,12 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
   }
 
   @Override
-  public World start() {
-    return new World(Phase.FORWARD, 0, false, 0, 0);
+  public State start() {
+    return new State(Phase.FORWARD, 0, false, 0, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     switch (w.phase) {
       case FORWARD -> forward(w, out);
       case BACKWARD -> {
@@ -97,7 +97,7 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
         } else {
           reply(
               w,
-              w.at == 0 ? end(w, -1) : new World(w.phase, w.at - 1, false, w.effects, w.lost),
+              w.at == 0 ? end(w, -1) : new State(w.phase, w.at - 1, false, w.effects, w.lost),
               out);
         }
       }
@@ -105,45 +105,46 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
     }
   }
 
-  private void forward(World w, Successors<World, Action> out) {
+  private void forward(State w, Successors<State, Action> out) {
     if (w.carriedOut) {
       reply(
           w,
           w.at + 1 == steps
               ? end(w, steps)
-              : new World(w.phase, w.at + 1, false, w.effects, w.lost),
+              : new State(w.phase, w.at + 1, false, w.effects, w.lost),
           out);
       return;
     }
     boolean again = w.effect(w.at) > 0;
     int effects = again && idempotent ? w.effects : w.effects + (1 << (BITS * w.at));
-    out.step(new Action(Act.DO, w.at), new World(w.phase, w.at, true, effects, w.lost));
+    out.step(new Action(ActionKind.DO, w.at), new State(w.phase, w.at, true, effects, w.lost));
     if (!again) {
-      World refused =
+      State refused =
           compensates && w.at > 0
-              ? new World(Phase.BACKWARD, w.at - 1, false, w.effects, w.lost)
+              ? new State(Phase.BACKWARD, w.at - 1, false, w.effects, w.lost)
               : end(w, w.at);
-      out.step(new Action(Act.REFUSE, w.at), refused);
+      out.step(new Action(ActionKind.REFUSE, w.at), refused);
     }
   }
 
   /**
    * Compensates a step. A service that does not deduplicate commands compensates unconditionally.
    */
-  private void undo(World w, Successors<World, Action> out) {
+  private void undo(State w, Successors<State, Action> out) {
     int effects = w.effect(w.at) == 0 ? w.effects : w.effects - (1 << (BITS * w.at));
-    out.step(new Action(Act.UNDO, w.at), new World(w.phase, w.at, true, effects, w.lost));
+    out.step(new Action(ActionKind.UNDO, w.at), new State(w.phase, w.at, true, effects, w.lost));
   }
 
-  private void reply(World w, World next, Successors<World, Action> out) {
-    out.step(new Action(Act.REPLY, w.at), next);
+  private void reply(State w, State next, Successors<State, Action> out) {
+    out.step(new Action(ActionKind.REPLY, w.at), next);
     if (w.lost < losses) {
       out.fault(
-          new Action(Act.LOSE_REPLY, w.at), new World(w.phase, w.at, false, w.effects, w.lost + 1));
+          new Action(ActionKind.LOSE_REPLY, w.at),
+          new State(w.phase, w.at, false, w.effects, w.lost + 1));
     }
   }
 
-  private static World end(World w, int at) {
-    return new World(Phase.ENDED, Math.max(0, at), false, w.effects, w.lost);
+  private static State end(State w, int at) {
+    return new State(Phase.ENDED, Math.max(0, at), false, w.effects, w.lost);
   }
 }

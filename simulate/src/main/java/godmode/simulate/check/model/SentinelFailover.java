@@ -17,7 +17,7 @@ import java.util.List;
  * @param quorum that must see the primary down
  */
 public record SentinelFailover(int sentinels, int quorum)
-    implements Model<SentinelFailover.World, SentinelFailover.Action> {
+    implements Model<SentinelFailover.State, SentinelFailover.Action> {
   /** No Sentinel has begun a failover. */
   public static final int NOBODY = -1;
 
@@ -32,7 +32,7 @@ public record SentinelFailover(int sentinels, int quorum)
   }
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     HOST_FAILS,
     CUT,
     SUSPECT,
@@ -47,7 +47,7 @@ public record SentinelFailover(int sentinels, int quorum)
   }
 
   /** An action on a Sentinel, from 0; -1 where none is concerned. */
-  public record Action(Act act, int sentinel) {}
+  public record Action(ActionKind act, int sentinel) {}
 
   /**
    * Sentinels and data nodes; sets of Sentinels are bit masks.
@@ -59,7 +59,7 @@ public record SentinelFailover(int sentinels, int quorum)
    * @param authorised those who have authorized it
    * @param demoted whether the old primary has become a replica of the new one
    */
-  public record World(
+  public record State(
       boolean hostDown,
       int cut,
       int suspects,
@@ -68,20 +68,20 @@ public record SentinelFailover(int sentinels, int quorum)
       boolean promoted,
       boolean demoted,
       Write write) {
-    World with(Write changed) {
-      return new World(hostDown, cut, suspects, leads, authorised, promoted, demoted, changed);
+    State with(Write changed) {
+      return new State(hostDown, cut, suspects, leads, authorised, promoted, demoted, changed);
     }
   }
 
   /** No acknowledged write is lost, and no client blocks indefinitely. */
-  public static final Invariant<World> SERVES =
+  public static final Invariant<State> SERVES =
       new Invariant<>(w -> w.write != Write.LOST, w -> w.write == Write.WAITS);
 
   /** Writes get through, also after a failover. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("a write was stored", w -> w.write == Write.SAFE),
-          new ReachabilityGoal<>("the replica was promoted", World::promoted));
+          new ReachabilityGoal<>("the replica was promoted", State::promoted));
 
   public SentinelFailover {
     if (sentinels < 1 || sentinels > 7 || quorum < 1) {
@@ -90,12 +90,12 @@ public record SentinelFailover(int sentinels, int quorum)
   }
 
   @Override
-  public World start() {
-    return new World(false, 0, 0, NOBODY, 0, false, false, Write.NONE);
+  public State start() {
+    return new State(false, 0, 0, NOBODY, 0, false, false, Write.NONE);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     client(w, out);
     for (int s = 0; s < sentinels; s++) {
       sentinel(w, s, 1 << s, out);
@@ -103,53 +103,53 @@ public record SentinelFailover(int sentinels, int quorum)
     int needed = Math.max(Majority.of(sentinels), quorum);
     if (w.leads != NOBODY && !w.promoted && Integer.bitCount(w.authorised) >= needed) {
       out.step(
-          new Action(Act.PROMOTE, w.leads),
-          new World(w.hostDown, w.cut, w.suspects, w.leads, w.authorised, true, false, w.write));
+          new Action(ActionKind.PROMOTE, w.leads),
+          new State(w.hostDown, w.cut, w.suspects, w.leads, w.authorised, true, false, w.write));
     }
     if (w.promoted && !w.hostDown && !w.demoted) {
       Write write = w.write == Write.ON_OLD_PRIMARY ? Write.LOST : w.write;
       out.step(
-          new Action(Act.DEMOTE, w.leads),
-          new World(w.hostDown, w.cut, w.suspects, w.leads, w.authorised, true, true, write));
+          new Action(ActionKind.DEMOTE, w.leads),
+          new State(w.hostDown, w.cut, w.suspects, w.leads, w.authorised, true, true, write));
     }
     if (!w.hostDown && w.cut == 0) {
       out.fault(
-          new Action(Act.HOST_FAILS, 0),
-          new World(true, 0, w.suspects, w.leads, w.authorised, w.promoted, false, w.write));
+          new Action(ActionKind.HOST_FAILS, 0),
+          new State(true, 0, w.suspects, w.leads, w.authorised, w.promoted, false, w.write));
     }
   }
 
-  private static void client(World w, Successors<World, Action> out) {
+  private static void client(State w, Successors<State, Action> out) {
     if (w.write == Write.NONE) {
-      out.step(new Action(Act.SEND, -1), w.with(Write.WAITS));
+      out.step(new Action(ActionKind.SEND, -1), w.with(Write.WAITS));
     }
     if (w.write != Write.WAITS) {
       return;
     }
     if (!w.promoted && !w.hostDown) {
-      out.step(new Action(Act.STORE_ON_BOTH, -1), w.with(Write.SAFE));
+      out.step(new Action(ActionKind.STORE_ON_BOTH, -1), w.with(Write.SAFE));
     }
     if (w.promoted && !w.hostDown && !w.demoted) {
-      out.step(new Action(Act.STORE_ON_OLD, -1), w.with(Write.ON_OLD_PRIMARY));
+      out.step(new Action(ActionKind.STORE_ON_OLD, -1), w.with(Write.ON_OLD_PRIMARY));
     }
     if (w.promoted) {
-      out.step(new Action(Act.STORE_ON_NEW, -1), w.with(Write.SAFE));
+      out.step(new Action(ActionKind.STORE_ON_NEW, -1), w.with(Write.SAFE));
     }
   }
 
-  private void sentinel(World w, int s, int bit, Successors<World, Action> out) {
+  private void sentinel(State w, int s, int bit, Successors<State, Action> out) {
     if (!w.hostDown && w.cut == 0) {
       out.fault(
-          new Action(Act.CUT, s),
-          new World(false, bit, w.suspects, w.leads, w.authorised, w.promoted, w.demoted, w.write));
+          new Action(ActionKind.CUT, s),
+          new State(false, bit, w.suspects, w.leads, w.authorised, w.promoted, w.demoted, w.write));
     }
     if (w.hostDown && s == 0) {
       return;
     }
     if ((w.suspects & bit) == 0 && (w.hostDown || (w.cut & bit) != 0)) {
       out.step(
-          new Action(Act.SUSPECT, s),
-          new World(
+          new Action(ActionKind.SUSPECT, s),
+          new State(
               w.hostDown,
               w.cut,
               w.suspects | bit,
@@ -161,13 +161,13 @@ public record SentinelFailover(int sentinels, int quorum)
     }
     if (w.leads == NOBODY && (w.suspects & bit) != 0 && Integer.bitCount(w.suspects) >= quorum) {
       out.step(
-          new Action(Act.BEGIN, s),
-          new World(w.hostDown, w.cut, w.suspects, s, bit, w.promoted, w.demoted, w.write));
+          new Action(ActionKind.BEGIN, s),
+          new State(w.hostDown, w.cut, w.suspects, s, bit, w.promoted, w.demoted, w.write));
     }
     if (w.leads != NOBODY && !w.promoted && (w.authorised & bit) == 0) {
       out.step(
-          new Action(Act.AUTHORISE, s),
-          new World(
+          new Action(ActionKind.AUTHORISE, s),
+          new State(
               w.hostDown,
               w.cut,
               w.suspects,

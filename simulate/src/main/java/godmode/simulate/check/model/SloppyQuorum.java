@@ -18,11 +18,11 @@ import java.util.List;
  *     reachable
  */
 public record SloppyQuorum(int homes, int read, int write, int cuts, boolean hands)
-    implements Model<SloppyQuorum.World, SloppyQuorum.Action> {
+    implements Model<SloppyQuorum.State, SloppyQuorum.Action> {
   private static final int HOMES_MAX = 5;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     CUT,
     STORE,
     STORE_ELSEWHERE,
@@ -32,7 +32,7 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
   }
 
   /** An action on a home from 0. */
-  public record Action(Act act, int home) {}
+  public record Action(ActionKind act, int home) {}
 
   /**
    * The state, as bits of homes.
@@ -45,16 +45,16 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
    * @param answered homes that answered the read
    * @param seen whether one of them had the write
    */
-  public record World(
+  public record State(
       int cut, int has, int hinted, int counted, boolean reading, int answered, boolean seen) {}
 
   /** A read that begins after the write was acknowledged shows it. */
-  public Invariant<World> fresh() {
+  public Invariant<State> fresh() {
     return Invariant.always(w -> Integer.bitCount(w.answered) < read || w.seen);
   }
 
   /** The write is acknowledged and the read returns. */
-  public List<ReachabilityGoal<World>> goals() {
+  public List<ReachabilityGoal<State>> goals() {
     return List.of(
         new ReachabilityGoal<>("a read returned", w -> Integer.bitCount(w.answered) >= read),
         new ReachabilityGoal<>(
@@ -80,49 +80,49 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
   }
 
   @Override
-  public World start() {
-    return new World(0, 0, 0, 0, false, 0, false);
+  public State start() {
+    return new State(0, 0, 0, 0, false, 0, false);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     boolean acknowledged = Integer.bitCount(w.counted) >= write;
     if (acknowledged && !w.reading) {
       out.step(
-          new Action(Act.BEGIN_READ, -1),
-          new World(w.cut, w.has, w.hinted, w.counted, true, 0, false));
+          new Action(ActionKind.BEGIN_READ, -1),
+          new State(w.cut, w.has, w.hinted, w.counted, true, 0, false));
     }
     for (int home = 0; home < homes; home++) {
       home(w, home, 1 << home, out);
     }
   }
 
-  private void home(World w, int home, int bit, Successors<World, Action> out) {
+  private void home(State w, int home, int bit, Successors<State, Action> out) {
     boolean reached = (w.cut & bit) == 0;
     if (reached && w.counted == 0 && Integer.bitCount(w.cut) < cuts) {
       out.fault(
-          new Action(Act.CUT, home),
-          new World(w.cut | bit, w.has, w.hinted, w.counted, w.reading, w.answered, w.seen));
+          new Action(ActionKind.CUT, home),
+          new State(w.cut | bit, w.has, w.hinted, w.counted, w.reading, w.answered, w.seen));
     }
     if (reached && (w.has & bit) == 0) {
       out.step(
-          new Action(Act.STORE, home),
-          new World(w.cut, w.has | bit, w.hinted, w.counted | bit, w.reading, w.answered, w.seen));
+          new Action(ActionKind.STORE, home),
+          new State(w.cut, w.has | bit, w.hinted, w.counted | bit, w.reading, w.answered, w.seen));
     }
     if (!reached && hands && (w.counted & bit) == 0) {
       out.step(
-          new Action(Act.STORE_ELSEWHERE, home),
-          new World(w.cut, w.has, w.hinted | bit, w.counted | bit, w.reading, w.answered, w.seen));
+          new Action(ActionKind.STORE_ELSEWHERE, home),
+          new State(w.cut, w.has, w.hinted | bit, w.counted | bit, w.reading, w.answered, w.seen));
     }
     if ((w.hinted & bit) != 0) {
       out.step(
-          new Action(Act.HAND_OVER, home),
-          new World(w.cut, w.has | bit, w.hinted & ~bit, w.counted, w.reading, w.answered, w.seen));
+          new Action(ActionKind.HAND_OVER, home),
+          new State(w.cut, w.has | bit, w.hinted & ~bit, w.counted, w.reading, w.answered, w.seen));
     }
     if (w.reading && (w.answered & bit) == 0 && Integer.bitCount(w.answered) < read) {
       out.step(
-          new Action(Act.ANSWER, home),
-          new World(
+          new Action(ActionKind.ANSWER, home),
+          new State(
               w.cut,
               w.has,
               w.hinted,
@@ -135,7 +135,7 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
 
   /** Home nodes are symmetric, so this sorts their states. */
   @Override
-  public World canonical(World w) {
+  public State canonical(State w) {
     int[] columns = new int[homes];
     for (int home = 0; home < homes; home++) {
       columns[home] =
@@ -152,6 +152,6 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
         sets[set] |= (columns[home] >> (4 - set) & 1) << home;
       }
     }
-    return new World(sets[0], sets[1], sets[2], sets[3], w.reading, sets[4], w.seen);
+    return new State(sets[0], sets[1], sets[2], sets[3], w.reading, sets[4], w.seen);
   }
 }

@@ -14,11 +14,11 @@ import java.util.List;
  * @param begins whether a member of a stopped side bootstraps a new cluster when it restarts
  */
 public record SplitCluster(int members, boolean pauses, boolean begins)
-    implements Model<SplitCluster.World, SplitCluster.Action> {
+    implements Model<SplitCluster.State, SplitCluster.Action> {
   private static final int MEMBERS_MAX = 9;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     SPLIT,
     PAUSE,
     RESTART,
@@ -26,7 +26,7 @@ public record SplitCluster(int members, boolean pauses, boolean begins)
   }
 
   /** An action on a side: 0 is the one with the first member. */
-  public record Action(Act act, int side) {}
+  public record Action(ActionKind act, int side) {}
 
   /**
    * The state.
@@ -36,13 +36,13 @@ public record SplitCluster(int members, boolean pauses, boolean begins)
    * @param begun sides on which a member has begun a cluster of its own, as bits
    * @param changed sides on which a client was told that its change is kept, as bits
    */
-  public record World(int other, int paused, int begun, int changed) {}
+  public record State(int other, int paused, int begun, int changed) {}
 
   /** At most one side acknowledges a change. */
-  public static final Invariant<World> ONE_SIDE = Invariant.always(w -> w.changed != 3);
+  public static final Invariant<State> ONE_SIDE = Invariant.always(w -> w.changed != 3);
 
   /** Changes are made after a split. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>(
               "a change was made after the split", w -> w.other != 0 && w.changed != 0));
@@ -54,15 +54,15 @@ public record SplitCluster(int members, boolean pauses, boolean begins)
   }
 
   @Override
-  public World start() {
-    return new World(0, 0, 0, 0);
+  public State start() {
+    return new State(0, 0, 0, 0);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     if (w.other == 0) {
       for (int other = 2; other < 1 << members; other += 2) {
-        out.fault(new Action(Act.SPLIT, 1), new World(other, 0, 0, 0));
+        out.fault(new Action(ActionKind.SPLIT, 1), new State(other, 0, 0, 0));
       }
       return;
     }
@@ -74,16 +74,18 @@ public record SplitCluster(int members, boolean pauses, boolean begins)
       boolean paused = (w.paused & bit) != 0;
       if (stops && !paused) {
         out.step(
-            new Action(Act.PAUSE, side), new World(w.other, w.paused | bit, w.begun, w.changed));
+            new Action(ActionKind.PAUSE, side),
+            new State(w.other, w.paused | bit, w.begun, w.changed));
       }
       if (stops && paused && begins) {
         out.fault(
-            new Action(Act.RESTART, side),
-            new World(w.other, w.paused & ~bit, w.begun | bit, w.changed));
+            new Action(ActionKind.RESTART, side),
+            new State(w.other, w.paused & ~bit, w.begun | bit, w.changed));
       }
       if (!stops && (w.changed & bit) == 0) {
         out.step(
-            new Action(Act.CHANGE, side), new World(w.other, w.paused, w.begun, w.changed | bit));
+            new Action(ActionKind.CHANGE, side),
+            new State(w.other, w.paused, w.begun, w.changed | bit));
       }
     }
   }

@@ -14,7 +14,7 @@ import java.util.List;
  * @param crashes whether the coordinator may stop for good before it decides: 0 or 1
  */
 public record TwoPhaseCommit(int managers, int crashes)
-    implements Model<TwoPhaseCommit.World, TwoPhaseCommit.Action> {
+    implements Model<TwoPhaseCommit.State, TwoPhaseCommit.Action> {
 
   private static final int MANAGERS_MAX = 16;
 
@@ -26,7 +26,7 @@ public record TwoPhaseCommit(int managers, int crashes)
   }
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     PREPARE,
     ABORT_ALONE,
     HEAR_PREPARED,
@@ -38,7 +38,7 @@ public record TwoPhaseCommit(int managers, int crashes)
   }
 
   /** An action on a manager; -1 for the coordinator. */
-  public record Action(Act act, int manager) {}
+  public record Action(ActionKind act, int manager) {}
 
   /**
    * Who is where; the sets are bit masks of managers. One that is in none is still working.
@@ -46,7 +46,7 @@ public record TwoPhaseCommit(int managers, int crashes)
    * @param sent has told the coordinator that it is prepared
    * @param heard the coordinator knows that it is prepared
    */
-  public record World(
+  public record State(
       int prepared,
       int committed,
       int aborted,
@@ -56,15 +56,15 @@ public record TwoPhaseCommit(int managers, int crashes)
       boolean crashed) {}
 
   /** No manager commits while another aborts. */
-  public static final Invariant<World> ATOMIC =
+  public static final Invariant<State> ATOMIC =
       Invariant.always(world -> world.committed == 0 || world.aborted == 0);
 
   /** No prepared manager blocks indefinitely. */
-  public static final Invariant<World> NEVER_BLOCKED =
+  public static final Invariant<State> NEVER_BLOCKED =
       Invariant.neverStuck(world -> world.prepared != 0);
 
   /** All commit, and all abort. */
-  public static List<ReachabilityGoal<World>> goals(int all) {
+  public static List<ReachabilityGoal<State>> goals(int all) {
     return List.of(
         new ReachabilityGoal<>("all committed", world -> world.committed == all),
         new ReachabilityGoal<>("all aborted", world -> world.aborted == all));
@@ -78,26 +78,26 @@ public record TwoPhaseCommit(int managers, int crashes)
   }
 
   @Override
-  public World start() {
-    return new World(0, 0, 0, 0, 0, Decision.NONE, false);
+  public State start() {
+    return new State(0, 0, 0, 0, 0, Decision.NONE, false);
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     int all = (1 << managers) - 1;
     if (w.decision == Decision.NONE && !w.crashed) {
       if (w.heard == all) {
         out.step(
-            new Action(Act.DECIDE_COMMIT, -1),
-            new World(w.prepared, w.committed, w.aborted, w.sent, w.heard, Decision.COMMIT, false));
+            new Action(ActionKind.DECIDE_COMMIT, -1),
+            new State(w.prepared, w.committed, w.aborted, w.sent, w.heard, Decision.COMMIT, false));
       }
       out.step(
-          new Action(Act.DECIDE_ABORT, -1),
-          new World(w.prepared, w.committed, w.aborted, w.sent, w.heard, Decision.ABORT, false));
+          new Action(ActionKind.DECIDE_ABORT, -1),
+          new State(w.prepared, w.committed, w.aborted, w.sent, w.heard, Decision.ABORT, false));
       if (crashes > 0) {
         out.fault(
-            new Action(Act.CRASH, -1),
-            new World(w.prepared, w.committed, w.aborted, w.sent, w.heard, w.decision, true));
+            new Action(ActionKind.CRASH, -1),
+            new State(w.prepared, w.committed, w.aborted, w.sent, w.heard, w.decision, true));
       }
     }
     for (int m = 0; m < managers; m++) {
@@ -105,18 +105,18 @@ public record TwoPhaseCommit(int managers, int crashes)
     }
   }
 
-  private static void manager(World w, int m, int bit, Successors<World, Action> out) {
+  private static void manager(State w, int m, int bit, Successors<State, Action> out) {
     int rest = ~bit;
     if ((w.sent & ~w.heard & bit) != 0 && w.decision == Decision.NONE && !w.crashed) {
       out.step(
-          new Action(Act.HEAR_PREPARED, m),
-          new World(
+          new Action(ActionKind.HEAR_PREPARED, m),
+          new State(
               w.prepared, w.committed, w.aborted, w.sent, w.heard | bit, w.decision, w.crashed));
     }
     if (((w.prepared | w.committed | w.aborted) & bit) == 0) {
       out.step(
-          new Action(Act.PREPARE, m),
-          new World(
+          new Action(ActionKind.PREPARE, m),
+          new State(
               w.prepared | bit,
               w.committed,
               w.aborted,
@@ -125,14 +125,14 @@ public record TwoPhaseCommit(int managers, int crashes)
               w.decision,
               w.crashed));
       out.step(
-          new Action(Act.ABORT_ALONE, m),
-          new World(
+          new Action(ActionKind.ABORT_ALONE, m),
+          new State(
               w.prepared, w.committed, w.aborted | bit, w.sent, w.heard, w.decision, w.crashed));
     }
     if (w.decision == Decision.COMMIT && (w.committed & bit) == 0) {
       out.step(
-          new Action(Act.COMMIT, m),
-          new World(
+          new Action(ActionKind.COMMIT, m),
+          new State(
               w.prepared & rest,
               w.committed | bit,
               w.aborted & rest,
@@ -143,8 +143,8 @@ public record TwoPhaseCommit(int managers, int crashes)
     }
     if (w.decision == Decision.ABORT && (w.aborted & bit) == 0) {
       out.step(
-          new Action(Act.ABORT, m),
-          new World(
+          new Action(ActionKind.ABORT, m),
+          new State(
               w.prepared & rest,
               w.committed & rest,
               w.aborted | bit,

@@ -12,10 +12,10 @@ import java.util.List;
  * @param waits whether the client waits for an answer, and sends again when the connection breaks
  */
 public record UnansweredWrite(boolean waits)
-    implements Model<UnansweredWrite.World, UnansweredWrite.Act> {
+    implements Model<UnansweredWrite.State, UnansweredWrite.ActionKind> {
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     SEND,
     BREAK,
     STORE,
@@ -36,38 +36,38 @@ public record UnansweredWrite(boolean waits)
    * @param done whether the client takes the write for done
    * @param broken whether the connection has broken
    */
-  public record World(Write write, boolean done, boolean broken) {}
+  public record State(Write write, boolean done, boolean broken) {}
 
   /** A write that the client considers complete is stored, or will be. */
-  public static final Invariant<World> KEPT =
+  public static final Invariant<State> KEPT =
       Invariant.always(w -> !(w.done && w.write == Write.LOST));
 
   /** The client goes on, also after the connection broke. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
-          new ReachabilityGoal<>("a write was taken for done", World::done),
-          new ReachabilityGoal<>("the connection broke", World::broken));
+          new ReachabilityGoal<>("a write was taken for done", State::done),
+          new ReachabilityGoal<>("the connection broke", State::broken));
 
   @Override
-  public World start() {
-    return new World(Write.NOT_SENT, false, false);
+  public State start() {
+    return new State(Write.NOT_SENT, false, false);
   }
 
   @Override
-  public void moves(World w, Successors<World, Act> out) {
+  public void moves(State w, Successors<State, ActionKind> out) {
     boolean again = waits && w.write == Write.LOST;
     if (w.write == Write.NOT_SENT || again) {
-      out.step(Act.SEND, new World(Write.UNDER_WAY, w.done, w.broken));
+      out.step(ActionKind.SEND, new State(Write.UNDER_WAY, w.done, w.broken));
     }
     if (w.write == Write.UNDER_WAY) {
-      out.step(Act.STORE, new World(Write.STORED, w.done, w.broken));
+      out.step(ActionKind.STORE, new State(Write.STORED, w.done, w.broken));
       if (!w.broken) {
-        out.fault(Act.BREAK, new World(Write.LOST, w.done, true));
+        out.fault(ActionKind.BREAK, new State(Write.LOST, w.done, true));
       }
     }
     boolean answered = waits ? w.write == Write.STORED : w.write != Write.NOT_SENT;
     if (answered && !w.done) {
-      out.step(Act.TAKE_FOR_DONE, new World(w.write, true, w.broken));
+      out.step(ActionKind.TAKE_FOR_DONE, new State(w.write, true, w.broken));
     }
   }
 }

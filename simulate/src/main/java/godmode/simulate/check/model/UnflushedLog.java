@@ -13,10 +13,10 @@ import java.util.List;
  * @param flushesFirst whether the write is acknowledged only after fsync
  */
 public record UnflushedLog(boolean flushesFirst)
-    implements Model<UnflushedLog.World, UnflushedLog.Act> {
+    implements Model<UnflushedLog.State, UnflushedLog.ActionKind> {
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     SEND,
     WRITE,
     FLUSH,
@@ -35,43 +35,45 @@ public record UnflushedLog(boolean flushesFirst)
   }
 
   /** The state. */
-  public record World(Write write, boolean acknowledged, boolean down, boolean crashed) {}
+  public record State(Write write, boolean acknowledged, boolean down, boolean crashed) {}
 
   /** An acknowledged write is not lost. */
-  public static final Invariant<World> DURABLE =
+  public static final Invariant<State> DURABLE =
       Invariant.always(w -> !(w.acknowledged && w.write == Write.GONE));
 
   /** It is acknowledged, and the power fails. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
-          new ReachabilityGoal<>("a write was acknowledged", World::acknowledged),
+          new ReachabilityGoal<>("a write was acknowledged", State::acknowledged),
           new ReachabilityGoal<>("the power failed after that", w -> w.acknowledged && w.crashed));
 
   @Override
-  public World start() {
-    return new World(Write.NOT_SENT, false, false, false);
+  public State start() {
+    return new State(Write.NOT_SENT, false, false, false);
   }
 
   @Override
-  public void moves(World w, Successors<World, Act> out) {
+  public void moves(State w, Successors<State, ActionKind> out) {
     if (w.down) {
-      out.step(Act.START, new World(w.write, w.acknowledged, false, true));
+      out.step(ActionKind.START, new State(w.write, w.acknowledged, false, true));
       return;
     }
     switch (w.write) {
-      case NOT_SENT -> out.step(Act.SEND, new World(Write.SENT, false, false, w.crashed));
-      case SENT -> out.step(Act.WRITE, new World(Write.IN_MEMORY, false, false, w.crashed));
+      case NOT_SENT -> out.step(ActionKind.SEND, new State(Write.SENT, false, false, w.crashed));
+      case SENT -> out.step(ActionKind.WRITE, new State(Write.IN_MEMORY, false, false, w.crashed));
       case IN_MEMORY ->
-          out.step(Act.FLUSH, new World(Write.ON_DISK, w.acknowledged, false, w.crashed));
+          out.step(ActionKind.FLUSH, new State(Write.ON_DISK, w.acknowledged, false, w.crashed));
       case ON_DISK, GONE -> {}
     }
     boolean answers = w.write == Write.ON_DISK || (w.write == Write.IN_MEMORY && !flushesFirst);
     if (answers && !w.acknowledged) {
-      out.step(Act.ACKNOWLEDGE, new World(w.write, true, false, w.crashed));
+      out.step(ActionKind.ACKNOWLEDGE, new State(w.write, true, false, w.crashed));
     }
     if (!w.crashed) {
       boolean lost = w.write == Write.IN_MEMORY || w.write == Write.SENT;
-      out.fault(Act.LOSE_POWER, new World(lost ? Write.GONE : w.write, w.acknowledged, true, true));
+      out.fault(
+          ActionKind.LOSE_POWER,
+          new State(lost ? Write.GONE : w.write, w.acknowledged, true, true));
     }
   }
 }

@@ -15,19 +15,19 @@ import java.util.List;
  * @param losses how many failure domains may be lost
  */
 public record ZonedVoters(List<Integer> places, int needed, int losses)
-    implements Model<ZonedVoters.World, ZonedVoters.Action> {
+    implements Model<ZonedVoters.State, ZonedVoters.Action> {
   private static final int PLACES_MAX = 9;
   private static final int NOBODY = -1;
 
   /** The kinds of action. */
-  public enum Act {
+  public enum ActionKind {
     LOSE,
     VOTE,
     LEAD
   }
 
   /** An action on a place from 0. */
-  public record Action(Act act, int place) {}
+  public record Action(ActionKind act, int place) {}
 
   /**
    * The state, as bits of places.
@@ -35,13 +35,13 @@ public record ZonedVoters(List<Integer> places, int needed, int losses)
    * @param votes from whom the candidate has votes
    * @param leads the place of the leader; -1 for none
    */
-  public record World(int lost, int votes, int leads) {}
+  public record State(int lost, int votes, int leads) {}
 
   /** A leader is eventually elected while the fault lasts. */
-  public static final Invariant<World> SOME_LEADER = Invariant.neverStuck(w -> w.leads == NOBODY);
+  public static final Invariant<State> SOME_LEADER = Invariant.neverStuck(w -> w.leads == NOBODY);
 
   /** There is one, also after a loss. */
-  public static final List<ReachabilityGoal<World>> GOALS =
+  public static final List<ReachabilityGoal<State>> GOALS =
       List.of(new ReachabilityGoal<>("a leader was elected", w -> w.leads != NOBODY));
 
   public ZonedVoters {
@@ -71,8 +71,8 @@ public record ZonedVoters(List<Integer> places, int needed, int losses)
   }
 
   @Override
-  public World start() {
-    return new World(0, 0, NOBODY);
+  public State start() {
+    return new State(0, 0, NOBODY);
   }
 
   /** How many voters stand in a set of places. */
@@ -85,20 +85,20 @@ public record ZonedVoters(List<Integer> places, int needed, int losses)
   }
 
   @Override
-  public void moves(World w, Successors<World, Action> out) {
+  public void moves(State w, Successors<State, Action> out) {
     for (int place = 0; place < places.size(); place++) {
       int bit = 1 << place;
       if ((w.lost & bit) == 0 && w.leads == NOBODY) {
         if ((w.votes & bit) == 0) {
-          out.step(new Action(Act.VOTE, place), new World(w.lost, w.votes | bit, w.leads));
+          out.step(new Action(ActionKind.VOTE, place), new State(w.lost, w.votes | bit, w.leads));
         } else if (voters(w.votes) >= needed) {
-          out.step(new Action(Act.LEAD, place), new World(w.lost, w.votes, place));
+          out.step(new Action(ActionKind.LEAD, place), new State(w.lost, w.votes, place));
         }
       }
       if ((w.lost & bit) == 0 && Integer.bitCount(w.lost) < losses) {
         out.fault(
-            new Action(Act.LOSE, place),
-            new World(w.lost | bit, w.votes & ~bit, w.leads == place ? NOBODY : w.leads));
+            new Action(ActionKind.LOSE, place),
+            new State(w.lost | bit, w.votes & ~bit, w.leads == place ? NOBODY : w.leads));
       }
     }
   }

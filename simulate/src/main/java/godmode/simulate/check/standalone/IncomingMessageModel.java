@@ -36,14 +36,14 @@ public final class IncomingMessageModel implements NamedModel {
                 "inbox=" + model.inbox(),
                 "1 message",
                 "1 crash"),
-            (before, act, after) -> told(act),
+            (before, act, after) -> describe(act),
             (last, stuck) ->
                 stuck
                     ? "The broker has deleted the message, and it never took effect."
                     : "The message took effect twice."));
   }
 
-  private static StepText told(MessageConsumption.Act act) {
+  private static StepText describe(MessageConsumption.ActionKind act) {
     return switch (act) {
       case DELIVER -> StepText.to("the broker", "delivers the message", "the consumer");
       case APPLY -> StepText.to("the consumer", "applies its effect and commits", "the database");

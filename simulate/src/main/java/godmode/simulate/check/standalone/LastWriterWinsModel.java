@@ -37,13 +37,13 @@ public final class LastWriterWinsModel implements NamedModel {
                 "logical=" + model.logical(),
                 "2 replicas",
                 "2 writes, the second one after reading the first"),
-            (before, act, after) -> told(act, before, after),
+            (before, act, after) -> describe(act, before, after),
             (last, stuck) ->
                 "The change of the second user was acknowledged, but the first value stays."));
   }
 
-  private static StepText told(
-      LastWriterWins.Act act, LastWriterWins.World before, LastWriterWins.World after) {
+  private static StepText describe(
+      LastWriterWins.ActionKind act, LastWriterWins.State before, LastWriterWins.State after) {
     return switch (act) {
       case WRITE_FIRST ->
           StepText.to(

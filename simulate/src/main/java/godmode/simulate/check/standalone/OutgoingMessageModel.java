@@ -35,14 +35,14 @@ public final class OutgoingMessageModel implements NamedModel {
             "Eventually, the change is in the database and the message at the broker, or neither"
                 + " is.",
             List.of("outbox=" + outbox, "broker-first=" + brokerFirst, "1 request", "1 crash"),
-            (before, act, after) -> told(act),
+            (before, act, after) -> describe(act),
             (last, stuck) ->
                 last.changed()
                     ? "The change is made, but its message is never sent."
                     : "The message describes a change that was never made."));
   }
 
-  private static StepText told(DualWrite.Act act) {
+  private static StepText describe(DualWrite.ActionKind act) {
     return switch (act) {
       case ASK -> StepText.to("a client", "requests a change", "the service");
       case CHANGE -> StepText.to("the service", "commits the change", "the database");

@@ -53,7 +53,7 @@ public final class PrimaryBackupModel implements NamedModel {
                 "failover=" + model.failover(),
                 "1 write",
                 "the primary fails or is isolated from all but its client"),
-            (before, action, after) -> told(action),
+            (before, action, after) -> describe(action),
             (last, stuck) ->
                 stuck
                     ? "The client waits without a response."
@@ -62,7 +62,7 @@ public final class PrimaryBackupModel implements NamedModel {
                         + ", the new primary."));
   }
 
-  private static StepText told(Action action) {
+  private static StepText describe(Action action) {
     String replica = "replica " + action.node();
     return switch (action.act()) {
       case SEND -> StepText.to("the client", "sends a write", "the primary");

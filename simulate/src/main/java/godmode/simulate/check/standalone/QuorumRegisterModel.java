@@ -7,7 +7,7 @@ import godmode.simulate.check.explore.ScenarioText.StepText;
 import godmode.simulate.check.model.PackedQuorumRegister;
 import godmode.simulate.check.model.QuorumRegister;
 import godmode.simulate.check.model.QuorumRegister.Action;
-import godmode.simulate.check.model.QuorumRegister.World;
+import godmode.simulate.check.model.QuorumRegister.State;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,12 +55,12 @@ public final class QuorumRegisterModel implements NamedModel {
                 "write-back=" + model.writeBack(),
                 "messages arrive in any order or never",
                 "no node fails"),
-            (before, action, after) -> told(model, action, before, after),
+            (before, action, after) -> describe(model, action, before, after),
             (last, stuck) -> ending(last)),
         Optional.of(new PackedQuorumRegister(model, true)));
   }
 
-  private static StepText told(QuorumRegister model, Action action, World before, World after) {
+  private static StepText describe(QuorumRegister model, Action action, State before, State after) {
     String node = "node " + (action.node() + 1);
     String reader = "reader " + (action.by() + 1);
     return switch (action.act()) {
@@ -84,12 +84,12 @@ public final class QuorumRegisterModel implements NamedModel {
     };
   }
 
-  private static String shown(World after, Action action) {
+  private static String shown(State after, Action action) {
     int shown = after.readers().get(action.by()).shown();
     return shown < 0 ? "" : "; the reader returns v" + shown;
   }
 
-  private static String ending(World last) {
+  private static String ending(State last) {
     for (int i = 0; i < last.readers().size(); i++) {
       QuorumRegister.Reader reader = last.readers().get(i);
       if (reader.shown() >= 0 && reader.shown() < reader.floor()) {

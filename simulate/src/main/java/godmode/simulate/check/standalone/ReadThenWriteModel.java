@@ -6,7 +6,7 @@ import godmode.simulate.check.explore.ScenarioText;
 import godmode.simulate.check.explore.ScenarioText.StepText;
 import godmode.simulate.check.model.ReadThenWrite;
 import godmode.simulate.check.model.ReadThenWrite.Action;
-import godmode.simulate.check.model.ReadThenWrite.World;
+import godmode.simulate.check.model.ReadThenWrite.State;
 import java.util.List;
 
 /** Clients that read a value, possibly from a replica, and write a result based on it. */
@@ -39,14 +39,14 @@ public final class ReadThenWriteModel implements NamedModel {
                 "clients=" + model.clients() + ", 1 increment each",
                 "from-replica=" + model.fromReplica(),
                 "compares=" + model.compares()),
-            (before, action, after) -> told(model, action, before, after),
+            (before, action, after) -> describe(model, action, before, after),
             (last, stuck) ->
                 "The counter is "
                     + last.primary()
                     + ", and more increments than that were acknowledged."));
   }
 
-  private static StepText told(ReadThenWrite model, Action action, World before, World after) {
+  private static StepText describe(ReadThenWrite model, Action action, State before, State after) {
     String client = "client " + (action.client() + 1);
     String source = model.fromReplica() ? "the replica" : "the primary";
     return switch (action.act()) {

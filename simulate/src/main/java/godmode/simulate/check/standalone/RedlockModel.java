@@ -45,11 +45,11 @@ public final class RedlockModel implements NamedModel {
                 "remembers=" + model.remembers(),
                 "jumps=" + model.jumps() + " (of clocks)",
                 "2 clients"),
-            (before, action, after) -> told(action),
+            (before, action, after) -> describe(action),
             (last, stuck) -> "Both clients hold the lock, and neither lease has expired."));
   }
 
-  private static StepText told(Action action) {
+  private static StepText describe(Action action) {
     String client = "client " + (action.client() + 1);
     String node = "node " + (action.node() + 1);
     return switch (action.act()) {

@@ -10,7 +10,7 @@ import godmode.simulate.check.history.RecordingModel;
 import godmode.simulate.check.model.ReplicaReads;
 import godmode.simulate.check.model.ReplicaReads.Action;
 import godmode.simulate.check.model.ReplicaReads.Reads;
-import godmode.simulate.check.model.ReplicaReads.World;
+import godmode.simulate.check.model.ReplicaReads.State;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -48,7 +48,7 @@ public final class ReplicaReadsModel implements NamedModel {
     // clearer example.
     boolean other = guarantee == ClientGuarantee.CAUSAL && reads == Reads.ANY;
     ReplicaReads model = new ReplicaReads(replicas, reads, numbers.flag("reads-back", !other));
-    RecordingModel<World, Action> recorded =
+    RecordingModel<State, Action> recorded =
         new RecordingModel<>(model, model::events, UnaryOperator.identity());
     return new Scenario<>(
         recorded,
@@ -56,7 +56,7 @@ public final class ReplicaReadsModel implements NamedModel {
         model.goals().stream()
             .map(
                 goal ->
-                    new ReachabilityGoal<RecordingModel.World<World>>(
+                    new ReachabilityGoal<RecordingModel.State<State>>(
                         goal.name(), w -> goal.reached().test(w.now())))
             .toList(),
         new ScenarioText<>(
@@ -68,7 +68,7 @@ public final class ReplicaReadsModel implements NamedModel {
                 "client 2 reads the question and writes an answer",
                 "client 3 reads the answer and the question",
                 "no node fails"),
-            (before, action, after) -> told(model, action, before.now(), after.now()),
+            (before, action, after) -> describe(model, action, before.now(), after.now()),
             (last, stuck) -> ending(guarantee, model)));
   }
 
@@ -93,7 +93,7 @@ public final class ReplicaReadsModel implements NamedModel {
     };
   }
 
-  private static StepText told(ReplicaReads model, Action action, World before, World after) {
+  private static StepText describe(ReplicaReads model, Action action, State before, State after) {
     String client = "client " + (action.client() + 1);
     String copy = action.copy() == 0 ? "the primary" : "replica " + action.copy();
     return switch (action.act()) {
@@ -118,7 +118,7 @@ public final class ReplicaReadsModel implements NamedModel {
     };
   }
 
-  private static String what(ReplicaReads model, Action action, World before) {
+  private static String what(ReplicaReads model, Action action, State before) {
     return model.item(before, action.client()) == 0 ? "the question" : "the answer";
   }
 }

@@ -41,11 +41,11 @@ public final class SagaModel implements NamedModel {
                 "compensates=" + model.compensates(),
                 "idempotent=" + model.idempotent(),
                 "losses=" + model.losses() + " (of replies)"),
-            (before, action, after) -> told(action),
+            (before, action, after) -> describe(action),
             (last, stuck) -> ending(model, last)));
   }
 
-  private static StepText told(Action action) {
+  private static StepText describe(Action action) {
     String service = "service " + (action.service() + 1);
     String saga = "the saga";
     return switch (action.act()) {
@@ -58,7 +58,7 @@ public final class SagaModel implements NamedModel {
     };
   }
 
-  private static String ending(Saga model, Saga.World last) {
+  private static String ending(Saga model, Saga.State last) {
     List<String> effects = new ArrayList<>();
     for (int service = 0; service < model.steps(); service++) {
       effects.add("step " + (service + 1) + " " + times(last.effect(service)));

@@ -43,13 +43,13 @@ public final class SloppyQuorumModel implements NamedModel {
                 "cuts=" + model.cuts() + " between the writer and homes",
                 "hands=" + model.hands() + " (over to other nodes)",
                 "1 write, 1 read"),
-            (before, action, after) -> told(action),
+            (before, action, after) -> describe(action),
             (last, stuck) ->
                 "The read returns the old value, although the write was acknowledged before it"
                     + " started."));
   }
 
-  private static StepText told(Action action) {
+  private static StepText describe(Action action) {
     String home = "node " + (action.home() + 1);
     return switch (action.act()) {
       case CUT -> StepText.of("the network", "disconnects the writer from " + home);

@@ -45,7 +45,7 @@ public final class TwoPhaseCommitModel implements NamedModel {
                 "crashes=" + model.crashes(),
                 "the coordinator does not restart",
                 "messages arrive in any order or never"),
-            (before, action, after) -> told(action),
+            (before, action, after) -> describe(action),
             (last, stuck) ->
                 stuck
                     ? "Prepared databases keep their locks and wait for a coordinator that is down."
@@ -53,7 +53,7 @@ public final class TwoPhaseCommitModel implements NamedModel {
                     : "One database committed and another aborted."));
   }
 
-  private static StepText told(Action action) {
+  private static StepText describe(Action action) {
     String manager = "database " + (action.manager() + 1);
     return switch (action.act()) {
       case PREPARE ->

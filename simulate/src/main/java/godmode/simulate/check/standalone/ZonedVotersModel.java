@@ -46,7 +46,7 @@ public final class ZonedVotersModel implements NamedModel {
                 "voters=" + voters + " in zones of " + sizes(model),
                 "needed=" + needed,
                 "losses=" + model.losses() + " (of zones)"),
-            (before, action, after) -> told(model, action),
+            (before, action, after) -> describe(model, action),
             (last, stuck) ->
                 "No quorum: "
                     + left(voters - model.voters(last.lost()))
@@ -63,7 +63,7 @@ public final class ZonedVotersModel implements NamedModel {
     return voters == 1 ? "1 voter is left" : voters + " voters are left";
   }
 
-  private static StepText told(ZonedVoters model, Action action) {
+  private static StepText describe(ZonedVoters model, Action action) {
     String zone = "zone " + (action.place() + 1);
     int voters = model.places().get(action.place());
     return switch (action.act()) {

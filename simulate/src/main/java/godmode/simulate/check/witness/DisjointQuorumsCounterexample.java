@@ -11,7 +11,7 @@ import godmode.simulate.check.explore.ScenarioNarrator;
 import godmode.simulate.check.model.QuorumRegister;
 import godmode.simulate.check.model.QuorumRegister.Action;
 import godmode.simulate.check.model.QuorumRegister.Reader;
-import godmode.simulate.check.model.QuorumRegister.World;
+import godmode.simulate.check.model.QuorumRegister.State;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,7 +51,7 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
   }
 
   private record Story(QuorumRegister model, Cluster store, Design design)
-      implements ScenarioNarrator<World, Action> {
+      implements ScenarioNarrator<State, Action> {
     @Override
     public String claim() {
       return "A read of "
@@ -81,7 +81,7 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
     }
 
     @Override
-    public Counterexample.Step tell(World before, Action a, World after, boolean fault) {
+    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
       String node =
           a.node() < 0 ? store.id() : ActorNames.nodes(store, model.nodes()).get(a.node());
       return switch (a.act()) {
@@ -111,7 +111,7 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
     }
 
     private Counterexample.Step answer(
-        String node, Action a, World before, World after, boolean fault) {
+        String node, Action a, State before, State after, boolean fault) {
       Reader r = after.readers().get(a.by());
       String said = "answers v" + before.version(a.node());
       return new Counterexample.Step(
@@ -135,7 +135,7 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
     }
 
     @Override
-    public String ending(World last, boolean stuck) {
+    public String ending(State last, boolean stuck) {
       return ActorNames.first(reader())
           + " returns v0, although v1 was acknowledged before the read started.";
     }

@@ -64,7 +64,7 @@ public final class DisruptionBelowQuorumCounterexample implements Counterexample
   }
 
   private static StepText describe(
-      NodeDrain.Action action, NodeDrain.World after, NodeDrain model, List<String> names) {
+      NodeDrain.Action action, NodeDrain.State after, NodeDrain model, List<String> names) {
     String voter = names.get(action.voter());
     String left = model.voters() - Integer.bitCount(after.away()) + " voters are running";
     return switch (action.act()) {

@@ -5,7 +5,7 @@ import godmode.core.review.Counterexample.Step;
 import godmode.simulate.check.explore.ScenarioNarrator;
 import godmode.simulate.check.model.MajorityVoters;
 import godmode.simulate.check.model.MajorityVoters.Action;
-import godmode.simulate.check.model.MajorityVoters.World;
+import godmode.simulate.check.model.MajorityVoters.State;
 import java.util.List;
 import java.util.function.Function;
 
@@ -20,8 +20,8 @@ record ElectionNarrator(
     Cluster cluster,
     String office,
     String claim,
-    Function<World, String> wrong)
-    implements ScenarioNarrator<World, Action> {
+    Function<State, String> wrong)
+    implements ScenarioNarrator<State, Action> {
 
   private List<String> nodes() {
     return ActorNames.nodes(cluster, model.voters());
@@ -38,9 +38,9 @@ record ElectionNarrator(
   }
 
   @Override
-  public Step tell(World before, Action a, World after, boolean fault) {
+  public Step describe(State before, Action a, State after, boolean fault) {
     int all = (1 << model.voters()) - 1;
-    if (a.act() == MajorityVoters.Act.SPLIT) {
+    if (a.act() == MajorityVoters.ActionKind.SPLIT) {
       return new Step(
           "the network",
           "splits " + cluster.id() + " in two",
@@ -75,7 +75,7 @@ record ElectionNarrator(
   }
 
   @Override
-  public String ending(World last, boolean stuck) {
+  public String ending(State last, boolean stuck) {
     return wrong.apply(last);
   }
 }

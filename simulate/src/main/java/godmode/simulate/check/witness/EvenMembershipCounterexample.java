@@ -8,7 +8,7 @@ import godmode.core.failure.FailureModel;
 import godmode.core.quorum.Majority;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.model.MajorityVoters;
-import godmode.simulate.check.model.MajorityVoters.World;
+import godmode.simulate.check.model.MajorityVoters.State;
 import java.util.Optional;
 
 /** A split into two halves that are both too small to elect a leader. */
@@ -49,7 +49,7 @@ public final class EvenMembershipCounterexample implements CounterexampleScenari
             });
   }
 
-  private static String ending(MajorityVoters model, World last) {
+  private static String ending(MajorityVoters model, State last) {
     int other = Integer.bitCount(last.other());
     return "Neither side can elect a leader during the partition: "
         + (model.voters() - other)

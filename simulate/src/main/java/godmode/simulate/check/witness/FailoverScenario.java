@@ -36,7 +36,7 @@ final class FailoverScenario {
                         + ActorNames.count(model.copies(), "replica", "replicas"),
                 "1 write",
                 nodes.get(0) + " is isolated from the other members, but not from " + client),
-            (before, act, after) -> told(act, nodes.get(0), nodes.get(1), client),
+            (before, act, after) -> describe(act, nodes.get(0), nodes.get(1), client),
             (last, stuck) ->
                 ActorNames.first(client)
                     + " received an acknowledgment from "
@@ -47,7 +47,8 @@ final class FailoverScenario {
                     + " is lost."));
   }
 
-  private static StepText told(PrimaryIsolation.Act act, String old, String other, String client) {
+  private static StepText describe(
+      PrimaryIsolation.ActionKind act, String old, String other, String client) {
     return switch (act) {
       case SEND -> StepText.of(client, "sends a write");
       case CUT ->

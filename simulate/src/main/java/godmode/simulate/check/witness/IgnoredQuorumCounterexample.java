@@ -84,15 +84,15 @@ public final class IgnoredQuorumCounterexample implements CounterexampleScenario
                 setting,
                 "every partition into two sides",
                 "1 change on each side"),
-            (before, action, after) -> told(action, after, nodes, all, what),
+            (before, action, after) -> describe(action, after, nodes, all, what),
             (last, stuck) ->
                 "Both sides acknowledged a change and do not reconcile automatically: one of the"
                     + " changes is lost."));
   }
 
-  private static StepText told(
+  private static StepText describe(
       SplitCluster.Action action,
-      SplitCluster.World after,
+      SplitCluster.State after,
       List<String> nodes,
       int all,
       String what) {

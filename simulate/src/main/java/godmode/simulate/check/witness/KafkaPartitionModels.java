@@ -29,7 +29,7 @@ final class KafkaPartitionModels {
     Optional<Scenario<?, ?>> scenario(
         Design design,
         String claim,
-        Invariant<KafkaPartition.World> property,
+        Invariant<KafkaPartition.State> property,
         KafkaPartition model,
         List<String> assumed) {
       return Optional.of(

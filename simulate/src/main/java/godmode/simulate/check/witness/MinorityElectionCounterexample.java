@@ -7,7 +7,7 @@ import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.model.MajorityVoters;
-import godmode.simulate.check.model.MajorityVoters.World;
+import godmode.simulate.check.model.MajorityVoters.State;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,7 +60,7 @@ public final class MinorityElectionCounterexample implements CounterexampleScena
             last -> ending(nodes, last)));
   }
 
-  private static String ending(List<String> nodes, World last) {
+  private static String ending(List<String> nodes, State last) {
     String one = nodes.get(Integer.numberOfTrailingZeros(last.leads()));
     String other = nodes.get(Integer.numberOfTrailingZeros(Integer.highestOneBit(last.leads())));
     return one

@@ -4,7 +4,7 @@ import godmode.core.review.Counterexample;
 import godmode.simulate.check.explore.ScenarioNarrator;
 import godmode.simulate.check.model.KafkaPartition;
 import godmode.simulate.check.model.KafkaPartition.Action;
-import godmode.simulate.check.model.KafkaPartition.World;
+import godmode.simulate.check.model.KafkaPartition.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ record PartitionNarrator(
     String producer,
     List<String> brokers,
     List<String> assumed)
-    implements ScenarioNarrator<World, Action> {
+    implements ScenarioNarrator<State, Action> {
 
   @Override
   public List<String> bounds() {
@@ -51,7 +51,7 @@ record PartitionNarrator(
   }
 
   @Override
-  public Counterexample.Step tell(World before, Action a, World after, boolean fault) {
+  public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
     String broker = brokers.get(a.broker());
     String leader = after.leader() < 0 ? broker : brokers.get(after.leader());
     return switch (a.act()) {
@@ -116,18 +116,18 @@ record PartitionNarrator(
     return new Counterexample.Step(actor, action, target, change, fault);
   }
 
-  private String log(World w, int broker) {
+  private String log(State w, int broker) {
     String records =
         w.log(broker).stream().map(r -> "record " + r).collect(Collectors.joining(", "));
     return "log of " + brokers.get(broker) + ": " + (records.isEmpty() ? "empty" : records);
   }
 
-  private String inSync(World w) {
+  private String inSync(State w) {
     return "in sync: " + ActorNames.set(brokers, w.isr());
   }
 
   @Override
-  public String ending(World last, boolean stuck) {
+  public String ending(State last, boolean stuck) {
     if (stuck) {
       return ActorNames.first(producer)
           + " waits, and its writes fail until a broker is back: "

@@ -32,7 +32,7 @@ final class ReplicatedWriteScenario {
         new ScenarioText<>(
             "What " + store.id() + " acknowledged still exists after a failover.",
             bounds(model, nodes.get(0), why),
-            (before, action, after) -> told(action, nodes, client),
+            (before, action, after) -> describe(action, nodes, client),
             (last, stuck) ->
                 "The acknowledged write of "
                     + client
@@ -59,7 +59,7 @@ final class ReplicatedWriteScenario {
     return bounds;
   }
 
-  private static StepText told(PrimaryBackup.Action action, List<String> nodes, String client) {
+  private static StepText describe(PrimaryBackup.Action action, List<String> nodes, String client) {
     String primary = nodes.get(0);
     String node = nodes.get(action.node());
     return switch (action.act()) {

@@ -7,7 +7,7 @@ import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioNarrator;
 import godmode.simulate.check.model.ReplicatedItem;
 import godmode.simulate.check.model.ReplicatedItem.Action;
-import godmode.simulate.check.model.ReplicatedItem.World;
+import godmode.simulate.check.model.ReplicatedItem.State;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,7 +41,7 @@ final class SingleCopyScenario {
   }
 
   private record Story(ReplicatedItem model, String item, List<String> nodes, String client)
-      implements ScenarioNarrator<World, Action> {
+      implements ScenarioNarrator<State, Action> {
     @Override
     public String claim() {
       return "A request for " + item + " is answered while one member is down.";
@@ -57,7 +57,7 @@ final class SingleCopyScenario {
     }
 
     @Override
-    public Counterexample.Step tell(World before, Action a, World after, boolean fault) {
+    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
       return switch (a.act()) {
         case ASK -> new Counterexample.Step(client, "requests " + item, nodes.get(0), "", fault);
         case ANSWER -> new Counterexample.Step(nodes.get(a.member()), "answers", client, "", fault);
@@ -68,7 +68,7 @@ final class SingleCopyScenario {
     }
 
     @Override
-    public String ending(World last, boolean stuck) {
+    public String ending(State last, boolean stuck) {
       return ActorNames.first(client)
           + " waits until "
           + ActorNames.set(nodes, last.down())

@@ -11,7 +11,7 @@ import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioNarrator;
 import godmode.simulate.check.model.Lease;
 import godmode.simulate.check.model.Lease.Action;
-import godmode.simulate.check.model.Lease.World;
+import godmode.simulate.check.model.Lease.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,7 @@ final class StaleHolderScenarios {
   }
 
   private record Story(Lease model, MutualExclusionGuard guard, String what)
-      implements ScenarioNarrator<World, Action> {
+      implements ScenarioNarrator<State, Action> {
     private List<String> holders() {
       return ActorNames.counted(
           guard.owner().isEmpty() ? "holder" : guard.owner(), model.holders());
@@ -86,7 +86,7 @@ final class StaleHolderScenarios {
       return guard
           .fact(Attributes.TOKEN_CHECKED_BY)
           .value()
-          .filter(said -> !PlaceholderAnswers.isPlaceholder(said))
+          .filter(given -> !PlaceholderAnswers.isPlaceholder(given))
           .orElse("the protected store");
     }
 
@@ -110,7 +110,7 @@ final class StaleHolderScenarios {
     }
 
     @Override
-    public Counterexample.Step tell(World before, Action a, World after, boolean fault) {
+    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
       String who = holders().get(a.who());
       int grant = after.all().get(a.who()).grant();
       boolean awake = before.all().get(a.who()).phase() == Lease.Phase.PAUSED;
@@ -147,7 +147,7 @@ final class StaleHolderScenarios {
     }
 
     @Override
-    public String ending(World last, boolean stuck) {
+    public String ending(State last, boolean stuck) {
       return "A write by the stale holder has overwritten one by its successor, and "
           + store()
           + (model.tokens()

@@ -124,7 +124,7 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
                 client + " waits for no acknowledgment",
                 "1 write",
                 "the connection breaks once during the write"),
-            (before, act, after) -> told(act, client, store),
+            (before, act, after) -> describe(act, client, store),
             (last, stuck) ->
                 client
                     + " continues and never learns that "
@@ -132,7 +132,7 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
                     + " did not receive its write."));
   }
 
-  private static StepText told(UnansweredWrite.Act act, String client, String store) {
+  private static StepText describe(UnansweredWrite.ActionKind act, String client, String store) {
     return switch (act) {
       case SEND -> StepText.to(client, "sends a write", store);
       case BREAK -> StepText.of("the connection", "breaks, and the write is lost");

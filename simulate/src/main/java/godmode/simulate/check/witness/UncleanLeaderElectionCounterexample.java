@@ -53,8 +53,8 @@ public final class UncleanLeaderElectionCounterexample implements Counterexample
             assumed);
   }
 
-  private static int assumed(List<String> assumed, int value, String said) {
-    assumed.add(said);
+  private static int assumed(List<String> assumed, int value, String given) {
+    assumed.add(given);
     return value;
   }
 }

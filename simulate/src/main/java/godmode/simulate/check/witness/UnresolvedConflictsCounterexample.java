@@ -13,7 +13,7 @@ import godmode.simulate.check.explore.ScenarioNarrator;
 import godmode.simulate.check.model.ConflictingWrites;
 import godmode.simulate.check.model.ConflictingWrites.Action;
 import godmode.simulate.check.model.ConflictingWrites.Resolution;
-import godmode.simulate.check.model.ConflictingWrites.World;
+import godmode.simulate.check.model.ConflictingWrites.State;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,7 +62,7 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
   }
 
   private record Story(ConflictingWrites model, Cluster store, Design design, String strategy)
-      implements ScenarioNarrator<World, Action> {
+      implements ScenarioNarrator<State, Action> {
     @Override
     public String claim() {
       return "When a partition heals, the replicas of "
@@ -94,7 +94,7 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
     }
 
     @Override
-    public Counterexample.Step tell(World before, Action a, World after, boolean fault) {
+    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
       String other = copy(1 - a.side());
       return switch (a.act()) {
         case PARTITION ->
@@ -128,7 +128,7 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
     }
 
     @Override
-    public String ending(World last, boolean stuck) {
+    public String ending(State last, boolean stuck) {
       return last.first() == last.second()
           ? "One acknowledged change is lost."
           : "The replicas stay different, so the result of a read depends on the replica that"

@@ -11,7 +11,7 @@ import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioNarrator;
 import godmode.simulate.check.model.SentinelFailover;
 import godmode.simulate.check.model.SentinelFailover.Action;
-import godmode.simulate.check.model.SentinelFailover.World;
+import godmode.simulate.check.model.SentinelFailover.State;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,7 +47,7 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
   }
 
   private record Story(SentinelFailover model, Cluster redis, boolean stated, String client)
-      implements ScenarioNarrator<World, Action> {
+      implements ScenarioNarrator<State, Action> {
     private List<String> names() {
       return ActorNames.counted("sentinel", model.sentinels());
     }
@@ -80,7 +80,7 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
     }
 
     @Override
-    public Counterexample.Step tell(World before, Action a, World after, boolean fault) {
+    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
       String who = a.sentinel() < 0 ? "" : names().get(a.sentinel());
       return switch (a.act()) {
         case SEND -> step(client, "sends a write", primary(), "", fault);
@@ -118,7 +118,7 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
       };
     }
 
-    private String authorised(World w) {
+    private String authorised(State w) {
       int needed = Math.max(Majority.of(model.sentinels()), model.quorum());
       return Integer.bitCount(w.authorised()) + " of " + needed + " authorize it";
     }
@@ -129,7 +129,7 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
     }
 
     @Override
-    public String ending(World last, boolean stuck) {
+    public String ending(State last, boolean stuck) {
       if (!stuck) {
         return "The acknowledged write of " + client + " is lost, although no node has failed.";
       }

@@ -44,12 +44,12 @@ public final class UnsyncedWritesCounterexample implements CounterexampleScenari
         new ScenarioText<>(
             "What " + store.id() + " acknowledged is there after a power failure.",
             List.of("fsync: " + when, "1 write", "the power fails once"),
-            (before, act, after) -> told(act, store.id(), client),
+            (before, act, after) -> describe(act, store.id(), client),
             (last, stuck) ->
                 "The acknowledged write of " + client + " was only in memory and is lost."));
   }
 
-  private static StepText told(UnflushedLog.Act act, String store, String client) {
+  private static StepText describe(UnflushedLog.ActionKind act, String store, String client) {
     return switch (act) {
       case SEND -> StepText.to(client, "sends a write", store);
       case WRITE -> StepText.of(store, "passes it to the operating system");

@@ -51,7 +51,10 @@ public final class EventRecorder implements Observer<Object> {
   public void sent(long now, int from, int to, Object message, long arrives) {
     Kind kind = arrives == LOST ? Kind.LOST : Kind.MESSAGE;
     long end = arrives == LOST ? now : arrives;
-    keep(messages, messagesMax, new Event(kind, now, from, to, end, experiment.said(message)));
+    keep(
+        messages,
+        messagesMax,
+        new Event(kind, now, from, to, end, experiment.describeMessage(message)));
     if (sinceChange >= 0 && ++sinceChange == AFTERWARDS) {
       aroundChange = List.copyOf(messages);
     }

@@ -8,14 +8,14 @@ import java.util.Optional;
 /** A protocol that can run under faults, with the properties to check. */
 public interface Experiment {
   /** The static description of the protocol. */
-  ProtocolMetadata card();
+  ProtocolMetadata metadata();
 
   /**
    * Prepares one run.
    *
    * @throws IllegalArgumentException with a message for users if the plan is invalid
    */
-  SimulationRun<?> course(ProtocolRunConfiguration setup);
+  SimulationRun<?> createRun(ProtocolRunConfiguration setup);
 
   /**
    * The effective values of unspecified options, for the summary: {@code type} is {@code or-set}.
@@ -25,7 +25,7 @@ public interface Experiment {
   }
 
   /** Describes a message for the timeline. */
-  default String said(Object message) {
+  default String describeMessage(Object message) {
     String text = message.toString().replaceFirst("\\[", " ").replaceFirst("]$", "").trim();
     return text.length() > 60 ? text.substring(0, 57) + "..." : text;
   }
@@ -44,7 +44,7 @@ public interface Experiment {
    */
   default RunResult run(
       ExperimentPlan plan, FaultSchedule schedule, long seed, Observer<Object> watcher) {
-    ProtocolRunConfiguration setup = new ProtocolRunConfiguration(card(), plan);
-    return course(setup).run(setup, schedule, seed, watcher);
+    ProtocolRunConfiguration setup = new ProtocolRunConfiguration(metadata(), plan);
+    return createRun(setup).run(setup, schedule, seed, watcher);
   }
 }

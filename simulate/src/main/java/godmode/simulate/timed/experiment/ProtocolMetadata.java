@@ -14,7 +14,7 @@ import java.util.Map;
  * @param others the nodes other than servers
  * @param properties what is checked in every run, each as a phrase
  * @param lacks the safety mechanisms that a mutant can remove
- * @param knobs its parameters
+ * @param parameters its parameters
  * @param withstands the kinds of faults that it tolerates
  */
 public record ProtocolMetadata(
@@ -23,12 +23,12 @@ public record ProtocolMetadata(
     NonServerNodes others,
     List<String> properties,
     List<Mutant> lacks,
-    List<ProtocolParameter> knobs,
+    List<ProtocolParameter> parameters,
     List<FaultKind> withstands) {
   public ProtocolMetadata {
     properties = List.copyOf(properties);
     lacks = List.copyOf(lacks);
-    knobs = List.copyOf(knobs);
+    parameters = List.copyOf(parameters);
     withstands = List.copyOf(withstands);
   }
 
@@ -51,7 +51,7 @@ public record ProtocolMetadata(
 
   /** The parameter of that name, which must exist. */
   public ProtocolParameter parameter(String number) {
-    return knobs.stream()
+    return parameters.stream()
         .filter(knob -> knob.name().equals(number))
         .findFirst()
         .orElseThrow(() -> new IllegalStateException(name + " has no number " + number));

@@ -7,10 +7,10 @@ import java.util.List;
  *
  * @param name {@code heartbeat}
  * @param kind its unit
- * @param otherwise the default; times are in nanoseconds
+ * @param defaultValue the default; times are in nanoseconds
  * @param choices the options of a choice; otherwise empty
  */
-public record ProtocolParameter(String name, Kind kind, long otherwise, List<String> choices) {
+public record ProtocolParameter(String name, Kind kind, long defaultValue, List<String> choices) {
   public ProtocolParameter {
     choices = List.copyOf(choices);
   }

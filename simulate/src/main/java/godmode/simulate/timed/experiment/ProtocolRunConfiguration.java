@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** An experiment plan as seen by one protocol. */
-public record ProtocolRunConfiguration(ProtocolMetadata card, ExperimentPlan plan) {
+public record ProtocolRunConfiguration(ProtocolMetadata metadata, ExperimentPlan plan) {
   /** How many servers. */
   public int nodes() {
     return plan.nodes();
@@ -26,7 +26,7 @@ public record ProtocolRunConfiguration(ProtocolMetadata card, ExperimentPlan pla
   /** The names of all nodes, servers first. */
   public List<String> nodeNames() {
     List<String> all = new ArrayList<>(plan.names());
-    all.addAll(card.others().named(plan.clients()));
+    all.addAll(metadata.others().named(plan.clients()));
     return all;
   }
 
@@ -48,7 +48,7 @@ public record ProtocolRunConfiguration(ProtocolMetadata card, ExperimentPlan pla
 
   /** The value of a parameter; times are in nanoseconds. */
   public long number(String name) {
-    return plan.number(name, card.parameter(name).otherwise());
+    return plan.number(name, metadata.parameter(name).defaultValue());
   }
 
   /** The same, but at least this many round trips unless the user set it. */
@@ -69,7 +69,7 @@ public record ProtocolRunConfiguration(ProtocolMetadata card, ExperimentPlan pla
 
   /** The word of a choice. */
   public String word(String name) {
-    return card.parameter(name).choices().get(count(name));
+    return metadata.parameter(name).choices().get(count(name));
   }
 
   /** Whether this mutant is selected. */

@@ -63,7 +63,7 @@ public final class RepeatedRuns {
         () ->
             FaultSchedule.random(
                 plan.faults(),
-                new ProtocolRunConfiguration(experiment.card(), plan).faultTargets(),
+                new ProtocolRunConfiguration(experiment.metadata(), plan).faultTargets(),
                 plan.duration(),
                 new SplitMix64(seed).split(SCHEDULE_STREAM)));
   }
@@ -103,7 +103,7 @@ public final class RepeatedRuns {
   }
 
   /** The fewest faults of a run with which it still violates the same property. */
-  public ScheduleShrinker.Shrunk shrink(RunResult trial, int runsMax) {
+  public ScheduleShrinker.Result shrink(RunResult trial, int runsMax) {
     String property = trial.violations().get(0).property();
     return ScheduleShrinker.of(
         trial.schedule(),

@@ -26,14 +26,14 @@ public final class ScheduleShrinker {
    * @param isFewest whether all smaller subsets were tried and none fails
    * @param runs how many were tried
    */
-  public record Shrunk(FaultSchedule schedule, boolean isFewest, int runs) {}
+  public record Result(FaultSchedule schedule, boolean isFewest, int runs) {}
 
   /** Minimizes a failing schedule. */
-  public static Shrunk of(FaultSchedule schedule, Predicate<FaultSchedule> goesWrong, int runsMax) {
+  public static Result of(FaultSchedule schedule, Predicate<FaultSchedule> goesWrong, int runsMax) {
     ScheduleShrinker search = new ScheduleShrinker(goesWrong, runsMax);
     List<Fault> small = search.delta(schedule.faults());
     List<Fault> fewest = search.breadthFirst(schedule.faults(), small);
-    return new Shrunk(new FaultSchedule(fewest), search.runs < runsMax, search.runs);
+    return new Result(new FaultSchedule(fewest), search.runs < runsMax, search.runs);
   }
 
   private boolean wrong(List<Fault> faults) {

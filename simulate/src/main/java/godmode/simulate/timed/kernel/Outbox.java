@@ -9,16 +9,16 @@ public interface Outbox<M> {
    * Arms a timer, replacing one with the same number. It fires between the two delays, in
    * nanoseconds on this node's clock.
    */
-  void arm(int timer, long least, long most);
+  void setTimer(int timer, long least, long most);
 
   /** Cancels a timer. */
-  void disarm(int timer);
+  void cancelTimer(int timer);
 
   /** What the clock of this node shows, in nanoseconds. */
   long clock();
 
   /** A random integer from 0 to the exclusive bound. */
-  int draw(int bound);
+  int random(int bound);
 
   /** Flushes to the disk: the state after this step survives a loss of power. */
   void flush();

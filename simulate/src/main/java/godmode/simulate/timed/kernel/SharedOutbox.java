@@ -16,12 +16,12 @@ final class SharedOutbox<M> implements Outbox<M> {
   }
 
   @Override
-  public void arm(int timer, long least, long most) {
+  public void setTimer(int timer, long least, long most) {
     kernel.arm(self, timer, least, most);
   }
 
   @Override
-  public void disarm(int timer) {
+  public void cancelTimer(int timer) {
     kernel.disarm(self, timer);
   }
 
@@ -31,7 +31,7 @@ final class SharedOutbox<M> implements Outbox<M> {
   }
 
   @Override
-  public int draw(int bound) {
+  public int random(int bound) {
     return kernel.draw(self, bound);
   }
 

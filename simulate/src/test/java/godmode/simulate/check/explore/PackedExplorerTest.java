@@ -133,7 +133,7 @@ class PackedExplorerTest {
   }
 
   private static String counted(PackedQuorumRegister packed) {
-    ExplorationResult<QuorumRegister.World, QuorumRegister.Action> end =
+    ExplorationResult<QuorumRegister.State, QuorumRegister.Action> end =
         PackedExplorer.explore(
             Plain.scenario(packed.model(), QuorumRegister.FRESH, QuorumRegister.GOALS),
             packed,
@@ -146,46 +146,46 @@ class PackedExplorerTest {
 
   private static int compare(QuorumRegister model) {
     PackedQuorumRegister packed = new PackedQuorumRegister(model, true);
-    Scenario<QuorumRegister.World, QuorumRegister.Action> all =
+    Scenario<QuorumRegister.State, QuorumRegister.Action> all =
         Plain.scenario(model, Invariant.always(w -> true), QuorumRegister.GOALS);
-    VisitedStates<QuorumRegister.World> worlds = new VisitedStates<>();
+    VisitedStates<QuorumRegister.State> worlds = new VisitedStates<>();
     worlds.add(model.start(), 0);
     for (int at = 0; at < worlds.size(); at++) {
-      QuorumRegister.World world = worlds.get(at);
+      QuorumRegister.State world = worlds.get(at);
       long[] bits = new long[packed.longs()];
       packed.pack(world, bits);
       assertThat(packed.unpack(bits)).isEqualTo(world);
       assertThat(packed.holds(bits)).isEqualTo(QuorumRegister.FRESH.holds().test(world));
-      List<QuorumRegister.World> next = new ArrayList<>();
+      List<QuorumRegister.State> next = new ArrayList<>();
       all.model().moves(world, collecting(next));
-      List<QuorumRegister.World> packedNext = new ArrayList<>();
+      List<QuorumRegister.State> packedNext = new ArrayList<>();
       packed.moves(bits, new Unpacking(packed, bits, packedNext));
       assertThat(packedNext).isEqualTo(next);
-      for (QuorumRegister.World one : next) {
-        QuorumRegister.World folded = model.canonical(one);
+      for (QuorumRegister.State one : next) {
+        QuorumRegister.State folded = model.canonical(one);
         packed.pack(one, bits);
         packed.canonical(bits);
         assertThat(packed.unpack(bits)).isEqualTo(folded);
         worlds.add(folded, at);
       }
     }
-    Scenario<QuorumRegister.World, QuorumRegister.Action> fresh =
+    Scenario<QuorumRegister.State, QuorumRegister.Action> fresh =
         Plain.scenario(model, QuorumRegister.FRESH, QuorumRegister.GOALS);
     assertThat(PackedExplorer.explore(fresh, packed, PLENTY))
         .isEqualTo(Explorer.explore(fresh, PLENTY));
     return worlds.size();
   }
 
-  private static Successors<QuorumRegister.World, QuorumRegister.Action> collecting(
-      List<QuorumRegister.World> next) {
+  private static Successors<QuorumRegister.State, QuorumRegister.Action> collecting(
+      List<QuorumRegister.State> next) {
     return new Successors<>() {
       @Override
-      public void step(QuorumRegister.Action action, QuorumRegister.World world) {
+      public void step(QuorumRegister.Action action, QuorumRegister.State world) {
         next.add(world);
       }
 
       @Override
-      public void fault(QuorumRegister.Action action, QuorumRegister.World world) {
+      public void fault(QuorumRegister.Action action, QuorumRegister.State world) {
         next.add(world);
       }
     };
@@ -196,9 +196,9 @@ class PackedExplorerTest {
     private final PackedQuorumRegister packed;
     private final long[] from;
     private final long[] next;
-    private final List<QuorumRegister.World> worlds;
+    private final List<QuorumRegister.State> worlds;
 
-    Unpacking(PackedQuorumRegister packed, long[] from, List<QuorumRegister.World> worlds) {
+    Unpacking(PackedQuorumRegister packed, long[] from, List<QuorumRegister.State> worlds) {
       this.packed = packed;
       this.from = from.clone();
       this.next = from.clone();

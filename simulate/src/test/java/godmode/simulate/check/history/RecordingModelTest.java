@@ -26,7 +26,7 @@ class RecordingModelTest {
 
   /** Client 0 writes, the others read. */
   private static List<HistoryEvent> seen(
-      QuorumRegister.World before, QuorumRegister.Action action, QuorumRegister.World after) {
+      QuorumRegister.State before, QuorumRegister.Action action, QuorumRegister.State after) {
     return switch (action.act()) {
       case BEGIN_WRITE -> List.of(new HistoryEvent(0, Edge.BEGIN_WRITE, 0, action.by()));
       case STORE ->
@@ -43,7 +43,7 @@ class RecordingModelTest {
     };
   }
 
-  private static RecordingModel<QuorumRegister.World, QuorumRegister.Action> recorded(
+  private static RecordingModel<QuorumRegister.State, QuorumRegister.Action> recorded(
       QuorumRegister model) {
     return new RecordingModel<>(model, RecordingModelTest::seen, UnaryOperator.identity());
   }
@@ -67,7 +67,7 @@ class RecordingModelTest {
                   Explorer.explore(
                           Plain.scenario(
                               recorded(model),
-                              RecordingModel.<QuorumRegister.World>keeps(
+                              RecordingModel.<QuorumRegister.State>keeps(
                                   ClientGuarantee.LINEARIZABLE),
                               List.of()),
                           PLENTY)
@@ -84,7 +84,7 @@ class RecordingModelTest {
     assertThat(linearizable).isEqualTo(30);
   }
 
-  private static boolean holds(QuorumRegister model, Invariant<QuorumRegister.World> property) {
+  private static boolean holds(QuorumRegister model, Invariant<QuorumRegister.State> property) {
     return Explorer.explore(Plain.scenario(model, property, List.of()), PLENTY)
         instanceof ExplorationResult.Exhausted;
   }
@@ -92,11 +92,11 @@ class RecordingModelTest {
   /** Overlapping quorums are linearizable for one reader, and for two only with write-back. */
   @Test
   void the_shortest_new_old_inversion_takes_eight_moves() {
-    ExplorationResult<RecordingModel.World<QuorumRegister.World>, QuorumRegister.Action> end =
+    ExplorationResult<RecordingModel.State<QuorumRegister.State>, QuorumRegister.Action> end =
         Explorer.explore(
             Plain.scenario(
                 recorded(new QuorumRegister(3, 2, 2, 1, 2, false)),
-                RecordingModel.<QuorumRegister.World>keeps(ClientGuarantee.LINEARIZABLE),
+                RecordingModel.<QuorumRegister.State>keeps(ClientGuarantee.LINEARIZABLE),
                 List.of()),
             PLENTY);
 
@@ -112,11 +112,11 @@ class RecordingModelTest {
       kept.put(reads, EnumSet.noneOf(ClientGuarantee.class));
       for (ClientGuarantee guarantee : ClientGuarantee.values()) {
         ReplicaReads model = new ReplicaReads(2, reads, true);
-        ExplorationResult<RecordingModel.World<ReplicaReads.World>, ReplicaReads.Action> end =
+        ExplorationResult<RecordingModel.State<ReplicaReads.State>, ReplicaReads.Action> end =
             Explorer.explore(
                 Plain.scenario(
                     new RecordingModel<>(model, model::events, UnaryOperator.identity()),
-                    RecordingModel.<ReplicaReads.World>keeps(guarantee),
+                    RecordingModel.<ReplicaReads.State>keeps(guarantee),
                     List.of()),
                 PLENTY);
         assertThat(end).isNotInstanceOf(ExplorationResult.BudgetSpent.class);

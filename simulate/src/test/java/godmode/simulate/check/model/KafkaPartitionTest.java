@@ -101,7 +101,7 @@ class KafkaPartitionTest {
                     (flags & 4) != 0,
                     failures & 1,
                     failures >> 1);
-            for (Invariant<KafkaPartition.World> property :
+            for (Invariant<KafkaPartition.State> property :
                 List.of(
                     KafkaPartition.LEADER_HAS_ALL,
                     KafkaPartition.ON_SOME_DISK,
@@ -121,13 +121,13 @@ class KafkaPartitionTest {
 
   /** How it ends, without the names of brokers and the count. */
   private static String end(
-      Model<KafkaPartition.World, KafkaPartition.Action> model,
-      Invariant<KafkaPartition.World> property) {
+      Model<KafkaPartition.State, KafkaPartition.Action> model,
+      Invariant<KafkaPartition.State> property) {
     return Plain.outcome(model, property, KafkaPartition.GOALS)
         .replaceAll(", broker=\\d|: \\d+ states", "");
   }
 
-  private static int states(Model<KafkaPartition.World, KafkaPartition.Action> model) {
+  private static int states(Model<KafkaPartition.State, KafkaPartition.Action> model) {
     return Plain.explore(model, Invariant.always(w -> true), List.of()).states();
   }
 

@@ -72,7 +72,7 @@ public final class Plain {
     }
 
     @Override
-    public Counterexample.Step tell(W before, A action, W after, boolean fault) {
+    public Counterexample.Step describe(W before, A action, W after, boolean fault) {
       return new Counterexample.Step("", action.toString(), "", after.toString(), fault);
     }
 

@@ -47,9 +47,9 @@ class QuorumRegisterTest {
     for (int read = 1; read <= 3; read++) {
       for (int write = 1; write <= 3; write++) {
         QuorumRegister folded = new QuorumRegister(3, read, write, 2, 1, false);
-        ExplorationResult<QuorumRegister.World, QuorumRegister.Action> few =
+        ExplorationResult<QuorumRegister.State, QuorumRegister.Action> few =
             Plain.explore(folded, QuorumRegister.FRESH, QuorumRegister.GOALS);
-        ExplorationResult<QuorumRegister.World, QuorumRegister.Action> many =
+        ExplorationResult<QuorumRegister.State, QuorumRegister.Action> many =
             Plain.explore(new Plain.Unfolded<>(folded), QuorumRegister.FRESH, QuorumRegister.GOALS);
         assertThat(few.getClass()).isEqualTo(many.getClass());
         assertThat(few.states()).isLessThan(many.states());

@@ -88,7 +88,7 @@ class TlcTest {
   @Test
   void tlc_folds_as_many_states() throws Exception {
     QuorumRegister model = new QuorumRegister(3, 2, 2, 2, 2, false, false);
-    ExplorationResult<QuorumRegister.World, QuorumRegister.Action> ours =
+    ExplorationResult<QuorumRegister.State, QuorumRegister.Action> ours =
         Plain.explore(model, QuorumRegister.FRESH, QuorumRegister.GOALS);
 
     int theirs = tlc("QuorumRegister", register(3, "r1, r2", 2, false) + "\nSYMMETRY Equals");

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TwoPhaseCommitTest {
-  private static final List<ReachabilityGoal<TwoPhaseCommit.World>> GOALS =
+  private static final List<ReachabilityGoal<TwoPhaseCommit.State>> GOALS =
       List.of(
           new ReachabilityGoal<>("all committed", world -> world.committed() == 0b111),
           new ReachabilityGoal<>("all aborted", world -> world.aborted() == 0b111));

@@ -32,7 +32,7 @@ class ScheduleShrinkerTest {
 
   @Test
   void what_is_not_needed_is_left_out() {
-    ScheduleShrinker.Shrunk shrunk = ScheduleShrinker.of(faults(12), s -> has(s, 3, 9), 1_000);
+    ScheduleShrinker.Result shrunk = ScheduleShrinker.of(faults(12), s -> has(s, 3, 9), 1_000);
 
     assertThat(times(shrunk.schedule())).containsExactly(3L, 9L);
     assertThat(shrunk.isFewest()).isTrue();
@@ -42,7 +42,7 @@ class ScheduleShrinkerTest {
   void breadth_first_finds_fewer_where_delta_debugging_stops() {
     // three of one kind go wrong, and so does a pair that delta debugging has thrown away
     Predicate<FaultSchedule> wrong = s -> has(s, 0, 1, 2) || has(s, 4, 7);
-    ScheduleShrinker.Shrunk shrunk = ScheduleShrinker.of(faults(8), wrong, 1_000);
+    ScheduleShrinker.Result shrunk = ScheduleShrinker.of(faults(8), wrong, 1_000);
 
     assertThat(times(shrunk.schedule())).containsExactly(4L, 7L);
   }
@@ -55,7 +55,7 @@ class ScheduleShrinkerTest {
 
   @Test
   void a_budget_ends_it_and_it_says_so() {
-    ScheduleShrinker.Shrunk shrunk = ScheduleShrinker.of(faults(12), s -> has(s, 1, 5, 9), 25);
+    ScheduleShrinker.Result shrunk = ScheduleShrinker.of(faults(12), s -> has(s, 1, 5, 9), 25);
 
     assertThat(shrunk.runs()).isEqualTo(25);
     assertThat(shrunk.isFewest()).isFalse();
@@ -69,7 +69,7 @@ class ScheduleShrinkerTest {
       for (int b = a; b < 7; b++) {
         for (int c = b; c < 7; c++) {
           long[] needed = {a, b, c};
-          ScheduleShrinker.Shrunk shrunk =
+          ScheduleShrinker.Result shrunk =
               ScheduleShrinker.of(faults(7), s -> has(s, needed), 1_000);
           assertThat(shrunk.schedule().faults())
               .hasSize((int) java.util.Arrays.stream(needed).distinct().count());

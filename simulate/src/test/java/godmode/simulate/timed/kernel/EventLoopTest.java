@@ -29,7 +29,7 @@ class EventLoopTest {
 
     @Override
     public Count start(int self, Outbox<Integer> out) {
-      out.arm(0, 10 * MILLI, 10 * MILLI);
+      out.setTimer(0, 10 * MILLI, 10 * MILLI);
       return new Count(self, 0, 0, 0);
     }
 
@@ -44,7 +44,7 @@ class EventLoopTest {
 
     @Override
     public Count expire(Count state, int timer, Outbox<Integer> out) {
-      out.arm(0, 10 * MILLI, 10 * MILLI);
+      out.setTimer(0, 10 * MILLI, 10 * MILLI);
       for (int to = 0; to < nodes; to++) {
         if (to != state.self) {
           out.send(to, state.heard);
@@ -55,7 +55,7 @@ class EventLoopTest {
 
     @Override
     public Count restart(Count disk, int self, Outbox<Integer> out) {
-      out.arm(0, 10 * MILLI, 10 * MILLI);
+      out.setTimer(0, 10 * MILLI, 10 * MILLI);
       return new Count(self, disk.heard, disk.restarts + 1, 0);
     }
   }
@@ -173,10 +173,10 @@ class EventLoopTest {
         new Protocol<>() {
           @Override
           public Integer start(int self, Outbox<Integer> out) {
-            out.arm(0, 10, 10);
-            out.arm(1, 20, 20);
-            out.arm(9, 15, 15);
-            out.arm(0, 30, 30);
+            out.setTimer(0, 10, 10);
+            out.setTimer(1, 20, 20);
+            out.setTimer(9, 15, 15);
+            out.setTimer(0, 30, 30);
             return 0;
           }
 
@@ -188,7 +188,7 @@ class EventLoopTest {
           @Override
           public Integer expire(Integer state, int timer, Outbox<Integer> out) {
             fired.add(timer);
-            out.disarm(1);
+            out.cancelTimer(1);
             return state;
           }
 

@@ -12,10 +12,10 @@ import godmode.simulate.timed.protocol.bully.BullyMessage.Leader;
  *
  * @param nodes the number of nodes
  * @param heartbeat the heartbeat interval, in nanoseconds
- * @param patience the timeout for a leader or a response
+ * @param timeout the timeout for a leader or a response
  * @param isMeek whether a node also follows a lower leader
  */
-public record Bully(int nodes, long heartbeat, long patience, boolean isMeek)
+public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
     implements Protocol<Bully.State, BullyMessage> {
   /** No node. */
   public static final int NOBODY = -1;
@@ -38,7 +38,7 @@ public record Bully(int nodes, long heartbeat, long patience, boolean isMeek)
 
   @Override
   public State start(int self, Outbox<BullyMessage> out) {
-    out.arm(PATIENCE, patience, 2 * patience);
+    out.setTimer(PATIENCE, timeout, 2 * timeout);
     return new State(self, NOBODY, false);
   }
 
@@ -51,8 +51,8 @@ public record Bully(int nodes, long heartbeat, long patience, boolean isMeek)
     for (int higher = self + 1; higher < nodes; higher++) {
       out.send(higher, new Elect());
     }
-    out.disarm(HEARTBEAT);
-    out.arm(PATIENCE, patience, patience);
+    out.cancelTimer(HEARTBEAT);
+    out.setTimer(PATIENCE, timeout, timeout);
     return new State(self, NOBODY, true);
   }
 
@@ -62,7 +62,7 @@ public record Bully(int nodes, long heartbeat, long patience, boolean isMeek)
         out.send(other, new Leader());
       }
     }
-    out.arm(HEARTBEAT, heartbeat, heartbeat);
+    out.setTimer(HEARTBEAT, heartbeat, heartbeat);
     return new State(self, self, false);
   }
 
@@ -73,15 +73,15 @@ public record Bully(int nodes, long heartbeat, long patience, boolean isMeek)
       return state.isAsking || state.isLeader() ? state : ask(state.self, out);
     }
     if (message instanceof Alive) {
-      out.arm(PATIENCE, 2 * patience, 3 * patience);
+      out.setTimer(PATIENCE, 2 * timeout, 3 * timeout);
       return new State(state.self, state.leader, false);
     }
     if (message instanceof Leader) {
       if (from < state.self && !isMeek) {
         return state.isAsking || state.isLeader() ? state : ask(state.self, out);
       }
-      out.disarm(HEARTBEAT);
-      out.arm(PATIENCE, patience, 2 * patience);
+      out.cancelTimer(HEARTBEAT);
+      out.setTimer(PATIENCE, timeout, 2 * timeout);
       return new State(state.self, from, false);
     }
     return state;

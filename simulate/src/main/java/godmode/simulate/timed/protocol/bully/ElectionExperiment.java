@@ -37,7 +37,7 @@ public final class ElectionExperiment implements Experiment {
           List.of(FaultKind.values()));
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
@@ -93,7 +93,7 @@ public final class ElectionExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
     long heartbeat = setup.number("heartbeat");
     long patience = setup.number("patience");
     if (heartbeat < 1 || patience <= heartbeat) {

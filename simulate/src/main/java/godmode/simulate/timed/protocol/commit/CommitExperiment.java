@@ -53,7 +53,7 @@ public final class CommitExperiment implements Experiment {
           ProtocolMetadata.allBut(FaultKind.WIPE, FaultKind.CLOCK));
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
@@ -102,7 +102,7 @@ public final class CommitExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
     long patience = setup.number("patience");
     long asks = setup.number("asks-every");
     long between = setup.number("between");

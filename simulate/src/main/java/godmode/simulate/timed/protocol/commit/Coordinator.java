@@ -13,13 +13,12 @@ import java.util.TreeMap;
  * Coordinates one transaction at a time, with presumed abort.
  *
  * @param participants nodes 1 to this
- * @param patience the vote timeout, in nanoseconds
+ * @param timeout the vote timeout, in nanoseconds
  * @param pause between two transactions
  * @param until the time after which it starts no transaction
  * @param isLogging whether its decision survives a crash
  */
-public record Coordinator(
-    int participants, long patience, long pause, long until, boolean isLogging)
+public record Coordinator(int participants, long timeout, long pause, long until, boolean isLogging)
     implements Protocol<Coordinator.State, CommitMessage> {
   private static final int NEXT = 0;
   private static final int GIVE_UP = 1;
@@ -39,13 +38,13 @@ public record Coordinator(
 
   @Override
   public State start(int self, Outbox<CommitMessage> out) {
-    out.arm(NEXT, pause, pause);
+    out.setTimer(NEXT, pause, pause);
     return new State(0, false, 0, Map.of());
   }
 
   @Override
   public State restart(State disk, int self, Outbox<CommitMessage> out) {
-    out.arm(NEXT, pause, pause);
+    out.setTimer(NEXT, pause, pause);
     return new State(disk.transaction, false, 0, isLogging ? disk.decisions : Map.of());
   }
 
@@ -65,7 +64,7 @@ public record Coordinator(
     }
     int transaction = state.transaction + 1;
     out.flush();
-    out.arm(GIVE_UP, patience, patience);
+    out.setTimer(GIVE_UP, timeout, timeout);
     for (int node = 1; node <= participants; node++) {
       out.send(node, new Prepare(transaction));
     }
@@ -76,8 +75,8 @@ public record Coordinator(
     Map<Integer, Boolean> decisions = new TreeMap<>(state.decisions);
     decisions.put(state.transaction, isCommit);
     out.flush();
-    out.disarm(GIVE_UP);
-    out.arm(NEXT, pause, pause);
+    out.cancelTimer(GIVE_UP);
+    out.setTimer(NEXT, pause, pause);
     tell(state.transaction, isCommit, out);
     return new State(state.transaction, false, 0, decisions);
   }

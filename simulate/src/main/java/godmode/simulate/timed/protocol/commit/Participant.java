@@ -44,7 +44,7 @@ public record Participant(int refusals, long asks, boolean isPatient, boolean is
 
   @Override
   public State restart(State disk, int self, Outbox<CommitMessage> out) {
-    out.arm(0, asks, asks);
+    out.setTimer(0, asks, asks);
     return disk;
   }
 
@@ -63,7 +63,7 @@ public record Participant(int refusals, long asks, boolean isPatient, boolean is
     if (state.ended.containsKey(transaction)) {
       return state;
     }
-    boolean agrees = state.prepared.containsKey(transaction) || out.draw(refusals) > 0;
+    boolean agrees = state.prepared.containsKey(transaction) || out.random(refusals) > 0;
     out.send(from, new Vote(transaction, agrees));
     if (!agrees) {
       return ended(state, transaction, false, out);
@@ -71,7 +71,7 @@ public record Participant(int refusals, long asks, boolean isPatient, boolean is
     if (isFlushing) {
       out.flush();
     }
-    out.arm(0, asks, asks);
+    out.setTimer(0, asks, asks);
     Map<Integer, Long> prepared = new TreeMap<>(state.prepared);
     prepared.putIfAbsent(transaction, out.clock());
     return new State(prepared, state.ended, state.waits);
@@ -104,7 +104,7 @@ public record Participant(int refusals, long asks, boolean isPatient, boolean is
       }
     }
     if (!now.prepared.isEmpty()) {
-      out.arm(0, asks, asks);
+      out.setTimer(0, asks, asks);
     }
     return now;
   }

@@ -26,7 +26,7 @@ record CrdtClients<C>(int replicas, int changes, long pause)
   @Override
   public State start(int self, Outbox<CrdtMessage<C>> out) {
     for (int replica = 0; replica < replicas; replica++) {
-      out.arm(replica, 0, 2 * pause);
+      out.setTimer(replica, 0, 2 * pause);
     }
     return new State(Collections.nCopies(replicas, 0));
   }
@@ -48,7 +48,7 @@ record CrdtClients<C>(int replicas, int changes, long pause)
     if (round == changes) {
       return state;
     }
-    out.arm(replica, 0, 2 * pause);
+    out.setTimer(replica, 0, 2 * pause);
     out.send(replica, new CrdtMessage.Change<>(round));
     List<Integer> asked = new ArrayList<>(state.asked);
     asked.set(replica, round + 1);

@@ -65,12 +65,12 @@ public final class CrdtExperiment implements Experiment {
           ProtocolMetadata.allBut());
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
   @Override
-  public String said(Object message) {
+  public String describeMessage(Object message) {
     if (message instanceof CrdtMessage.Deltas<?> deltas) {
       return "%s: %d changes, %d entries"
           .formatted(deltas.whole() ? "whole copy" : "deltas", deltas.changes(), deltas.entries());
@@ -157,11 +157,11 @@ public final class CrdtExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
-    return course(workload(setup), setup);
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+    return createRun(workload(setup), setup);
   }
 
-  private static <C> SimulationRun<CrdtMessage<C>> course(
+  private static <C> SimulationRun<CrdtMessage<C>> createRun(
       CrdtWorkload<C> workload, ProtocolRunConfiguration setup) {
     DeltaReplica<C> replica = replica(workload, setup);
     SizeRecorder<C> growth = new SizeRecorder<>(replica);

@@ -118,7 +118,7 @@ record DeltaReplica<C>(
     }
     return new State<>(
         self,
-        isNew ? 1 + out.draw(SESSIONS) : 0,
+        isNew ? 1 + out.random(SESSIONS) : 0,
         workload.start(),
         0,
         ChangeSet.NONE,
@@ -137,13 +137,13 @@ record DeltaReplica<C>(
 
   private void arm(Outbox<CrdtMessage<C>> out) {
     out.flush();
-    out.arm(SEND, 0, every);
+    out.setTimer(SEND, 0, every);
   }
 
   @Override
   public State<C> expire(State<C> state, int timer, Outbox<CrdtMessage<C>> out) {
     out.flush();
-    out.arm(SEND, every, every);
+    out.setTimer(SEND, every, every);
     return send(state, out);
   }
 
@@ -173,7 +173,7 @@ record DeltaReplica<C>(
   private State<C> send(State<C> state, Outbox<CrdtMessage<C>> out) {
     List<Long> sent = new ArrayList<>(state.sent);
     for (int i = 0; i < fanout; i++) {
-      int drawn = out.draw(nodes - 1);
+      int drawn = out.random(nodes - 1);
       int peer = drawn < state.self ? drawn : drawn + 1;
       if (state.unheard.contains(peer)) {
         out.send(peer, new CrdtMessage.Joined<>());

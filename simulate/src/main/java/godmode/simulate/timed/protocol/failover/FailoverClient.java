@@ -11,11 +11,11 @@ import godmode.simulate.timed.protocol.failover.FailoverMessage.Write;
  * A client that looks for the primary and abandons requests that time out.
  *
  * @param servers it may ask, from 0
- * @param thinks mean time between two requests, in nanoseconds
- * @param patience the request timeout
+ * @param thinkTime mean time between two requests, in nanoseconds
+ * @param timeout the request timeout
  * @param until the time after which it starts no request
  */
-public record FailoverClient(int servers, int items, long thinks, long patience, long until)
+public record FailoverClient(int servers, int items, long thinkTime, long timeout, long until)
     implements Protocol<FailoverClient.State, FailoverMessage> {
   private static final int THINK = 0;
   private static final int GIVE_UP = 1;
@@ -31,7 +31,7 @@ public record FailoverClient(int servers, int items, long thinks, long patience,
 
   @Override
   public State start(int self, Outbox<FailoverMessage> out) {
-    out.arm(THINK, 0, 2 * thinks);
+    out.setTimer(THINK, 0, 2 * thinkTime);
     return new State(self, 0, 0, 0, 0, false);
   }
 
@@ -41,8 +41,8 @@ public record FailoverClient(int servers, int items, long thinks, long patience,
   }
 
   private State rest(State state, int target, Outbox<FailoverMessage> out) {
-    out.disarm(GIVE_UP);
-    out.arm(THINK, 0, 2 * thinks);
+    out.cancelTimer(GIVE_UP);
+    out.setTimer(THINK, 0, 2 * thinkTime);
     return new State(state.self, state.serial, target, state.item, state.value, false);
   }
 
@@ -50,18 +50,18 @@ public record FailoverClient(int servers, int items, long thinks, long patience,
   public State expire(State state, int timer, Outbox<FailoverMessage> out) {
     if (timer == GIVE_UP) {
       out.record(state.value == 0 ? Edge.FAILED : Edge.UNKNOWN, state.item, state.value);
-      return rest(state, out.draw(servers), out);
+      return rest(state, out.random(servers), out);
     }
     if (out.clock() >= until) {
       return state;
     }
     int serial = state.serial + 1;
-    int item = out.draw(items);
-    boolean writes = out.draw(2) == 0;
+    int item = out.random(items);
+    boolean writes = out.random(2) == 0;
     int value = writes ? (state.self - servers) * SERIALS_MAX + serial : 0;
     out.record(writes ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value);
     out.send(state.target, writes ? new Write(serial, item, value) : new Read(serial, item));
-    out.arm(GIVE_UP, patience, patience);
+    out.setTimer(GIVE_UP, timeout, timeout);
     return new State(state.self, serial, state.target, item, value, true);
   }
 
@@ -76,7 +76,7 @@ public record FailoverClient(int servers, int items, long thinks, long patience,
     }
     if (!reply.isDone()) {
       out.record(Edge.FAILED, state.item, state.value);
-      return rest(state, out.draw(servers), out);
+      return rest(state, out.random(servers), out);
     }
     out.record(state.value == 0 ? Edge.END_READ : Edge.END_WRITE, state.item, reply.value());
     return rest(state, state.target, out);

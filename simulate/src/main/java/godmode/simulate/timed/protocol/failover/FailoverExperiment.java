@@ -47,7 +47,7 @@ public final class FailoverExperiment implements Experiment {
           ProtocolMetadata.allBut(FaultKind.WIPE));
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
@@ -67,7 +67,7 @@ public final class FailoverExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
     long beat = setup.number("beat");
     long patience = setup.number("patience");
     if (beat < 1 || patience <= beat) {

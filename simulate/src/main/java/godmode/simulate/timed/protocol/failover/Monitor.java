@@ -15,10 +15,10 @@ import java.util.TreeMap;
  * are unique. In a real system it would be a consensus group.
  *
  * @param servers nodes from 0
- * @param patience the silence after which a server counts as down, in nanoseconds
+ * @param timeout the silence after which a server counts as down, in nanoseconds
  * @param flushes whether its views survive a power loss
  */
-public record Monitor(int servers, long patience, boolean flushes)
+public record Monitor(int servers, long timeout, boolean flushes)
     implements Protocol<Monitor.State, FailoverMessage> {
   /**
    * Its state.
@@ -35,7 +35,7 @@ public record Monitor(int servers, long patience, boolean flushes)
 
   @Override
   public State start(int self, Outbox<FailoverMessage> out) {
-    out.arm(0, patience / 4, patience / 4);
+    out.setTimer(0, timeout / 4, timeout / 4);
     List<Integer> all = new ArrayList<>();
     Map<Integer, Long> heard = new TreeMap<>();
     for (int server = 0; server < servers; server++) {
@@ -50,7 +50,7 @@ public record Monitor(int servers, long patience, boolean flushes)
 
   @Override
   public State restart(State disk, int self, Outbox<FailoverMessage> out) {
-    out.arm(0, patience / 4, patience / 4);
+    out.setTimer(0, timeout / 4, timeout / 4);
     Map<Integer, Long> heard = new TreeMap<>(disk.heard);
     heard.replaceAll((server, at) -> out.clock()); // a server that stays silent from now on is down
     return new State(disk.view, disk.safe, heard);
@@ -82,8 +82,8 @@ public record Monitor(int servers, long patience, boolean flushes)
 
   @Override
   public State expire(State state, int timer, Outbox<FailoverMessage> out) {
-    out.arm(0, patience / 4, patience / 4);
-    long since = out.clock() - patience;
+    out.setTimer(0, timeout / 4, timeout / 4);
+    long since = out.clock() - timeout;
     List<Integer> running = new ArrayList<>();
     state.heard.forEach(
         (server, at) -> {

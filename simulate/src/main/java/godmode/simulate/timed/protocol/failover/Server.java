@@ -19,11 +19,11 @@ import java.util.TreeMap;
  * too, because the primary may have been replaced.
  *
  * @param monitor the node that appoints the primary
- * @param beat the interval of heartbeats to the monitor, in nanoseconds
+ * @param heartbeat the interval of heartbeats to the monitor, in nanoseconds
  * @param waits whether a primary waits for its backups
  * @param fences whether a backup rejects updates from an earlier view
  */
-public record Server(int monitor, long beat, boolean waits, boolean fences)
+public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     implements Protocol<Server.State, FailoverMessage> {
   private static final View NONE = new View(0, -1, List.of());
 
@@ -57,19 +57,19 @@ public record Server(int monitor, long beat, boolean waits, boolean fences)
 
   @Override
   public State start(int self, Outbox<FailoverMessage> out) {
-    out.arm(0, 0, beat);
+    out.setTimer(0, 0, heartbeat);
     return new State(self, NONE, 0, Map.of(), Map.of(), List.of());
   }
 
   @Override
   public State restart(State disk, int self, Outbox<FailoverMessage> out) {
-    out.arm(0, beat, beat);
+    out.setTimer(0, heartbeat, heartbeat);
     return new State(self, disk.view, disk.index, disk.values, Map.of(), List.of());
   }
 
   @Override
   public State expire(State state, int timer, Outbox<FailoverMessage> out) {
-    out.arm(0, beat, beat);
+    out.setTimer(0, heartbeat, heartbeat);
     out.send(monitor, new Beat(state.view.number(), state.leads() && isSettled(state, 0)));
     if (state.leads()) {
       copy(state, out);

@@ -52,26 +52,26 @@ public record Gossip(
 
   @Override
   public State start(int self, Outbox<Counts> out) {
-    out.arm(0, 0, every);
+    out.setTimer(0, 0, every);
     return new State(self, Map.of(self, 1L), Map.of(), List.of());
   }
 
   @Override
   public State restart(State disk, int self, Outbox<Counts> out) {
-    out.arm(0, 0, every);
+    out.setTimer(0, 0, every);
     return new State(self, disk.counts, Map.of(), List.of());
   }
 
   @Override
   public State expire(State state, int timer, Outbox<Counts> out) {
-    out.arm(0, every, every);
+    out.setTimer(0, every, every);
     out.flush();
     Map<Integer, Long> counts = new TreeMap<>(state.counts);
     counts.merge(state.self, 1L, Long::sum);
     Counts told =
         new Counts(relays ? counts : Map.of(state.self, counts.getOrDefault(state.self, 0L)));
     for (int i = 0; i < fanout; i++) {
-      int peer = relays ? out.draw(nodes) : (state.self + 1) % nodes;
+      int peer = relays ? out.random(nodes) : (state.self + 1) % nodes;
       if (peer != state.self) {
         out.send(peer, told);
       }

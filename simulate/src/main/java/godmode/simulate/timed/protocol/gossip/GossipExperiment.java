@@ -47,12 +47,12 @@ public final class GossipExperiment implements Experiment {
           ProtocolMetadata.allBut(FaultKind.CLOCK));
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
   @Override
-  public String said(Object message) {
+  public String describeMessage(Object message) {
     return message instanceof Gossip.Counts counts ? "counts " + counts.counts() : "";
   }
 
@@ -107,7 +107,7 @@ public final class GossipExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
     long every = setup.number("every");
     int fanout = setup.count("fanout");
     long phi = setup.number("phi");

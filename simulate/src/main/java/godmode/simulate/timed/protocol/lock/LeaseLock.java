@@ -39,7 +39,7 @@ record LeaseLock(LockOptions options) implements Protocol<LeaseLock.State, LockM
     if (disk.holder == NOBODY || options.lacks(LockMutant.HASTY_SERVICE)) {
       return disk.free();
     }
-    out.arm(LEASE, options.lease(), options.lease());
+    out.setTimer(LEASE, options.lease(), options.lease());
     return disk;
   }
 
@@ -53,7 +53,7 @@ record LeaseLock(LockOptions options) implements Protocol<LeaseLock.State, LockM
       return state.holder == NOBODY ? granted(state, from, wish.request(), out) : state;
     }
     if (message instanceof Release release && release.token() == state.token) {
-      out.disarm(LEASE);
+      out.cancelTimer(LEASE);
       return state.free();
     }
     return state;
@@ -63,7 +63,7 @@ record LeaseLock(LockOptions options) implements Protocol<LeaseLock.State, LockM
     if (!options.lacks(LockMutant.FORGOTTEN_GRANT)) {
       out.flush();
     }
-    out.arm(LEASE, options.lease(), options.lease());
+    out.setTimer(LEASE, options.lease(), options.lease());
     out.send(to, new Granted(request, state.token + 1));
     return new State(state.token + 1, to, request);
   }

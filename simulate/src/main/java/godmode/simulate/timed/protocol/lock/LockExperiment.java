@@ -41,7 +41,7 @@ public final class LockExperiment implements Experiment {
           ProtocolMetadata.allBut(FaultKind.WIPE));
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
@@ -65,7 +65,7 @@ public final class LockExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
     int holders = setup.nodes() - LockOptions.HOLDERS;
     if (holders < 1) {
       throw new IllegalArgumentException(

@@ -55,7 +55,7 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
   }
 
   private State rest(Outbox<LockMessage> out) {
-    out.arm(NEXT, 0, 2 * options.pauses());
+    out.setTimer(NEXT, 0, 2 * options.pauses());
     return new State(Phase.RESTS, 0, 0, 0, 0);
   }
 
@@ -64,7 +64,7 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
     boolean asks = state.phase == Phase.ASKS;
     if (asks && message instanceof Granted grant && grant.request() == state.request) {
       long counts = options.lacks(LockMutant.LATE_COUNT) ? out.clock() : state.asked;
-      out.arm(NEXT, options.work() / 2, options.work());
+      out.setTimer(NEXT, options.work() / 2, options.work());
       long ends = counts + options.lease();
       return new State(Phase.WORKS, state.request, state.asked, grant.token(), ends);
     }
@@ -78,7 +78,7 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
   public State expire(State state, int timer, Outbox<LockMessage> out) {
     return switch (state.phase) {
       case RESTS -> {
-        State asks = new State(Phase.ASKS, out.draw(REQUESTS), out.clock(), 0, 0);
+        State asks = new State(Phase.ASKS, out.random(REQUESTS), out.clock(), 0, 0);
         yield out.clock() < options.until() ? ask(asks, out) : state;
       }
       case ASKS -> out.clock() < options.until() ? ask(state, out) : state;
@@ -86,12 +86,12 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
         if (options.looks() && !state.holds(out.clock())) {
           yield done(state, out);
         }
-        out.arm(NEXT, 0, options.work() / PARTS);
+        out.setTimer(NEXT, 0, options.work() / PARTS);
         yield state.in(Phase.WRITES);
       }
       case WRITES -> {
         out.send(LockOptions.STORE, new Write(state.token));
-        out.arm(NEXT, options.lease(), options.lease());
+        out.setTimer(NEXT, options.lease(), options.lease());
         yield state.in(Phase.WAITS);
       }
       case WAITS -> done(state, out);
@@ -100,7 +100,7 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
 
   private State ask(State state, Outbox<LockMessage> out) {
     out.send(LockOptions.LOCK, new Acquire(state.request));
-    out.arm(NEXT, options.pauses(), 3 * options.pauses());
+    out.setTimer(NEXT, options.pauses(), 3 * options.pauses());
     return state;
   }
 

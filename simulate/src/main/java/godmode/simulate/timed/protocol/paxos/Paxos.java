@@ -35,13 +35,13 @@ public record Paxos(int nodes, int slots, long retry, Optional<PaxosMutant> muta
 
   @Override
   public PaxosState start(int self, Outbox<PaxosMessage> out) {
-    out.arm(0, 0, 2 * retry);
+    out.setTimer(0, 0, 2 * retry);
     return new PaxosState(self, 0, Map.of(), Map.of(), 0, Phase.IDLE, 0, 0, 0, Map.of(), 0);
   }
 
   @Override
   public PaxosState restart(PaxosState disk, int self, Outbox<PaxosMessage> out) {
-    out.arm(0, retry, 2 * retry);
+    out.setTimer(0, retry, 2 * retry);
     boolean forgets = lacks(PaxosMutant.PROMISE_NOT_PERSISTED);
     return new PaxosState(
         self,
@@ -59,7 +59,7 @@ public record Paxos(int nodes, int slots, long retry, Optional<PaxosMutant> muta
 
   @Override
   public PaxosState expire(PaxosState state, int timer, Outbox<PaxosMessage> out) {
-    out.arm(0, retry, 2 * retry);
+    out.setTimer(0, retry, 2 * retry);
     PaxosStep step = new PaxosStep(this, state, out);
     step.propose();
     return step.end();

@@ -48,7 +48,7 @@ public final class PaxosExperiment implements Experiment {
           ProtocolMetadata.allBut(FaultKind.WIPE));
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
@@ -105,7 +105,7 @@ public final class PaxosExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
     int slots = setup.count("slots");
     long retry = retry(setup);
     if (slots < 1 || retry < 1) {

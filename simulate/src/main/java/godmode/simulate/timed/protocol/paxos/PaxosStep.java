@@ -135,7 +135,7 @@ final class PaxosStep {
     }
     phase = Phase.ACCEPTING;
     yes = 0;
-    out.arm(0, paxos.retry(), 2 * paxos.retry());
+    out.setTimer(0, paxos.retry(), 2 * paxos.retry());
     toAll(new Accept(ballot, slot, value));
   }
 

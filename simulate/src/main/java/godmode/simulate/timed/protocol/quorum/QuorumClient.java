@@ -11,11 +11,11 @@ import godmode.simulate.timed.protocol.quorum.QuorumMessage.Put;
  * A client that sends requests to any node and abandons those that time out.
  *
  * @param servers it may ask, from 0
- * @param thinks mean time between two requests, in nanoseconds
- * @param patience the request timeout
+ * @param thinkTime mean time between two requests, in nanoseconds
+ * @param timeout the request timeout
  * @param until the time after which it starts no request
  */
-public record QuorumClient(int servers, int items, long thinks, long patience, long until)
+public record QuorumClient(int servers, int items, long thinkTime, long timeout, long until)
     implements Protocol<QuorumClient.State, QuorumMessage> {
   private static final int THINK = 0;
   private static final int GIVE_UP = 1;
@@ -30,7 +30,7 @@ public record QuorumClient(int servers, int items, long thinks, long patience, l
 
   @Override
   public State start(int self, Outbox<QuorumMessage> out) {
-    out.arm(THINK, 0, 2 * thinks);
+    out.setTimer(THINK, 0, 2 * thinkTime);
     return new State(self, 0, 0, 0, false);
   }
 
@@ -40,8 +40,8 @@ public record QuorumClient(int servers, int items, long thinks, long patience, l
   }
 
   private State rest(State state, Outbox<QuorumMessage> out) {
-    out.disarm(GIVE_UP);
-    out.arm(THINK, 0, 2 * thinks);
+    out.cancelTimer(GIVE_UP);
+    out.setTimer(THINK, 0, 2 * thinkTime);
     return new State(state.self, state.serial, state.item, state.value, false);
   }
 
@@ -55,12 +55,12 @@ public record QuorumClient(int servers, int items, long thinks, long patience, l
       return state;
     }
     int serial = state.serial + 1;
-    int item = out.draw(items);
-    boolean writes = out.draw(2) == 0;
+    int item = out.random(items);
+    boolean writes = out.random(2) == 0;
     int value = writes ? (state.self - servers + 1) * SERIALS_MAX + serial : 0;
     out.record(writes ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value);
-    out.send(out.draw(servers), writes ? new Put(serial, item, value) : new Get(serial, item));
-    out.arm(GIVE_UP, patience, patience);
+    out.send(out.random(servers), writes ? new Put(serial, item, value) : new Get(serial, item));
+    out.setTimer(GIVE_UP, timeout, timeout);
     return new State(state.self, serial, item, value, true);
   }
 

@@ -62,7 +62,7 @@ public final class QuorumExperiment implements Experiment {
           ProtocolMetadata.allBut(FaultKind.WIPE));
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
@@ -110,7 +110,7 @@ public final class QuorumExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
     QuorumOptions options = options(setup);
     List<Protocol<?, QuorumMessage>> nodes = new ArrayList<>();
     nodes.addAll(SimulationRun.equal(setup.nodes(), new Replica(options)));

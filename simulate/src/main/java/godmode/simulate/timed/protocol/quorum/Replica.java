@@ -74,15 +74,15 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
 
   private void arm(Outbox<QuorumMessage> out) {
     if (options.entropy() > 0) {
-      out.arm(ENTROPY, options.entropy() / 2, options.entropy() * 3 / 2);
+      out.setTimer(ENTROPY, options.entropy() / 2, options.entropy() * 3 / 2);
     }
-    out.arm(HANDOFF, HANDOFF_NANOS, 2 * HANDOFF_NANOS);
+    out.setTimer(HANDOFF, HANDOFF_NANOS, 2 * HANDOFF_NANOS);
   }
 
   @Override
   public State restart(State disk, int self, Outbox<QuorumMessage> out) {
     arm(out);
-    int first = out.draw(REQUESTS); // a late answer to an old request is none to a new one
+    int first = out.random(REQUESTS); // a late answer to an old request is none to a new one
     return new State(self, disk.versions, disk.counter, first, Map.of(), Map.of());
   }
 
@@ -233,7 +233,7 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
     }
     out.flush(); // no counter is used twice
     if (options.lacks(QuorumMutant.HINTS_COUNT)) {
-      out.arm(REQUEST + number % REQUESTS_MAX, REQUEST_NANOS, REQUEST_NANOS);
+      out.setTimer(REQUEST + number % REQUESTS_MAX, REQUEST_NANOS, REQUEST_NANOS);
     }
     Map<Integer, Request> requests = new TreeMap<>(state.requests);
     requests.put(
@@ -281,7 +281,7 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
   @Override
   public State expire(State state, int timer, Outbox<QuorumMessage> out) {
     if (timer == HANDOFF) {
-      out.arm(HANDOFF, HANDOFF_NANOS, 2 * HANDOFF_NANOS);
+      out.setTimer(HANDOFF, HANDOFF_NANOS, 2 * HANDOFF_NANOS);
       state.hints.forEach(
           (node, owed) ->
               owed.forEach((item, version) -> out.send(node, new Keep(0, item, version))));
@@ -296,8 +296,8 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
           });
       return state;
     }
-    out.arm(ENTROPY, options.entropy() / 2, options.entropy() * 3 / 2);
-    int peer = out.draw(options.nodes());
+    out.setTimer(ENTROPY, options.entropy() / 2, options.entropy() * 3 / 2);
+    int peer = out.random(options.nodes());
     if (peer != state.self) {
       MerkleTree tree = new MerkleTree(state.versions, options.items());
       out.send(peer, new Hashes(0, List.of(0), List.of(tree.hash(0, 0))));

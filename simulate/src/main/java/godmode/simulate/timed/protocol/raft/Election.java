@@ -125,8 +125,8 @@ final class Election {
     for (int server = 0; server < step.options.servers(); server++) {
       step.progress.add(new Progress(step.log.last() + 1, 0, 0, step.out.clock()));
     }
-    step.out.disarm(Raft.ELECTION);
-    step.out.arm(Raft.CHECK, step.options.electionMost(), step.options.electionMost());
+    step.out.cancelTimer(Raft.ELECTION);
+    step.out.setTimer(Raft.CHECK, step.options.electionMost(), step.options.electionMost());
     step.replication.propose(new Command.NoOp());
     step.replication.heartbeat();
   }

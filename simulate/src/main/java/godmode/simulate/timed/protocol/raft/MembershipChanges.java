@@ -55,7 +55,7 @@ final class MembershipChanges {
 
   private void begin(Joining round) {
     step.joining = Optional.of(round);
-    step.out.arm(Raft.CATCH_UP, step.options.electionLeast(), step.options.electionLeast());
+    step.out.setTimer(Raft.CATCH_UP, step.options.electionLeast(), step.options.electionLeast());
   }
 
   boolean isJoining(int server) {
@@ -93,7 +93,7 @@ final class MembershipChanges {
   void end(boolean votes) {
     step.joining.ifPresent(
         round -> {
-          step.out.disarm(Raft.CATCH_UP);
+          step.out.cancelTimer(Raft.CATCH_UP);
           step.out.send(round.client(), new Reply(0, votes, 0, step.self));
         });
     step.joining = Optional.empty();

@@ -38,7 +38,7 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
   }
 
   private RaftState waiting(int self, int term, int votedFor, Log log, Outbox<RaftMessage> out) {
-    out.arm(ELECTION, options.electionLeast(), options.electionMost());
+    out.setTimer(ELECTION, options.electionLeast(), options.electionMost());
     return new RaftState(
         self,
         term,

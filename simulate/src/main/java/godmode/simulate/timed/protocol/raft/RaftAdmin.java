@@ -18,7 +18,7 @@ public record RaftAdmin(int servers, long every, long until)
 
   @Override
   public State start(int self, Outbox<RaftMessage> out) {
-    out.arm(0, 0, 2 * every);
+    out.setTimer(0, 0, 2 * every);
     return new State(0);
   }
 
@@ -32,11 +32,11 @@ public record RaftAdmin(int servers, long every, long until)
     if (out.clock() >= until) {
       return state;
     }
-    Change change = new Change(out.draw(servers), out.draw(2) == 0);
+    Change change = new Change(out.random(servers), out.random(2) == 0);
     for (int server = 0; server < servers; server++) {
       out.send(server, change);
     }
-    out.arm(0, 0, 2 * every);
+    out.setTimer(0, 0, 2 * every);
     return new State(state.changes + 1);
   }
 

@@ -12,11 +12,11 @@ import godmode.simulate.timed.protocol.raft.RaftMessage.Write;
  *
  * @param servers it may ask, from 0
  * @param items it reads and writes
- * @param thinks mean time between two requests, in nanoseconds
- * @param patience the timeout after which it tries another server
+ * @param thinkTime mean time between two requests, in nanoseconds
+ * @param timeout the timeout after which it tries another server
  * @param until the time after which it starts no request
  */
-public record RaftClient(int servers, int items, long thinks, long patience, long until)
+public record RaftClient(int servers, int items, long thinkTime, long timeout, long until)
     implements Protocol<RaftClient.State, RaftMessage> {
   private static final int THINK = 0;
   private static final int RETRY = 1;
@@ -34,8 +34,8 @@ public record RaftClient(int servers, int items, long thinks, long patience, lon
 
   @Override
   public State start(int self, Outbox<RaftMessage> out) {
-    out.arm(THINK, 0, 2 * thinks);
-    return new State(self, 0, out.draw(servers), 0, 0, false);
+    out.setTimer(THINK, 0, 2 * thinkTime);
+    return new State(self, 0, out.random(servers), 0, 0, false);
   }
 
   @Override
@@ -46,7 +46,7 @@ public record RaftClient(int servers, int items, long thinks, long patience, lon
   @Override
   public State expire(State state, int timer, Outbox<RaftMessage> out) {
     if (timer == RETRY) {
-      State again = at(state, out.draw(servers));
+      State again = at(state, out.random(servers));
       ask(again, out);
       return again;
     }
@@ -54,8 +54,8 @@ public record RaftClient(int servers, int items, long thinks, long patience, lon
       return state;
     }
     int serial = state.serial + 1;
-    int item = out.draw(items);
-    boolean writes = out.draw(2) == 0;
+    int item = out.random(items);
+    boolean writes = out.random(2) == 0;
     int value = writes ? (state.self - servers + 1) * SERIALS_MAX + serial : 0;
     State next = new State(state.self, serial, state.target, item, value, true);
     out.record(writes ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value);
@@ -73,7 +73,7 @@ public record RaftClient(int servers, int items, long thinks, long patience, lon
         state.value == 0
             ? new Read(state.serial, state.item)
             : new Write(state.serial, state.item, state.value));
-    out.arm(RETRY, patience, patience);
+    out.setTimer(RETRY, timeout, timeout);
   }
 
   @Override
@@ -82,12 +82,12 @@ public record RaftClient(int servers, int items, long thinks, long patience, lon
       return state;
     }
     if (!reply.isDone()) {
-      int target = reply.leader() == RaftState.NOBODY ? out.draw(servers) : reply.leader();
-      out.arm(RETRY, patience / 4, patience / 2);
+      int target = reply.leader() == RaftState.NOBODY ? out.random(servers) : reply.leader();
+      out.setTimer(RETRY, timeout / 4, timeout / 2);
       return at(state, target);
     }
-    out.disarm(RETRY);
-    out.arm(THINK, 0, 2 * thinks);
+    out.cancelTimer(RETRY);
+    out.setTimer(THINK, 0, 2 * thinkTime);
     out.record(state.value == 0 ? Edge.END_READ : Edge.END_WRITE, state.item, reply.value());
     return new State(state.self, state.serial, state.target, state.item, state.value, false);
   }

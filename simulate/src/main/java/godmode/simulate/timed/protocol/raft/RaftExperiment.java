@@ -69,7 +69,7 @@ public final class RaftExperiment implements Experiment {
           ProtocolMetadata.allBut(FaultKind.WIPE));
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
@@ -89,7 +89,7 @@ public final class RaftExperiment implements Experiment {
   }
 
   @Override
-  public String said(Object message) {
+  public String describeMessage(Object message) {
     if (message instanceof RaftMessage.Append append) {
       return String.format(
           Locale.ROOT,
@@ -102,7 +102,7 @@ public final class RaftExperiment implements Experiment {
     if (message instanceof RaftMessage.Install install) {
       return "Install snapshot up to " + install.snapshot().index();
     }
-    return Experiment.super.said(message);
+    return Experiment.super.describeMessage(message);
   }
 
   @Override
@@ -124,7 +124,7 @@ public final class RaftExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
     RaftOptions options = options(setup);
     List<Protocol<?, RaftMessage>> nodes = new ArrayList<>();
     nodes.addAll(SimulationRun.equal(setup.nodes(), new Raft(options)));

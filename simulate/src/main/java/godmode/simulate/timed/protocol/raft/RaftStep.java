@@ -103,8 +103,8 @@ final class RaftStep {
       flush();
     }
     if (role == Role.LEADER) {
-      out.disarm(Raft.HEARTBEAT);
-      out.disarm(Raft.CHECK);
+      out.cancelTimer(Raft.HEARTBEAT);
+      out.cancelTimer(Raft.CHECK);
       membership.end(false);
       progress = List.of();
       reads = List.of();
@@ -116,6 +116,6 @@ final class RaftStep {
   }
 
   void armElection() {
-    out.arm(Raft.ELECTION, options.electionLeast(), options.electionMost());
+    out.setTimer(Raft.ELECTION, options.electionLeast(), options.electionMost());
   }
 }

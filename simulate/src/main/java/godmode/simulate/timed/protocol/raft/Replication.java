@@ -24,7 +24,7 @@ final class Replication {
 
   void heartbeat() {
     step.round++;
-    step.out.arm(Raft.HEARTBEAT, step.options.heartbeat(), step.options.heartbeat());
+    step.out.setTimer(Raft.HEARTBEAT, step.options.heartbeat(), step.options.heartbeat());
     replicate();
   }
 
@@ -189,7 +189,7 @@ final class Replication {
       heard |= all.get(server).heardAt() > since ? 1L << server : 0;
     }
     if (step.log.voters().result(heard, 0, step.needed()) == VoterConfiguration.Result.WON) {
-      step.out.arm(Raft.CHECK, step.options.electionMost(), step.options.electionMost());
+      step.out.setTimer(Raft.CHECK, step.options.electionMost(), step.options.electionMost());
     } else {
       step.follow(step.term);
     }

@@ -41,8 +41,8 @@ public record Orchestrator(
 
   @Override
   public State start(int self, Outbox<SagaMessage> out) {
-    out.arm(NEXT, every, every);
-    out.arm(RETRY, retry, retry);
+    out.setTimer(NEXT, every, every);
+    out.setTimer(RETRY, retry, retry);
     return new State(0, Map.of());
   }
 
@@ -59,14 +59,14 @@ public record Orchestrator(
   @Override
   public State expire(State state, int timer, Outbox<SagaMessage> out) {
     if (timer == RETRY) {
-      out.arm(RETRY, retry, retry);
+      out.setTimer(RETRY, retry, retry);
       state.open.forEach((saga, at) -> order(saga, at, out));
       return state;
     }
     if (out.clock() >= until) {
       return state;
     }
-    out.arm(NEXT, every, every);
+    out.setTimer(NEXT, every, every);
     return moved(state.last + 1, state, state.last + 1, new Progress(1, true), out);
   }
 

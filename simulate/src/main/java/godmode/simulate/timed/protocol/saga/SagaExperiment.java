@@ -49,7 +49,7 @@ public final class SagaExperiment implements Experiment {
           ProtocolMetadata.allBut(FaultKind.WIPE));
 
   @Override
-  public ProtocolMetadata card() {
+  public ProtocolMetadata metadata() {
     return CARD;
   }
 
@@ -72,7 +72,7 @@ public final class SagaExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> course(ProtocolRunConfiguration setup) {
+  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
     boolean orchestrated = setup.isOn("orchestrated");
     long every = setup.number("every");
     long retry = setup.number("retry");

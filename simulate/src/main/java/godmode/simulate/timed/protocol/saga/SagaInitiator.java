@@ -17,13 +17,13 @@ public record SagaInitiator(long every, long until)
 
   @Override
   public State start(int self, Outbox<SagaMessage> out) {
-    out.arm(0, every, every);
+    out.setTimer(0, every, every);
     return new State(0);
   }
 
   @Override
   public State restart(State disk, int self, Outbox<SagaMessage> out) {
-    out.arm(0, every, every);
+    out.setTimer(0, every, every);
     return disk;
   }
 
@@ -37,7 +37,7 @@ public record SagaInitiator(long every, long until)
     if (out.clock() >= until) {
       return state;
     }
-    out.arm(0, every, every);
+    out.setTimer(0, every, every);
     out.flush();
     out.send(1, new Do(state.last + 1));
     return new State(state.last + 1);

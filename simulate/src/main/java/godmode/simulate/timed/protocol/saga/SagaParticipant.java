@@ -50,19 +50,19 @@ public record SagaParticipant(
 
   @Override
   public State start(int self, Outbox<SagaMessage> out) {
-    out.arm(0, retry, retry);
+    out.setTimer(0, retry, retry);
     return new State(self, Map.of(), Map.of(), Map.of());
   }
 
   @Override
   public State restart(State disk, int self, Outbox<SagaMessage> out) {
-    out.arm(0, retry, retry);
+    out.setTimer(0, retry, retry);
     return disk;
   }
 
   @Override
   public State expire(State state, int timer, Outbox<SagaMessage> out) {
-    out.arm(0, retry, retry);
+    out.setTimer(0, retry, retry);
     state.owed.forEach((saga, isForward) -> hand(state.self, saga, isForward, out));
     return state;
   }
@@ -95,7 +95,7 @@ public record SagaParticipant(
       out.send(from, new Answer(saga, true, before != Phase.REFUSED));
       return state;
     }
-    boolean refuses = before == null && out.draw(refusals) == 0;
+    boolean refuses = before == null && out.random(refusals) == 0;
     out.send(from, new Answer(saga, true, !refuses));
     return settled(
         state,

@@ -23,7 +23,7 @@ class ElectionExperimentTest {
     ExperimentPlan plan =
         ExperimentPlan.of(5)
             .under(
-                ELECTION.card().withstands(),
+                ELECTION.metadata().withstands(),
                 500 * ExperimentPlan.MILLI,
                 500 * ExperimentPlan.MILLI);
     RepeatedRuns.Result result = study(plan).run(1, 60, (done, wrong) -> false);

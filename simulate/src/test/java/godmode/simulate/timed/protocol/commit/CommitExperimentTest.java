@@ -23,7 +23,9 @@ class CommitExperimentTest {
     ExperimentPlan plan =
         ExperimentPlan.of(4)
             .under(
-                COMMIT.card().withstands(), 300 * ExperimentPlan.MILLI, 300 * ExperimentPlan.MILLI)
+                COMMIT.metadata().withstands(),
+                300 * ExperimentPlan.MILLI,
+                300 * ExperimentPlan.MILLI)
             .losing(20_000, 20_000, 20_000);
     RepeatedRuns.Result result = study(plan).run(1, 60, (done, wrong) -> false);
 
@@ -44,7 +46,7 @@ class CommitExperimentTest {
                 60 * ExperimentPlan.MILLI,
                 60 * ExperimentPlan.MILLI);
     int caught = 0;
-    for (String mutant : COMMIT.card().mutants().keySet()) {
+    for (String mutant : COMMIT.metadata().mutants().keySet()) {
       RunResult wrong =
           study(plan.lacking(mutant)).run(1, 100, (done, bad) -> bad > 0).first().orElseThrow();
       assertThat(RepeatedRuns.violated(wrong))

@@ -32,7 +32,8 @@ class CrdtExperimentTest {
 
   private static ExperimentPlan plan() {
     return ExperimentPlan.of(4)
-        .under(CRDT.card().withstands(), 500 * ExperimentPlan.MILLI, 1_000 * ExperimentPlan.MILLI)
+        .under(
+            CRDT.metadata().withstands(), 500 * ExperimentPlan.MILLI, 1_000 * ExperimentPlan.MILLI)
         .losing(50_000, 50_000, 50_000)
         .with("changes", 30);
   }
@@ -62,7 +63,7 @@ class CrdtExperimentTest {
   void every_mutant_is_caught_within_twenty_seeds_and_the_sound_type_is_not() {
     Map<String, List<String>> caught = new TreeMap<>();
     for (String type : TYPES) {
-      for (String mutant : CRDT.card().mutants().keySet()) {
+      for (String mutant : CRDT.metadata().mutants().keySet()) {
         if (!mutant.equals("send-once") && !CrdtWorkloads.mutants(type).containsKey(mutant)) {
           continue;
         }
@@ -112,7 +113,7 @@ class CrdtExperimentTest {
     RepeatedRuns study = study(wiped("g-counter").lacking("old-identity"));
     RunResult wrong = study.run(0);
     assertThat(RepeatedRuns.violated(wrong)).containsExactly(CrdtExperiment.MEANING);
-    ScheduleShrinker.Shrunk shrunk = study.shrink(wrong, 200);
+    ScheduleShrinker.Result shrunk = study.shrink(wrong, 200);
     assertThat(shrunk.schedule().faults())
         .singleElement()
         .isInstanceOfSatisfying(
@@ -180,7 +181,7 @@ class CrdtExperimentTest {
   }
 
   private static Map<String, String> chosen(ExperimentPlan plan) {
-    return CRDT.chosen(new ProtocolRunConfiguration(CRDT.card(), plan));
+    return CRDT.chosen(new ProtocolRunConfiguration(CRDT.metadata(), plan));
   }
 
   @Test

@@ -23,7 +23,9 @@ class FailoverExperimentTest {
   private static final ExperimentPlan PLAN =
       ExperimentPlan.of(4)
           .under(
-              FAILOVER.card().withstands(), 400 * ExperimentPlan.MILLI, 400 * ExperimentPlan.MILLI);
+              FAILOVER.metadata().withstands(),
+              400 * ExperimentPlan.MILLI,
+              400 * ExperimentPlan.MILLI);
 
   private static RepeatedRuns study(ExperimentPlan plan) {
     return new RepeatedRuns(FAILOVER, plan, Optional.empty());
@@ -44,7 +46,7 @@ class FailoverExperimentTest {
         ExperimentPlan.of(6)
             .losing(20_000, 20_000, 20_000)
             .under(
-                FAILOVER.card().withstands(),
+                FAILOVER.metadata().withstands(),
                 200 * ExperimentPlan.MILLI,
                 300 * ExperimentPlan.MILLI);
     assertThat(study(harder).run(1, 40, (done, wrong) -> false).first()).isEmpty();
@@ -58,7 +60,7 @@ class FailoverExperimentTest {
         .as(mutant)
         .containsExactly(FailoverExperiment.LINEARIZABLE);
     assertThat(study(plan).run(wrong.seed()).hasViolation()).as("without %s", mutant).isFalse();
-    ScheduleShrinker.Shrunk shrunk = study.shrink(wrong, 300);
+    ScheduleShrinker.Result shrunk = study.shrink(wrong, 300);
     assertThat(shrunk.schedule().faults()).as(mutant).hasSizeLessThanOrEqualTo(faultsMost);
   }
 
@@ -68,7 +70,7 @@ class FailoverExperimentTest {
     assertCaught("asynchronous", PLAN, 1);
     assertCaught("no-fencing", PLAN, 1);
     assertCaught("forgetful-monitor", dark(), 3);
-    assertThat(FAILOVER.card().mutants()).hasSize(3);
+    assertThat(FAILOVER.metadata().mutants()).hasSize(3);
   }
 
   private static ExperimentPlan dark() {

@@ -42,7 +42,7 @@ class GossipExperimentTest {
     ExperimentPlan plan =
         ExperimentPlan.of(6)
             .under(
-                GOSSIP.card().withstands(),
+                GOSSIP.metadata().withstands(),
                 500 * ExperimentPlan.MILLI,
                 2_000 * ExperimentPlan.MILLI)
             .losing(50_000, 10_000, 10_000);
@@ -71,7 +71,7 @@ class GossipExperimentTest {
         ExperimentPlan.of(5)
             .under(List.of(FaultKind.CRASH), 2 * ExperimentPlan.SECOND, 4 * ExperimentPlan.SECOND);
     int caught = 0;
-    for (String mutant : GOSSIP.card().mutants().keySet()) {
+    for (String mutant : GOSSIP.metadata().mutants().keySet()) {
       RunResult wrong =
           study(plan.lacking(mutant)).run(1, 60, (done, bad) -> bad > 0).first().orElseThrow();
       assertThat(RepeatedRuns.violated(wrong))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LockExperimentTest {
   private static final LockExperiment LOCK = new LockExperiment();
 
-  private static final ExperimentPlan PLAN = under(LOCK.card().withstands());
+  private static final ExperimentPlan PLAN = under(LOCK.metadata().withstands());
 
   private static ExperimentPlan under(List<FaultKind> kinds) {
     return ExperimentPlan.of(5)
@@ -58,7 +58,7 @@ class LockExperimentTest {
     RepeatedRuns study = study(PLAN.lacking(mutant));
     RunResult wrong = study.run(seed);
     assertThat(RepeatedRuns.violated(wrong)).as(mutant).containsExactly(property);
-    ScheduleShrinker.Shrunk shrunk = study.shrink(wrong, 400);
+    ScheduleShrinker.Result shrunk = study.shrink(wrong, 400);
     assertThat(shrunk.schedule().faults()).as(mutant).hasSizeLessThanOrEqualTo(faultsMost);
   }
 
@@ -69,7 +69,7 @@ class LockExperimentTest {
     assertCaught("hasty-service", 68, LockChecks.ALONE, 2);
     assertCaught("late-count", 27, LockChecks.ALONE, 2);
     assertCaught("forgetful-store", 88, LockChecks.IN_TURN, 2);
-    assertThat(LOCK.card().mutants()).hasSize(5).hasSize(LockMutant.values().length);
+    assertThat(LOCK.metadata().mutants()).hasSize(5).hasSize(LockMutant.values().length);
   }
 
   /** Its tokens begin again: no lease and no fence makes up for a lock that has one copy. */
@@ -86,7 +86,7 @@ class LockExperimentTest {
     RunResult wrong = new RepeatedRuns(LOCK, ExperimentPlan.of(5), Optional.of(lost)).run(1);
 
     assertThat(RepeatedRuns.violated(wrong)).containsExactly(LockChecks.ONE_GRANT);
-    assertThat(LOCK.card().withstands()).doesNotContain(FaultKind.WIPE);
+    assertThat(LOCK.metadata().withstands()).doesNotContain(FaultKind.WIPE);
   }
 
   /** A clock that goes wrong makes two take the lock for their own; the store still refuses. */

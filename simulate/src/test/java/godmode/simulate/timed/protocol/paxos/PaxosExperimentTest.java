@@ -30,14 +30,19 @@ class PaxosExperimentTest {
     assertSound(
         ExperimentPlan.of(5)
             .under(
-                PAXOS.card().withstands(), 300 * ExperimentPlan.MILLI, 300 * ExperimentPlan.MILLI)
+                PAXOS.metadata().withstands(),
+                300 * ExperimentPlan.MILLI,
+                300 * ExperimentPlan.MILLI)
             .losing(50_000, 50_000, 50_000),
         40,
         200);
     assertSound(
         ExperimentPlan.of(3)
             .with("slots", 1)
-            .under(PAXOS.card().withstands(), 50 * ExperimentPlan.MILLI, 50 * ExperimentPlan.MILLI),
+            .under(
+                PAXOS.metadata().withstands(),
+                50 * ExperimentPlan.MILLI,
+                50 * ExperimentPlan.MILLI),
         100,
         1);
   }
@@ -64,7 +69,7 @@ class PaxosExperimentTest {
   @Test
   void every_mutant_is_caught() {
     int caught = 0;
-    for (String mutant : PAXOS.card().mutants().keySet()) {
+    for (String mutant : PAXOS.metadata().mutants().keySet()) {
       assertCaught(mutant, storm());
       caught++;
     }

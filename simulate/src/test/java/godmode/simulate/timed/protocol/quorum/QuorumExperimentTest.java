@@ -26,7 +26,8 @@ class QuorumExperimentTest {
 
   private static ExperimentPlan plan() {
     return ExperimentPlan.of(3)
-        .under(QUORUM.card().withstands(), 300 * ExperimentPlan.MILLI, 300 * ExperimentPlan.MILLI);
+        .under(
+            QUORUM.metadata().withstands(), 300 * ExperimentPlan.MILLI, 300 * ExperimentPlan.MILLI);
   }
 
   @Test
@@ -72,7 +73,7 @@ class QuorumExperimentTest {
     assertCaught("hints-count", plan().losing(20_000, 0, 20_000), QuorumExperiment.FRESH);
     assertCaught("wall-clock", plan(), QuorumExperiment.FRESH);
     assertCaught("no-write-back", contended(), EndOfRunChecks.LINEARIZABLE);
-    assertThat(QUORUM.card().mutants()).hasSize(6).hasSize(QuorumMutant.values().length);
+    assertThat(QUORUM.metadata().mutants()).hasSize(6).hasSize(QuorumMutant.values().length);
   }
 
   /** One item that everybody asks for, and writes that often reach some nodes only. */
@@ -101,7 +102,7 @@ class QuorumExperimentTest {
                 .lasting(6, 10 * ExperimentPlan.SECOND)
                 .losing(20_000, 20_000, 20_000)
                 .under(
-                    QUORUM.card().withstands(),
+                    QUORUM.metadata().withstands(),
                     150 * ExperimentPlan.MILLI,
                     200 * ExperimentPlan.MILLI)
                 .with("linearizable", 1)
@@ -139,7 +140,7 @@ class QuorumExperimentTest {
   void one_wrong_clock_is_enough_where_the_last_writer_wins() {
     RepeatedRuns study = study(plan().lacking("wall-clock"));
     RunResult wrong = study.run(1, 60, (done, bad) -> bad > 0).first().orElseThrow();
-    ScheduleShrinker.Shrunk shrunk = study.shrink(wrong, 200);
+    ScheduleShrinker.Result shrunk = study.shrink(wrong, 200);
     assertThat(shrunk.schedule().faults()).hasSize(1).first().isInstanceOf(Fault.Clock.class);
   }
 

@@ -39,11 +39,13 @@ class RaftExperimentTest {
   @Test
   void nothing_goes_wrong_under_any_fault_that_raft_withstands() {
     ExperimentPlan all =
-        ExperimentPlan.of(5).under(RAFT.card().withstands(), 500 * MILLI, 500 * MILLI);
+        ExperimentPlan.of(5).under(RAFT.metadata().withstands(), 500 * MILLI, 500 * MILLI);
     assertSound(all, 40, 500);
     assertSound(all.losing(20_000, 20_000, 20_000), 40, 400);
     assertSound(
-        ExperimentPlan.of(3).under(RAFT.card().withstands(), 300 * MILLI, 300 * MILLI), 40, 300);
+        ExperimentPlan.of(3).under(RAFT.metadata().withstands(), 300 * MILLI, 300 * MILLI),
+        40,
+        300);
     assertSound(
         ExperimentPlan.of(1).under(List.of(FaultKind.POWER), 300 * MILLI, 300 * MILLI), 10, 100);
   }
@@ -52,7 +54,7 @@ class RaftExperimentTest {
   void nothing_goes_wrong_while_members_change_and_logs_are_cut_short() {
     ExperimentPlan plan =
         ExperimentPlan.of(5)
-            .under(RAFT.card().withstands(), 500 * MILLI, 500 * MILLI)
+            .under(RAFT.metadata().withstands(), 500 * MILLI, 500 * MILLI)
             .with("change-members-every", 200 * MILLI)
             .with("snapshot-every", 7);
     assertSound(plan, 60, 200);
@@ -65,7 +67,7 @@ class RaftExperimentTest {
   void the_same_seed_gives_the_same_trace_on_every_machine() {
     ExperimentPlan plan =
         ExperimentPlan.of(5)
-            .under(RAFT.card().withstands(), 500 * MILLI, 500 * MILLI)
+            .under(RAFT.metadata().withstands(), 500 * MILLI, 500 * MILLI)
             .losing(20_000, 20_000, 20_000);
     RunResult trial = study(plan).run(7);
 
@@ -128,7 +130,7 @@ class RaftExperimentTest {
 
   @Test
   void every_mutant_that_is_named_exists() {
-    assertThat(RAFT.card().mutants().keySet())
+    assertThat(RAFT.metadata().mutants().keySet())
         .containsExactlyInAnyOrderElementsOf(
             java.util.Arrays.stream(RaftMutant.values())
                 .map(m -> m.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-'))
@@ -141,7 +143,7 @@ class RaftExperimentTest {
   void a_schedule_that_goes_wrong_is_shrunk_and_still_does() {
     RepeatedRuns study = study(crashes(5).lacking("no-up-to-date-check"));
     RunResult wrong = study.run(0);
-    ScheduleShrinker.Shrunk shrunk = study.shrink(wrong, 400);
+    ScheduleShrinker.Result shrunk = study.shrink(wrong, 400);
 
     assertThat(wrong.schedule().faults().size()).isGreaterThan(50);
     assertThat(shrunk.schedule().faults()).hasSizeLessThan(8);
@@ -155,7 +157,7 @@ class RaftExperimentTest {
   void a_new_voter_that_has_not_caught_up_is_told_without_a_fault() {
     RepeatedRuns study =
         study(crashes(5).with("change-members-every", 20 * MILLI).lacking("no-catch-up"));
-    ScheduleShrinker.Shrunk shrunk = study.shrink(study.run(0), 200);
+    ScheduleShrinker.Result shrunk = study.shrink(study.run(0), 200);
 
     assertThat(shrunk.schedule().faults()).isEmpty();
     assertThat(shrunk.isFewest()).isTrue();

@@ -20,7 +20,7 @@ class SagaExperimentTest {
 
   private static ExperimentPlan plan() {
     return ExperimentPlan.of(4)
-        .under(SAGA.card().withstands(), 400 * ExperimentPlan.MILLI, 400 * ExperimentPlan.MILLI)
+        .under(SAGA.metadata().withstands(), 400 * ExperimentPlan.MILLI, 400 * ExperimentPlan.MILLI)
         .losing(20_000, 20_000, 20_000);
   }
 
@@ -52,6 +52,6 @@ class SagaExperimentTest {
         ExperimentPlan.of(4)
             .under(
                 List.of(FaultKind.CRASH), 300 * ExperimentPlan.MILLI, 100 * ExperimentPlan.MILLI));
-    assertThat(SAGA.card().mutants()).hasSize(3);
+    assertThat(SAGA.metadata().mutants()).hasSize(3);
   }
 }
