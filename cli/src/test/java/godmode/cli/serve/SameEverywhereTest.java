@@ -39,7 +39,14 @@ class SameEverywhereTest {
     while (examples.find()) {
       requests.put(examples.group(1), Operations.SKILL);
     }
-    assertThat(requests).hasSizeGreaterThanOrEqualTo(5);
+    assertThat(requests).hasSizeGreaterThanOrEqualTo(2);
+    requests.put("{\"topic\":\"cap\",\"system\":{\"db\":\"cassandra\"}}", Operations.SKILL);
+    requests.put(
+        "{\"topic\":\"transactions\",\"action\":\"implement\",\"algorithm\":\"2pc\"}",
+        Operations.SKILL);
+    requests.put(
+        "{\"topic\":\"sharding\",\"action\":\"simulate\",\"system\":{\"algorithm\":\"hash\",\"nodes\":4}}",
+        Operations.SKILL);
     requests.put("{\"topic\":\"cap\",\"action\":\"guess\"}", Operations.SKILL);
     requests.put("{\"name\":\"quorum\"}", "explain");
     requests.put("{\"name\":\"two-phase-commit\",\"with\":{\"coordinator\":\"x\"}}", "simulate");
