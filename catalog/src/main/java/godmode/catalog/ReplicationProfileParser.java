@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Binds the files in {@code replication/}, which {@code docs/manual/failures.md} describes. */
+/** Binds the files in {@code replication/}, which the module's README describes. */
 final class ReplicationProfileParser {
   private static final String PLUS_ONE = " + 1";
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Where decisions come from. */
+/** The options that supply answers without prompts. */
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class AnswerOptions {
   @Option(

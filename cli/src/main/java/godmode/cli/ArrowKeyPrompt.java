@@ -3,7 +3,7 @@ package godmode.cli;
 import java.util.List;
 import org.jline.terminal.Terminal;
 
-/** With arrow keys: lists are redrawn in place, lines can be edited. */
+/** Prompts with arrow keys: lists are redrawn in place, and lines can be edited. */
 final class ArrowKeyPrompt implements Prompt {
   private final Terminal terminal;
   private final LinePrompt lines;

@@ -1,6 +1,6 @@
 package godmode.cli;
 
-/** What the process ends with; scripts rely on the numbers. */
+/** The exit codes; scripts rely on the numbers. */
 public enum ExitCode {
   /** Done; nothing at or above the level that fails. */
   OK(0),

@@ -4,7 +4,7 @@ import godmode.core.review.Severity;
 import godmode.engine.UserError;
 import java.util.Optional;
 
-/** From which severity on a finding changes the exit code. */
+/** The lowest severity that changes the exit code. */
 final class FailLevel {
   private static final String NEVER = "never";
 

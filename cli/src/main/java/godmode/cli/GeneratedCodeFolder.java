@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where generated files go.
+ * The folder that receives generated files.
  *
  * @param root of the project; it need not be there
  */

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Switches the check on in an existing repository. */
+/** Adds the pre-merge check to an existing repository. */
 @Command(
     name = "init",
     description = {

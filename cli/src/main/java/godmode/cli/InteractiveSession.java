@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** A session with a person: resumed where it was stopped, kept after each answer. */
+/** Runs the interview at a terminal: resumes an interrupted one, and saves after each answer. */
 final class InteractiveSession {
   private final Session session;
   private final List<ReviewSection> parts;

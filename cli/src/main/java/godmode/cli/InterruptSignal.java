@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A person's Ctrl-C while something is computed: the work hears it, ends early and prints what it
- * has. The process then ends with what the signal gives, 130.
+ * Turns Ctrl-C into a flag, so that a computation can end early and print partial results. The
+ * process then ends with what the signal gives, 130.
  */
 final class InterruptSignal implements AutoCloseable {
   private static final long SECONDS_MAX = 10;

@@ -16,7 +16,7 @@ import org.jline.reader.UserInterruptException;
 import org.jline.reader.Widget;
 import org.jline.terminal.Terminal;
 
-/** Line by line: plain for dumb terminals, pipes and screen readers, or with lines to edit. */
+/** Prompts line by line, for dumb terminals, pipes and screen readers. */
 final class LinePrompt implements Prompt {
   private final Terminal terminal;
   private final LineReader reader;

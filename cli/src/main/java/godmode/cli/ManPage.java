@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Pages for {@code man}, from the same model that reads command lines and prints help. */
+/** Renders man pages from picocli's command model. */
 public final class ManPage {
   private ManPage() {}
 

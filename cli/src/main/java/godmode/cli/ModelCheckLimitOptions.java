@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Where a search through all schedules gives up. */
+/** The options that limit the states, memory and time of a model check. */
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class ModelCheckLimitOptions {
   private static final String TOO_SMALL = " is too small; use 1 or more";

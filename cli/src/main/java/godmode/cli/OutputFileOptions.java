@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** What is written, and where. */
+/** The options that select the files to write, and their folder. */
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class OutputFileOptions {
   @Option(

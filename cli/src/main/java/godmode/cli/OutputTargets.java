@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Where each asked format goes. At most one goes to standard output, so that it is one well-formed
- * document.
+ * Maps each requested format to standard output or a file. At most one goes to standard output, so
+ * that it is one well-formed document.
  */
 record OutputTargets(List<Output> outputs) {
   private record Output(ReportWriter writer, Optional<Path> file) {}

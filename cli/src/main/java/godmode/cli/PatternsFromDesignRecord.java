@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What to generate, as far as a design record says it. */
+/** Derives the patterns to generate, and their sizes, from a design record. */
 record PatternsFromDesignRecord(Path file, PatternSelector design) {
   private static final int MEMBERS_STANDARD = 3;
 

@@ -3,7 +3,7 @@ package godmode.cli;
 import java.util.List;
 import java.util.Optional;
 
-/** How a person is heard: with keys, or line by line. */
+/** Reads the user's input, with arrow keys or line by line. */
 interface Prompt {
   /** What a person may say instead of an answer. */
   enum Command {

@@ -24,7 +24,7 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What only a protocol under faults is asked. */
+/** The options that apply only to protocol simulations. */
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class ProtocolSimulationOptions {
   private static final int RUNS_MAX = 10_000_000;

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** One question on a screen: a field or two one after the other, or a form of several. */
+/** Asks one question: its fields in sequence, or as a form if there are many. */
 final class QuestionScreen {
   /** More fields than this are shown as a form. */
   private static final int ALONE_MAX = 2;

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What is said on one screen: each answer checked, taken, and shown in one line. */
+/** Validates, stores and echoes the answers given on one screen. */
 final class ScreenAnswers {
   /** What a checklist says in which nothing is marked; no name is that. */
   static final String NOTHING = ",";

@@ -6,7 +6,7 @@ import godmode.engine.operation.Workspace;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** The directory that requests to a server are about, and whether they may write there. */
+/** The options for the directory that a server reads, and whether it may write there. */
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class ServedDirectoryOptions {
   @Option(

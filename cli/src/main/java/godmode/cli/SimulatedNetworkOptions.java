@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The network of a protocol: where servers are, and what happens to messages. */
+/** The options for the sites, latencies and message faults of a simulation. */
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class SimulatedNetworkOptions {
   @Option(

@@ -12,7 +12,7 @@ import godmode.templates.text.WrappedMessage;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** What standard error says beside a report. */
+/** Prints the notices that accompany a report to standard error. */
 final class StandardErrorMessages {
   /** Where a setting begins, behind its flag. */
   private static final int SETTING = 8;

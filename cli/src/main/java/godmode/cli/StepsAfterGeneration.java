@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is left to do when files were generated.
+ * Lists the manual steps that remain after code generation.
  *
  * @param flavour of what is code
  * @param patterns in the order in which they were asked for

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jline.terminal.Terminal;
 
-/** A person at a terminal: one screen at a time. */
+/** Gets answers from the user at a terminal, one screen at a time. */
 final class TerminalAnswers implements AnswerSource, AutoCloseable {
   private final Terminal terminal;
   private final Prompt prompt;

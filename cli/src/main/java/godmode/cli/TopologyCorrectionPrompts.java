@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shows the map of a system, and lets a person add, remove, merge and correct its stores. */
+/** Shows the detected stores, and lets the user add, remove, merge and correct them. */
 final class TopologyCorrectionPrompts {
   private static final String HELP =
       "Is this map right? Enter accepts it. To change it, type add, remove, merge or correct.";

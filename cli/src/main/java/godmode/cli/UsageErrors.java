@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** What is wrong with a command line, in our words where picocli's would puzzle. */
+/** Rewords picocli's errors about a command line. */
 final class UsageErrors {
   private static final String COMMAND = "command";
 

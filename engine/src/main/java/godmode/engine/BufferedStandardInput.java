@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What was typed or piped, kept as a file, since a session may read its answers several times. */
+/** Saves standard input to a file, because a session may read its answers several times. */
 public final class BufferedStandardInput {
   private static final String NAME = "standard input";
 

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Which questions an interview still has to put, and which it has put. The important ones are asked
- * one by one; the rest is one screen of proposals.
+ * Tracks the asked and the remaining questions of an interview. The important ones are asked one by
+ * one; the rest is one screen of proposals.
  */
 final class InterviewAgenda {
   /** What is drafted from the answers, and so comes after them. */

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Everything that an interview would still ask, with the answers it proposes, as one screen. What
- * opens once the first of them are accepted belongs to it.
+ * Proposes answers to all remaining questions on one screen. What opens once the first of them are
+ * accepted belongs to it.
  */
 final class ProposedAnswersFile {
   /** Answers open further questions no deeper than this. */

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What replies mean for the design record. */
+/** Converts replies to values of the design record. */
 final class RepliesToRecordValues {
   static final Note IMPLIED = new Note(Provenance.IMPLIED.word(), "", "", "");
   private static final int PLACES_NOTED = 3;

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a session leaves behind: the design record, the documents, and its row in the log.
+ * Writes the files of a session: the design record, the documents and the log row.
  *
  * <p>Documents are made from the record as it is written, not from the answers, so that the same
  * repository and record give the same bytes. Each file appears whole or not at all.

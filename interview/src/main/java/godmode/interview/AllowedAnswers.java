@@ -4,7 +4,7 @@ import godmode.core.fact.Attribute;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What may be answered to a single decision, for hints and messages. */
+/** The valid answers to one decision, for hints and messages. */
 public final class AllowedAnswers {
   private AllowedAnswers() {}
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What happens today, and the ways to answer a question as a whole.
+ * Describes today's behavior, and the options that answer a whole question.
  *
  * @param today one sentence each, the worst first
  * @param options each sets several fields of the question at once; none if they are asked singly

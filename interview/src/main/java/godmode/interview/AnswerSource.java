@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who answers questions: a person at a terminal, or nobody. */
+/** Supplies answers: from the user at a terminal, or none in a non-interactive run. */
 public interface AnswerSource {
   /** Answers nothing: continuous integration, no terminal, {@code --no-input}. */
   AnswerSource NOBODY = (question, progress) -> Reply.ENOUGH;

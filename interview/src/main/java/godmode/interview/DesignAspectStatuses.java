@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How each aspect of a design stands, in the order of the checklist. */
+/** The status of each aspect of a design, in the order of the checklist. */
 public final class DesignAspectStatuses {
   private DesignAspectStatuses() {}
 

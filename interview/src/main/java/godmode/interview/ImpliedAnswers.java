@@ -3,7 +3,7 @@ package godmode.interview;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What an answer says besides itself, so that it is not asked twice. */
+/** Derives the further answers that one answer implies, so that they are not asked. */
 public final class ImpliedAnswers {
   private ImpliedAnswers() {}
 

@@ -7,7 +7,7 @@ import godmode.interview.QuestionField.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How much there is, by which key it is shared, and how far clocks can be trusted. */
+/** Asks about data volume, the shard key and clock accuracy. */
 final class LoadQuestions {
   private static final String SIZE = "load.size";
   private static final String CLOCKS = "clocks.synchronised";

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What locks protect, and what two leaders do. */
+/** Asks what locks protect, and what happens with two leaders. */
 final class LockQuestions {
   private LockQuestions() {}
 

@@ -4,7 +4,7 @@ import godmode.core.design.Cluster;
 import godmode.core.review.OpenDecision;
 import java.util.List;
 
-/** What a rule waits for and no topic asks. */
+/** Asks for the decisions that a rule needs and that no other question covers. */
 final class MissingFactQuestions {
   private MissingFactQuestions() {}
 

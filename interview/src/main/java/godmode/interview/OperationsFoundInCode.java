@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The operations that the code shows: what requests, messages and clocks change. Those that look
- * costly come first, and each service has its turn.
+ * The business operations in the code: the writes of requests, messages and scheduled jobs. Those
+ * that look costly come first, and each service has its turn.
  */
 final class OperationsFoundInCode {
   /** Verbs that say nothing without their object. */

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What is left to decide, drafted from the answers and the catalog, on one screen. */
+/** Asks the remaining decisions on one screen, with proposals from the answers and the catalog. */
 final class PartitionPlanQuestions {
   private PartitionPlanQuestions() {}
 

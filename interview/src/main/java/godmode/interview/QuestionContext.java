@@ -30,7 +30,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What questions are made from: the review, and which answers have to be given again. */
+/** The input of questions: the review, and the answers that must be given again. */
 final class QuestionContext {
 
   /** The detector that finds applications by their sources. */

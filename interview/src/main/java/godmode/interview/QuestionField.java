@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing to say on a screen.
+ * One input field of a question.
  *
  * @param paths where the design record holds the answer; the same answer at each of them
  * @param label what it is called on the screen, in a few words

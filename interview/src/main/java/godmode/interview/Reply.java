@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What a person does with a question. */
+/** The user's reaction to a question. */
 public sealed interface Reply {
   /** Nobody knows: the safe values are taken, as open risks. */
   Reply NOT_KNOWN = new Unknown();

@@ -31,7 +31,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Files that are either as before or complete, whenever the program is killed. */
+/** Writes files atomically: after a kill, a file is either unchanged or complete. */
 public final class AtomicFile {
   private AtomicFile() {}
 

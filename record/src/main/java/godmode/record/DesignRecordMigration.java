@@ -16,8 +16,7 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * A design record of an older version of the format as one of today: comments, order and everything
- * that means the same stay as they are.
+ * Upgrades a design record to the current schema, and keeps its comments and order.
  *
  * @param from the version that the text has
  * @param text in today's format

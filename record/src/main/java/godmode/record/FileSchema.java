@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which fields a file may have: a tree made of rows, each a path and what may stand there. In a
- * path {@code *} is any name and {@code #} any item of a list.
+ * The fields that a file may have, as a tree built from paths and their value types. In a path
+ * {@code *} is any name and {@code #} any item of a list.
  */
 final class FileSchema {
   private final List<Row> rows;

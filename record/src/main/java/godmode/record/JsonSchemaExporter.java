@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The shapes of the files that people write as JSON Schemas (draft 2020-12), for editors. A field
+ * Exports the schemas of user-written files as JSON Schema (draft 2020-12), for editors. A field
  * may be empty: then it says nothing yet.
  */
 public final class JsonSchemaExporter {

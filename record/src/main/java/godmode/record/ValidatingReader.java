@@ -30,7 +30,7 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** Reads a text strictly against a shape, and goes on after a problem to find the next one. */
+/** Reads a text against a schema, and collects all errors instead of stopping at the first. */
 final class ValidatingReader {
   /** Problems of one file; more would not be read by anybody. */
   static final int PROBLEMS_MAX = 100;

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** A page to try requests on; one file without anything from elsewhere. */
+/** A self-contained HTML page for trying requests. */
 final class ApiPlaygroundPage {
   static final String TEXT = read();
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import godmode.engine.operation.Problem;
 import java.util.List;
 
-/** Problem details (RFC 9457), with what the other interfaces say of a problem. */
+/** An error response in the format of RFC 9457. */
 @JsonClassDescription("Problem details as in RFC 9457.")
 record HttpProblem(
     @JsonProperty(required = true) @JsonPropertyDescription("Always about:blank.") String type,

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** What agents can read without a question: the catalog and the design record. */
+/** The MCP resources: the catalog and the design record. */
 final class McpResources {
   private static final String ROOT = "godmode://";
   private static final String MARKDOWN = "text/markdown";

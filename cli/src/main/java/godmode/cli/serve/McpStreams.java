@@ -17,9 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between the client and the MCP library. The library stops reading after a line that it
- * cannot parse, never answers a request before initialization, and drops pending responses when the
- * input ends. So this class answers bad lines itself and delays the end of the input.
+ * Filters the streams between the client and the MCP library. The library stops reading after a
+ * line that it cannot parse, never answers a request before initialization, and drops pending
+ * responses when the input ends. So this class answers bad lines itself and delays the end of the
+ * input.
  */
 final class McpStreams {
   static final int LINE_BYTES_MAX = 1 << 20;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How the server listens, and how much it takes.
+ * The address and the limits of the HTTP server.
  *
  * @param host name or address to listen on
  * @param port 0 takes a free one

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks up in the declarations what each attribute of each subject is said to be. */
+/** Finds the declared value of each attribute of each subject. */
 final class DeclaredFactLookup {
   /** Lists of entries, of which the number is the fact. */
   private static final List<Attribute<Integer>> COUNTED =

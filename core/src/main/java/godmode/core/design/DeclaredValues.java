@@ -11,8 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What people declared: the design record, answers files and answers of this session, as one flat
- * look-up.
+ * The declared values from the design record, answers files and the interview, in one flat map.
  *
  * <p>A path is the keys down to a value joined by dots, as in {@code data.orders.reads}; {@link
  * DesignRecordKey} says how names with dots are written. The items of a list have their index as

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The system as it is in one environment, and as its people want it to be.
+ * The detected and the declared facts of the system in one environment.
  *
  * @param id name of the system
  * @param facts the decisions about the system as a whole

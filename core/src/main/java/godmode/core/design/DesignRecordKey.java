@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a declared value stands: the keys down to it, joined by dots. A name that contains a dot or
- * a quote, or consists of digits, stands in double quotes: {@code
- * schedules."orders.cleanup".purpose}.
+ * The dotted path of a value in the design record. A name that contains a dot or a quote, or
+ * consists of digits, stands in double quotes: {@code schedules."orders.cleanup".purpose}.
  */
 public final class DesignRecordKey {
   private DesignRecordKey() {}

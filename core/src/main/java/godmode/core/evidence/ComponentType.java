@@ -2,7 +2,10 @@ package godmode.core.evidence;
 
 import java.util.Locale;
 
-/** What a component is for. The words are part of the published topology document. */
+/**
+ * The role of a component, such as database or gateway. The words are part of the published
+ * topology document.
+ */
 public enum ComponentType {
   SERVICE,
   DATABASE,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** A connection in the making. */
+/** A connection under construction. */
 final class ConnectionDraft {
   /** Kinds of which a component has one per protocol, so that a second one replaces the first. */
   private static final List<ConnectionKind> SINGLE =

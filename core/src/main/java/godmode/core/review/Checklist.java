@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Adds the outcomes behind each item up to one status. */
+/** Aggregates the rule outcomes of each checklist item into one status. */
 final class Checklist {
   private static final int OWNERS_SHOWN = 3;
 

@@ -3,10 +3,7 @@ package godmode.core.review;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The twelve things every distributed design owes an answer to, in the order in which they are
- * asked.
- */
+/** The twelve items of the design checklist, in the order in which they are asked. */
 public enum ChecklistItem {
   CAP_TRADE_OFF("CAP trade-off documented"),
   OPERATION_CONSISTENCY("consistency level per operation"),

@@ -4,7 +4,7 @@ import godmode.core.review.CounterexampleFinder.Limit;
 import java.util.List;
 import java.util.function.Function;
 
-/** What a search for a counterexample ended with. There is no "probably fine". */
+/** The result of a search for a counterexample. There is no "probably fine". */
 public sealed interface CounterexampleSearchResult {
   /** Dispatches on the kind of result. */
   <R> R match(

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Applies every rule to every subject of every environment, and adds the outcomes up. */
+/** Applies every rule to every subject of every environment, and aggregates the outcomes. */
 public final class Reviewer {
   private final List<Rule> rules;
 

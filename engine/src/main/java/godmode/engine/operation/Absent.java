@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Lists and maps that a request leaves out are empty. */
+/** Replaces the lists and maps that a request omits with empty ones. */
 final class Absent {
   private Absent() {}
 

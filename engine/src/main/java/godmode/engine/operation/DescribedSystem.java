@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A description as a design record would say it, so that the rules can judge it. */
+/** Converts a system description to a design record, so that the rules can evaluate it. */
 final class DescribedSystem {
   private static final String DATA = "data.records.";
 

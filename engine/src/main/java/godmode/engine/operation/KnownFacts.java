@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a description says, with what the catalog knows of the store: as words and as numbers. */
+/** The facts for advice: those of the system description, and the catalog's for its store. */
 final class KnownFacts {
   private static final int VOTERS_STANDARD = 3;
   private static final int TEAM_SMALL = 8;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongToIntFunction;
 
-/** Puts keys on shards, adds a shard, and counts what is where and what has moved. */
+/** Simulates sharding: distributes keys, adds a shard, and counts the keys that move. */
 final class ShardSpread {
   private static final int KEYS = 100_000;
   private static final int VIRTUAL_NODES = 150;

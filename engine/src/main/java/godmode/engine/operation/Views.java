@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** What a review holds, as responses show it. */
+/** Converts the parts of a review to the types of responses. */
 final class Views {
   private Views() {}
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where the members of a cluster are.
+ * Assigns the members of a cluster to simulated sites.
  *
  * @param names of zones or regions; none where the design does not say
  * @param roundTrip the time between two of them and back; empty where they are regions with a

@@ -35,7 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Puts a protocol under faults, many times, and reports. */
+/** Runs a protocol under faults many times, and aggregates the results. */
 public final class SimulationRunner {
   /** Messages that a timeline shows. */
   private static final int MESSAGES_MAX = 60;

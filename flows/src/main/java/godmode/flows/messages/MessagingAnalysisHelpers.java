@@ -6,7 +6,7 @@ import godmode.flows.trace.SideEffect;
 import godmode.flows.trace.TracedSideEffect;
 import java.util.List;
 
-/** What the queries of this package share. */
+/** Helpers that the detectors of this package share. */
 final class MessagingAnalysisHelpers {
   static final LibraryNames NAMES = LibraryNames.of("messages.yaml");
 

@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Experiments for what was detected: each with the command that does it, for people to run. Nothing
- * here is ever run by the program.
+ * Proposes chaos experiments for the detected components, each with its command. Nothing here is
+ * ever run by the program.
  */
 public final class ChaosPlan {
   /** Experiments beyond this number are not drafted: a plan that nobody runs proves nothing. */

@@ -6,7 +6,7 @@ import godmode.core.vocabulary.PartitionChoice;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Who wins where both sides take writes, and what clocks have to do with it. */
+/** Recommends how to resolve conflicting writes, and warns about clocks. */
 final class ConflictAdvice {
   static final List<String> NAMES = List.of("merge", "home-region", "last-writer", "clocks");
 

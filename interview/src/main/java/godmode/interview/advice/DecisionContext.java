@@ -31,8 +31,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The designs of all environments and what people said, as decisions look at them. Environments are
- * not summed: a store counts as replicated if it is in one of them.
+ * The input of recommendations: the designs of all environments, and the declared values.
+ * Environments are not summed: a store counts as replicated if it is in one of them.
  */
 public final class DecisionContext {
   private static final int FAILURES_DEFAULT = 1;

@@ -6,8 +6,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The decision table: what answers lead to. Rows of one group exclude each other, so that each
- * subject gets at most one recommendation from a group: the first row that matches.
+ * Maps answers to recommendations. Rows of one group exclude each other, so that each subject gets
+ * at most one recommendation from a group: the first row that matches.
  */
 public final class DecisionTable {
   /** The names of all rows, in the order of the table. */

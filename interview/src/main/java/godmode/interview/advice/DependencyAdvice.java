@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What callers do without a dependency, and what writes and messages do when a process dies. */
+/** Recommends fallbacks for failed dependencies, and protection against crashes between writes. */
 final class DependencyAdvice {
   static final List<String> NAMES =
       List.of("queue", "stale", "saga", "outbox", "after-commit", "inbox", "order-per-key");

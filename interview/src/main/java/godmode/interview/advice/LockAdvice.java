@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Locks by what they protect, leaders by what two of them do. */
+/** Recommends a design for each lock and leader election, by what it protects. */
 final class LockAdvice {
   static final List<String> NAMES =
       List.of(

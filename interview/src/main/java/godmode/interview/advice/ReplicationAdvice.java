@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How many copies, over which domains, and what a failover may lose. */
+/** Recommends the number of replicas, their placement and the replication mode. */
 final class ReplicationAdvice {
   static final List<String> NAMES =
       List.of("two-sites", "wide-area", "majority", "rpo-zero", "rpo-some");

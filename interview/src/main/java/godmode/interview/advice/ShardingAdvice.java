@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether one node is enough, and by which key several share. */
+/** Recommends whether to shard, and by which key. */
 final class ShardingAdvice {
   static final List<String> NAMES = List.of("no-sharding", "monotonic-key", "skewed-key");
 

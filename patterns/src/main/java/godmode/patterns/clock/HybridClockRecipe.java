@@ -18,9 +18,9 @@ public final class HybridClockRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "HybridClock.java", "HybridClockTest.java")
         .in(Flavour.PYTHON, "hybrid_clock.py", "test_hybrid_clock.py")
         .in(Flavour.GO, "hybrid_clock.go", "hybrid_clock_test.go")
-        .without("never go back", "a clock that is set back sets events back")
-        .without("follow what was heard", "an effect is stamped before its cause")
-        .without("refuse broken clocks", "one broken clock carries all others along")
+        .without("never go back", "timestamps go backward when the clock is set back")
+        .without("follow what was heard", "an effect gets an earlier timestamp than its cause")
+        .without("refuse broken clocks", "one wrong clock pushes all other clocks forward")
         .after("clocks.synchronised", "unmonitored", "unknown");
   }
 }

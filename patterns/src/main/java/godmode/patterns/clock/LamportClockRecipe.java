@@ -15,8 +15,8 @@ public final class LamportClockRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "LamportClock.java", "LamportClockTest.java")
         .in(Flavour.PYTHON, "lamport_clock.py", "test_lamport_clock.py")
         .in(Flavour.GO, "lamport_clock.go", "lamport_clock_test.go")
-        .without("count every event", "two events of one process get one number")
-        .without("follow what was heard", "an effect is numbered before its cause")
-        .without("break ties alike everywhere", "of two events with one number one is lost");
+        .without("count every event", "two events of one process get the same number")
+        .without("follow what was heard", "an effect gets a lower number than its cause")
+        .without("break ties alike everywhere", "one of two events with the same number is lost");
   }
 }

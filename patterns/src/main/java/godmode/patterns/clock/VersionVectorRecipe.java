@@ -16,9 +16,9 @@ public final class VersionVectorRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "VersionedValue.java", "VersionedValueTest.java")
         .in(Flavour.PYTHON, "version_vector.py", "test_version_vector.py")
         .in(Flavour.GO, "version_vector.go", "version_vector_test.go")
-        .without("keep what the writer had not read", "of two clients one loses what it wrote")
-        .without("replace what the writer had read", "old values are read for ever")
-        .without("know what was replaced", "an old message brings back what was replaced")
+        .without("keep what the writer had not read", "one of two concurrent writes is lost")
+        .without("replace what the writer had read", "overwritten values are returned forever")
+        .without("know what was replaced", "an old message restores an overwritten value")
         .after("data.*.conflicts.strategy", "version-vectors");
   }
 }

@@ -23,10 +23,10 @@ public final class SessionTokenRecipe implements PatternRecipe {
             "SessionTokenTest.java",
             "SessionTokenFilterTest.java")
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-web")
-        .without("pass over replicas that are behind", "a client does not see what it wrote")
-        .without("never forget a write", "a client goes back in time")
-        .without("give the token to the client", "a client does not see what it wrote")
-        .without("take the token of the client", "a client does not see what it wrote")
+        .without("pass over replicas that are behind", "a client does not see its own writes")
+        .without("never forget a write", "a client reads older data than before")
+        .without("give the token to the client", "a client does not see its own writes")
+        .without("take the token of the client", "a client does not see its own writes")
         .after("operations.*.consistency", "session");
   }
 }

@@ -15,7 +15,7 @@ public final class GCounterRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "GrowOnlyCounter.java", "GrowOnlyCounterTest.java")
         .in(Flavour.PYTHON, "g_counter.py", "test_g_counter.py")
         .in(Flavour.GO, "g_counter.go", "g_counter_test.go")
-        .without("the highest of each replica", "a message that arrives twice counts twice")
+        .without("the highest of each replica", "a duplicate message is counted twice")
         .after("data.*.conflicts.strategy", "crdt");
   }
 }

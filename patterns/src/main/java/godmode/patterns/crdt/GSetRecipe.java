@@ -14,6 +14,6 @@ public final class GSetRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "GrowOnlySet.java", "GrowOnlySetTest.java")
         .in(Flavour.PYTHON, "g_set.py", "test_g_set.py")
         .in(Flavour.GO, "g_set.go", "g_set_test.go")
-        .without("keep what either has", "one side of a partition loses what it added");
+        .without("keep what either has", "one side of a partition loses its additions");
   }
 }

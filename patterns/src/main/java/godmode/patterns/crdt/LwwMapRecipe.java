@@ -14,9 +14,9 @@ public final class LwwMapRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "LastWriterWinsMap.java", "LastWriterWinsMapTest.java")
         .in(Flavour.PYTHON, "lww_map.py", "test_lww_map.py")
         .in(Flavour.GO, "lww_map.go", "lww_map_test.go")
-        .without("stamp above what was seen", "a late clock brings back values that had lost")
-        .without("break ties alike everywhere", "replicas show different values for good")
-        .without("remember what was removed", "an old message brings back what was removed")
+        .without("stamp above what was seen", "a slow clock restores overwritten values")
+        .without("break ties alike everywhere", "replicas never converge")
+        .without("remember what was removed", "an old message restores a removed key")
         .after("data.*.conflicts.strategy", "last-writer-wins");
   }
 }

@@ -18,8 +18,8 @@ public final class LwwRegisterRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "LastWriterWinsRegister.java", "LastWriterWinsRegisterTest.java")
         .in(Flavour.PYTHON, "lww_register.py", "test_lww_register.py")
         .in(Flavour.GO, "lww_register.go", "lww_register_test.go")
-        .without("stamp above what was seen", "a late clock loses what it writes")
-        .without("break ties alike everywhere", "replicas keep different values for good")
+        .without("stamp above what was seen", "writes from a slow clock are lost")
+        .without("break ties alike everywhere", "replicas never converge")
         .after("data.*.conflicts.strategy", "last-writer-wins");
   }
 }

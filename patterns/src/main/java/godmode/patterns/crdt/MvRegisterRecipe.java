@@ -15,9 +15,9 @@ public final class MvRegisterRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "MultiValueRegister.java", "MultiValueRegisterTest.java")
         .in(Flavour.PYTHON, "mv_register.py", "test_mv_register.py")
         .in(Flavour.GO, "mv_register.go", "mv_register_test.go")
-        .without("keep concurrent writes", "one side of a partition loses what it wrote")
-        .without("replace what was seen", "old values come back")
-        .without("remember what was replaced", "old values come back")
+        .without("keep concurrent writes", "one side of a partition loses its writes")
+        .without("replace what was seen", "overwritten values return")
+        .without("remember what was replaced", "overwritten values return")
         .after("data.*.conflicts.strategy", "crdt");
   }
 }

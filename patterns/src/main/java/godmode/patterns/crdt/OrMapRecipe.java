@@ -15,9 +15,9 @@ public final class OrMapRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "ObservedRemoveMap.java", "ObservedRemoveMapTest.java")
         .in(Flavour.PYTHON, "or_map.py", "test_or_map.py")
         .in(Flavour.GO, "or_map.go", "or_map_test.go")
-        .without("merge concurrent updates", "one side of a partition loses what it wrote")
-        .without("remember what was removed", "an old message brings back what was removed")
-        .without("keep what was not seen", "a removal takes away what its replica never saw")
+        .without("merge concurrent updates", "one side of a partition loses its writes")
+        .without("remember what was removed", "an old message restores a removed key")
+        .without("keep what was not seen", "a removal deletes concurrent additions")
         .after("data.*.conflicts.strategy", "crdt");
   }
 }

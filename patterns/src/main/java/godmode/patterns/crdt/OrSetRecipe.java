@@ -15,8 +15,8 @@ public final class OrSetRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "ObservedRemoveSet.java", "ObservedRemoveSetTest.java")
         .in(Flavour.PYTHON, "or_set.py", "test_or_set.py")
         .in(Flavour.GO, "or_set.go", "or_set_test.go")
-        .without("remember what was removed", "an old message brings back what was removed")
-        .without("keep what was not seen", "one side of a partition loses what it added")
+        .without("remember what was removed", "an old message restores a removed key")
+        .without("keep what was not seen", "one side of a partition loses its additions")
         .after("data.*.conflicts.strategy", "crdt");
   }
 }

@@ -14,8 +14,8 @@ public final class PnCounterRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "PositiveNegativeCounter.java", "PositiveNegativeCounterTest.java")
         .in(Flavour.PYTHON, "pn_counter.py", "test_pn_counter.py")
         .in(Flavour.GO, "pn_counter.go", "pn_counter_test.go")
-        .without("the highest of each replica", "a message that arrives twice counts twice")
-        .without("count what is taken apart", "an old message brings back what was taken")
+        .without("the highest of each replica", "a duplicate message is counted twice")
+        .without("count what is taken apart", "an old message undoes a decrement")
         .after("data.*.conflicts.strategy", "crdt");
   }
 }

@@ -16,9 +16,9 @@ public final class ReplicaSyncRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "ReplicaSync.java", "ReplicaSyncTest.java")
         .in(Flavour.PYTHON, "replica_sync.py", "test_replica_sync.py")
         .warning("its TCP neither encrypts nor asks who is there: use it in a private network only")
-        .without("merge, and replace nothing", "what one side added is lost")
-        .without("go on when one is down", "one that is down keeps news from the others")
-        .without("wait for nobody too long", "one that hangs ends the exchange for good")
-        .without("learn from the answer", "one that nobody can reach never hears of news");
+        .without("merge, and replace nothing", "the additions of one side are lost")
+        .without("go on when one is down", "one failed peer blocks the exchange with the others")
+        .without("wait for nobody too long", "one hanging peer stops the exchange forever")
+        .without("learn from the answer", "an unreachable replica never gets updates");
   }
 }

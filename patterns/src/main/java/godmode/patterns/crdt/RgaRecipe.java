@@ -14,12 +14,13 @@ public final class RgaRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "ReplicatedGrowableArray.java", "ReplicatedGrowableArrayTest.java")
         .in(Flavour.PYTHON, "rga.py", "test_rga.py")
         .in(Flavour.GO, "rga.go", "rga_test.go")
-        .without("leave a tombstone", "what is inserted next to what is removed is lost")
-        .without("remember what was removed", "an old message brings back what was removed")
-        .without("tell insertions of one time apart", "one side of a partition loses what it typed")
-        .without("stamp above what was seen", "an insertion stands elsewhere than its writer saw")
-        .without("the latest stands first", "an insertion stands elsewhere than its writer saw")
-        .without("collect what all have removed", "what a slow replica inserts is lost")
+        .without("leave a tombstone", "an insertion next to a removed element is lost")
+        .without("remember what was removed", "an old message restores a removed key")
+        .without(
+            "tell insertions of one time apart", "one side of a partition loses its insertions")
+        .without("stamp above what was seen", "an insertion appears at the wrong position")
+        .without("the latest stands first", "an insertion appears at the wrong position")
+        .without("collect what all have removed", "the insertions of a slow replica are lost")
         .after("data.*.conflicts.strategy", "crdt");
   }
 }

@@ -15,9 +15,8 @@ public final class TwoPhaseSetRecipe implements PatternRecipe {
         .in(Flavour.JAVA, "TwoPhaseSet.java", "TwoPhaseSetTest.java")
         .in(Flavour.PYTHON, "two_phase_set.py", "test_two_phase_set.py")
         .in(Flavour.GO, "two_phase_set.go", "two_phase_set_test.go")
-        .without("keep what either has", "one side of a partition loses what it added")
-        .without("remember what was removed", "an old message brings back what was removed")
-        .without(
-            "remove only what was seen", "a removal that comes too early keeps it out for good");
+        .without("keep what either has", "one side of a partition loses its additions")
+        .without("remember what was removed", "an old message restores a removed key")
+        .without("remove only what was seen", "an early removal blocks the element forever");
   }
 }

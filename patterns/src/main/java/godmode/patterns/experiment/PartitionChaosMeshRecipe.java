@@ -23,19 +23,18 @@ public final class PartitionChaosMeshRecipe implements PatternRecipe {
             "loss.yaml",
             "schedule.yaml",
             "experiment.sh")
-        .without("an end of its own", "the fault stays when whoever started it is gone")
-        .without(
-            "one run at a time", "a run of the schedule starts while the last one is still there")
+        .without("an end of its own", "the fault remains if the script dies")
+        .without("one run at a time", "a scheduled run overlaps the previous one")
         .without("sides by the names of pods", "members of one side are cut off from each other")
-        .without("refuses another cluster", "the fault is put where kubectl happens to point")
-        .without("asks before it starts", "a slip of the keyboard cuts the network")
+        .without("refuses another cluster", "the fault hits whichever cluster kubectl points to")
+        .without("asks before it starts", "a mistyped command cuts the network")
         .without(
             "a whole cluster before it starts",
-            "the fault comes on top of another, and takes the majority away")
-        .without("waits until the fault is there", "nothing was cut, and all looks well")
-        .without("heals on exit", "the fault goes on after the script was stopped")
-        .without("what must hold meanwhile", "clients fail, and nobody notices")
-        .without("a look at the end", "a member that does not come back is not noticed")
+            "the fault adds to an existing one, and the majority is lost")
+        .without("waits until the fault is there", "the experiment passes although nothing was cut")
+        .without("heals on exit", "the fault remains after the script stops")
+        .without("what must hold meanwhile", "failing clients go unnoticed")
+        .without("a look at the end", "a member that does not recover goes unnoticed")
         .running(
             "cassandra",
             "consul",

@@ -15,16 +15,16 @@ public final class PartitionToxiproxyRecipe implements PatternRecipe {
             "partition-toxiproxy",
             "partitions and delay of a local etcd, with Toxiproxy")
         .in(Flavour.DEPLOYMENT, "compose.yaml", "experiment.sh")
-        .without("an end", "a number that is no duration, or hours, keeps the fault there")
-        .without("both directions", "what one side sends still arrives")
-        .without("refuses a Docker elsewhere", "the fault is put on a machine of somebody else")
-        .without("asks before it starts", "a slip of the keyboard cuts the network")
+        .without("an end", "an invalid or very long duration keeps the fault in place")
+        .without("both directions", "traffic still flows in one direction")
+        .without("refuses a Docker elsewhere", "the fault hits a remote Docker host")
+        .without("asks before it starts", "a mistyped command cuts the network")
         .without(
             "a whole cluster before it starts",
-            "the fault comes on top of another, and takes the majority away")
-        .without("heals on exit", "the fault goes on after the script was stopped")
-        .without("what must hold meanwhile", "both sides answer, or none, and nobody notices")
-        .without("a look at the end", "a member that does not come back is not noticed")
+            "the fault adds to an existing one, and the majority is lost")
+        .without("heals on exit", "the fault remains after the script stops")
+        .without("what must hold meanwhile", "a split brain or a full outage goes unnoticed")
+        .without("a look at the end", "a member that does not recover goes unnoticed")
         .running("etcd");
   }
 }

@@ -26,11 +26,12 @@ public final class HealthEndpointsRecipe implements PatternRecipe {
             Flavour.SPRING,
             "org.springframework.boot:spring-boot-starter-actuator",
             "org.springframework.boot:spring-boot-starter-web")
-        .without("never ask others whether to live", "one fault elsewhere restarts all instances")
-        .without("tell when it is stuck", "an instance that stands still is never restarted")
-        .without("ask what every request needs", "requests go where they cannot be answered")
-        .without("answer in time", "a dependency that hangs makes the probe hang")
+        .without("never ask others whether to live", "a failed dependency restarts all instances")
+        .without("tell when it is stuck", "a stuck instance is never restarted")
+        .without(
+            "ask what every request needs", "requests go to an instance that cannot serve them")
+        .without("answer in time", "a hanging dependency makes the probe hang")
         .without("say no before the end", "requests go to an instance that is about to stop")
-        .without("let requests end", "requests that have begun are cut off");
+        .without("let requests end", "running requests are aborted");
   }
 }

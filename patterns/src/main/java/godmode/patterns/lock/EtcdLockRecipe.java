@@ -26,14 +26,15 @@ public final class EtcdLockRecipe implements PatternRecipe {
             "org.springframework.boot:spring-boot-starter-actuator",
             "com.fasterxml.jackson.core:jackson-databind")
         .warning(LockWarnings.PAUSED)
-        .without("one at a time", "two hold the lock")
-        .without("end with its holder", "a holder that died keeps the lock for good")
-        .without("a higher token each time", "old tokens pass for new ones")
-        .without("leave no lease behind", "everybody who asks in vain leaves a lease in etcd")
-        .without("notice that the lease is gone", "a holder that was paused goes on")
-        .without("count from before the request", "a holder believes in its lock for too long")
-        .without("renew while it is needed", "long work goes on when another has the lock")
-        .without("free it after a failure", "a failure keeps the lock for a lease")
+        .without("one at a time", "two clients hold the lock")
+        .without("end with its holder", "a crashed holder keeps the lock forever")
+        .without("a higher token each time", "old tokens are accepted")
+        .without("leave no lease behind", "each failed attempt leaks a lease in etcd")
+        .without("notice that the lease is gone", "a paused holder continues without the lock")
+        .without("count from before the request", "a holder overestimates its remaining lease")
+        .without(
+            "renew while it is needed", "long work continues after another client got the lock")
+        .without("free it after a failure", "a failure blocks the lock until the lease ends")
         .afterWord("locks.*.mechanism", "etcd")
         .afterWord("leaders.*.mechanism", "etcd");
   }

@@ -36,14 +36,16 @@ public final class KubernetesLeaderElectionRecipe implements PatternRecipe {
             "org.springframework.boot:spring-boot-starter-actuator",
             "com.fasterxml.jackson.core:jackson-databind")
         .warning(LockWarnings.PAUSED)
-        .without("compare the version", "two that find the lease over both lead")
-        .without("wait by its own clock", "a clock that is ahead makes a second leader")
-        .without("stop before the lease is over", "one that is cut off leads beside the next")
-        .without("count from before the request", "it does so when the answer took its time")
-        .without("a higher token each time", "nobody can tell a paused leader from the next")
-        .without("a name for each process", "two processes of one name both lead")
-        .without("go on after a failure", "one answer that is lost ends the election for good")
-        .without("resign at the end", "nobody leads for a lease after each deployment")
+        .without("compare the version", "two candidates take an expired lease, and both lead")
+        .without("wait by its own clock", "a fast clock creates a second leader")
+        .without("stop before the lease is over", "an isolated leader overlaps with its successor")
+        .without(
+            "count from before the request",
+            "a slow response lets a leader overlap with its successor")
+        .without("a higher token each time", "a paused leader cannot be told from its successor")
+        .without("a name for each process", "two processes with the same name both lead")
+        .without("go on after a failure", "one lost response ends the election forever")
+        .without("resign at the end", "each deployment leaves no leader until the lease ends")
         .afterWord("leaders.*.mechanism", "kubernetes", "lease");
   }
 }

@@ -16,11 +16,12 @@ public final class LeaseLockRecipe implements PatternRecipe {
         .in(Flavour.PYTHON, "lease_lock.py", "test_lease_lock.py")
         .in(Flavour.GO, "lease_lock.go", "lease_lock_test.go")
         .warning(LockWarnings.PAUSED)
-        .without("wait for the end of the lease", "two hold it at a time")
-        .without("end without renewal", "a holder that crashed holds it for ever")
-        .without("a higher token each time", "a resource cannot tell who holds it now")
-        .without("touch nothing of the next holder", "a holder that was paused takes it back")
-        .without("change only what was read", "two that ask at once both hold it")
-        .without("count on when it is free", "a number is given twice, and the old holder passes");
+        .without("wait for the end of the lease", "two clients hold the lock")
+        .without("end without renewal", "a crashed holder keeps the lock forever")
+        .without("a higher token each time", "a resource cannot identify the current holder")
+        .without("touch nothing of the next holder", "a paused holder takes the lock back")
+        .without("change only what was read", "two concurrent requests both get the lock")
+        .without(
+            "count on when it is free", "a token is issued twice, and the old holder is accepted");
   }
 }

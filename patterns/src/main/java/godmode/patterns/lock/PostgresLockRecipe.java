@@ -26,13 +26,13 @@ public final class PostgresLockRecipe implements PatternRecipe {
         .needing(Flavour.SPRING, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
         .warning(LockWarnings.PAUSED)
-        .without("one at a time", "two hold the lock")
-        .without("take over when the time is up", "a holder that died keeps the lock for good")
+        .without("one at a time", "two clients hold the lock")
+        .without("take over when the time is up", "a crashed holder keeps the lock forever")
+        .without("a higher token each time", "a paused holder cannot be told from its successor")
+        .without("never start over", "tokens from before a release are accepted")
         .without(
-            "a higher token each time", "nobody can tell a holder that was paused from the next")
-        .without("never start over", "tokens from before a release pass for new ones")
-        .without("touch only what is one's own", "a holder that was paused frees the next one's")
-        .without("count from before the request", "a holder believes in its lock for too long")
+            "touch only what is one's own", "a paused holder releases the lock of its successor")
+        .without("count from before the request", "a holder overestimates its remaining lease")
         .afterWord("locks.*.mechanism", "postgres", "postgresql")
         .afterWord("leaders.*.mechanism", "postgres", "postgresql");
   }

@@ -23,17 +23,16 @@ public final class RedisLockRecipe implements PatternRecipe {
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-data-redis")
         .warning(
             "two can hold it while Redis fails over or a holder is paused: it saves double work, and keeps no data whole")
-        .without("one at a time", "two hold the lock at once, without any fault")
-        .without("expire", "a holder that died keeps the lock for good")
-        .without("a value of its own", "a holder cannot tell its lock from the next one's")
-        .without("delete only one's own", "a holder that was paused frees the next one's lock")
-        .without("prolong only one's own", "a holder that was paused prolongs the next one's lock")
-        .without("count from before the request", "a holder believes in its lock for too long")
-        .without("renew while it is needed", "long work goes on when another has the lock")
-        .without("free it after a failure", "a failure keeps the lock for a lease")
+        .without("one at a time", "two clients hold the lock, without any fault")
+        .without("expire", "a crashed holder keeps the lock forever")
+        .without("a value of its own", "a holder cannot tell its lock from that of its successor")
+        .without("delete only one's own", "a paused holder releases the lock of its successor")
+        .without("prolong only one's own", "a paused holder renews the lock of its successor")
+        .without("count from before the request", "a holder overestimates its remaining lease")
         .without(
-            "tell failures as the lock expects them",
-            "a renewal whose answer is lost is the last one")
+            "renew while it is needed", "long work continues after another client got the lock")
+        .without("free it after a failure", "a failure blocks the lock until the lease ends")
+        .without("tell failures as the lock expects them", "one lost response stops all renewals")
         .afterWord("locks.*.mechanism", "redis");
   }
 }

@@ -19,12 +19,15 @@ public final class RedlockRecipe implements PatternRecipe {
             "it cannot guarantee that only one has it: a pause, a clock that jumps or a server that"
                 + " lost its data gives it to two, and there is no fencing token; where two do"
                 + " harm, take etcd-lock, zookeeper-lock or postgres-lock with fenced-write")
-        .without("ask for a majority", "two that reach different servers both have it")
-        .without("delete only one's own", "a holder that was paused frees the next one's lock")
-        .without("count from before the first request", "a holder believes in it for too long")
+        .without("ask for a majority", "two clients that reach different servers both get the lock")
+        .without("delete only one's own", "a paused holder releases the lock of its successor")
         .without(
-            "allow for clocks that run faster", "a server gives it away while its holder goes on")
-        .without("free what was not enough", "a try that failed keeps all out for a lease")
+            "count from before the first request", "a holder overestimates its remaining lease")
+        .without(
+            "allow for clocks that run faster",
+            "a server grants the lock again while its holder continues")
+        .without(
+            "free what was not enough", "a failed attempt blocks everybody until the lease ends")
         .afterWord("locks.*.mechanism", "redlock");
   }
 }

@@ -28,12 +28,13 @@ public final class ZookeeperLockRecipe implements PatternRecipe {
             "org.apache.curator:curator-recipes")
         .needing(Flavour.SPRING, Scope.TEST, "org.apache.curator:curator-test")
         .warning(LockWarnings.PAUSED)
-        .without("a token that never starts over", "old tokens pass for new ones")
-        .without("stop while suspended", "two hold the lock while one of them is cut off")
-        .without("stay lost", "a lock comes back with the connection, though another has it")
+        .without("a token that never starts over", "old tokens are accepted")
+        .without("stop while suspended", "two clients hold the lock while one is disconnected")
+        .without(
+            "stay lost", "a client resumes after reconnecting, although another holds the lock")
         .without(
             "end the session with the application",
-            "nobody gets its locks until the session is over")
+            "its locks stay blocked until the session expires")
         .afterWord("locks.*.mechanism", "zookeeper", "curator")
         .afterWord("leaders.*.mechanism", "zookeeper", "curator");
   }

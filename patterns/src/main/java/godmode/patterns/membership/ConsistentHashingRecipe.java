@@ -17,9 +17,9 @@ public final class ConsistentHashingRecipe implements PatternRecipe {
         .called("hash-ring")
         .in(Flavour.JAVA, "ConsistentHashing.java", "ConsistentHashingTest.java")
         .in(Flavour.PYTHON, "consistent_hashing.py", "test_consistent_hashing.py")
-        .without("the ring", "a node that goes moves keys of others")
-        .without("many points for each node", "one node has several times its share")
-        .without("copies on different nodes", "the loss of one node takes several copies")
+        .without("the ring", "removing a node moves the keys of other nodes")
+        .without("many points for each node", "one node gets several times its share")
+        .without("copies on different nodes", "the loss of one node loses several replicas")
         .after("sharding.strategy", "consistent-hashing");
   }
 }

@@ -21,6 +21,6 @@ public final class PhiAccrualDetectorRecipe implements PatternRecipe {
         .without("tolerate a pause", "a garbage collection looks like a failure")
         .without(
             "expect some deviation",
-            "heartbeats that are regular make a late one look like a failure");
+            "after very regular heartbeats, one late heartbeat looks like a failure");
   }
 }

@@ -24,10 +24,11 @@ public final class IdempotentConsumerRecipe implements PatternRecipe {
         .needing(Flavour.SPRING, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
         .without("know it again", "a message that is delivered twice takes effect twice")
+        .without("remember with the effect", "a crash in between loses the effect of a message")
         .without(
-            "remember with the effect", "a crash in between loses the effect of a message for good")
-        .without("remember before the effect", "two that get it at once both do what it asks for")
-        .without("remember for each consumer", "the second consumer never does its part")
+            "remember before the effect",
+            "two consumers that get a message at once both process it")
+        .without("remember for each consumer", "the second consumer skips the message")
         .after("messages.*.duplicates", "must-not")
         .after("operations.*.duplicates", "deduplicated")
         .afterWord("choices.*.chosen", "inbox", "saga");

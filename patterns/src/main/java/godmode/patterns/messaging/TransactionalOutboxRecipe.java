@@ -33,9 +33,9 @@ public final class TransactionalOutboxRecipe implements PatternRecipe {
         .without("refuse without a transaction", "a crash leaves the change without its message")
         .without("mark after the send", "a message is lost when the relay is killed")
         .without("claim before the send", "two relays send the same message")
-        .without("pass over what others send", "one slow send holds up every relay")
-        .without("keep the order of a key", "a message overtakes one that failed before it")
-        .without("pause after a failure", "one message that nobody takes holds up all others")
+        .without("pass over what others send", "one slow send blocks every relay")
+        .without("keep the order of a key", "a message overtakes an earlier one that failed")
+        .without("pause after a failure", "one undeliverable message blocks all others")
         .after("dual-writes.*.after-crash", "both")
         .after("dependencies.*.when-down", "queue")
         .afterWord("choices.*.chosen", "outbox", "saga");

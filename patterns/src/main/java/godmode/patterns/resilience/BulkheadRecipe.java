@@ -19,8 +19,8 @@ public final class BulkheadRecipe implements PatternRecipe {
             Flavour.SPRING,
             "io.github.resilience4j:resilience4j-bulkhead",
             "org.springframework.boot:spring-boot-starter-web")
-        .without("refuse when full", "a callee that hangs takes every thread")
-        .without("give the place back after a failure", "failures take the places away")
-        .without("wait for no place", "callers wait for a place as long as for the callee");
+        .without("refuse when full", "a hanging dependency uses up all threads")
+        .without("give the place back after a failure", "failed calls leak permits")
+        .without("wait for no place", "callers wait as long for a permit as for the dependency");
   }
 }

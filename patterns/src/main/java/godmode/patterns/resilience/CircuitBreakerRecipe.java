@@ -22,12 +22,14 @@ public final class CircuitBreakerRecipe implements PatternRecipe {
             Flavour.SPRING,
             "io.github.resilience4j:resilience4j-circuitbreaker",
             "org.springframework.boot:spring-boot-starter-web")
-        .without("refuse while open", "a callee that is down is called on and on")
-        .without("try with one call", "all callers rush to a callee that may just have come back")
+        .without("refuse while open", "a failed dependency keeps getting calls")
+        .without("try with one call", "all callers rush to a dependency that is just recovering")
         .without(
-            "ignore calls from before", "a slow answer from before closes what opened meanwhile")
-        .without("count slow calls", "a callee that hangs is called until every thread waits")
-        .without("do not count bad requests", "one client that sends rubbish shuts all others out")
+            "ignore calls from before", "a late response closes a breaker that has opened since")
+        .without("count slow calls", "a hanging dependency is called until all threads wait")
+        .without(
+            "do not count bad requests",
+            "one client with invalid requests opens the breaker for all")
         .after("dependencies.*.when-down", "fail", "stale", "degrade");
   }
 }

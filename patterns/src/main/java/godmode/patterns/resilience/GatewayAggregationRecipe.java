@@ -22,14 +22,19 @@ public final class GatewayAggregationRecipe implements PatternRecipe {
             "GatewayConfiguration.java",
             "GatewayConfigurationTest.java")
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-web")
-        .without("ask all at once", "the times of all callees add up")
-        .without("end with the deadline", "one callee that hangs holds the whole answer")
-        .without("mark what is missing", "clients take what is missing for empty")
-        .without("let others stand when one fails", "one callee that is down takes all down")
-        .without("never call in the caller", "one callee that hangs holds it past the deadline")
-        .without("hold calls to so many", "callees that hang take threads without end")
-        .without("let others stand when all are busy", "what has come is lost with what has not")
-        .without("give threads back", "callees that hang take every thread of the gateway")
-        .without("count no body as missing", "an answer without a body takes all down");
+        .without("ask all at once", "the latencies of all dependencies add up")
+        .without("end with the deadline", "one hanging dependency blocks the whole response")
+        .without("mark what is missing", "clients mistake missing data for empty data")
+        .without(
+            "let others stand when one fails", "one failed dependency fails the whole response")
+        .without(
+            "never call in the caller",
+            "one hanging dependency blocks the caller past the deadline")
+        .without("hold calls to so many", "hanging dependencies use unlimited threads")
+        .without(
+            "let others stand when all are busy",
+            "partial results are dropped when the pool is full")
+        .without("give threads back", "hanging dependencies use up all threads of the gateway")
+        .without("count no body as missing", "a response without a body fails the whole request");
   }
 }

@@ -23,13 +23,14 @@ public final class RetryRecipe implements PatternRecipe {
             "org.springframework.boot:spring-boot-starter-web")
         .warning(
             "a request whose answer was lost may have been carried out: try again only what may happen twice, or add idempotency-key")
-        .without("draw the pauses", "callers that failed together come back together")
+        .without("draw the pauses", "callers that failed together retry together")
         .without(
-            "double the pauses", "a callee that is down is asked as often as one that stumbled")
-        .without("cap the pauses", "a caller sleeps long after the callee is back")
-        .without("end within the time of the caller", "callers wait for longer than they have")
-        .without("stop after the last attempt", "callers try for ever")
-        .without("try again only what may pass", "bad input is sent again")
+            "double the pauses",
+            "a dependency in a long outage is retried as often as after a glitch")
+        .without("cap the pauses", "a caller sleeps long after the dependency has recovered")
+        .without("end within the time of the caller", "retries outlast the caller's deadline")
+        .without("stop after the last attempt", "callers retry forever")
+        .without("try again only what may pass", "invalid requests are retried")
         .after("dependencies.*.when-down", "fail", "stale", "degrade");
   }
 }

@@ -30,13 +30,16 @@ public final class TimeoutsRecipe implements PatternRecipe {
             "DeadlineTest.java",
             "DeadlineConfigurationTest.java")
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-web")
-        .without("wait no longer than the caller", "callers have gone when the last call ends")
-        .without("begin nothing when time is up", "work is done that nobody waits for")
-        .without("leave time to answer", "the substitute comes after the caller has gone")
+        .without(
+            "wait no longer than the caller", "the last call ends after the caller has given up")
+        .without("begin nothing when time is up", "work starts after the deadline")
+        .without("leave time to answer", "the fallback arrives after the caller has given up")
         .without("give no caller more than the most", "a caller holds a thread for an hour")
-        .without("tell the callee what is left", "callees work on after their callers have gone")
-        .without("count the body, too", "a body that trickles holds a thread for ever")
-        .without("end each call", "a callee that hangs holds a thread for ever")
+        .without(
+            "tell the callee what is left",
+            "dependencies keep working after their callers have given up")
+        .without("count the body, too", "a slow body blocks a thread forever")
+        .without("end each call", "a hanging dependency blocks a thread forever")
         .after("dependencies.*.when-down", "fail", "stale", "degrade");
   }
 }

@@ -31,19 +31,17 @@ public final class OrchestratedSagaRecipe implements PatternRecipe {
             "others see each step before the saga is over, and what is undone was there for a"
                 + " while")
         .without("refuse without a transaction", "a crash leaves the change without its saga")
-        .without("one at a time", "two instances drive the same saga side by side")
-        .without("take over from the dead", "a saga stays where its instance was killed")
-        .without("stop when overtaken", "one that was paused undoes a saga that has succeeded")
-        .without("send the number along", "a call that comes late takes effect after its undo")
-        .without("do not repeat what is done", "every takeover begins at the first step")
-        .without("undo what may have happened", "a step whose reply was lost stays")
+        .without("one at a time", "two instances run the same saga at once")
+        .without("take over from the dead", "a saga is stuck after its instance crashes")
+        .without("stop when overtaken", "a paused instance compensates a saga that has succeeded")
+        .without("send the number along", "a late call takes effect after its compensation")
+        .without("do not repeat what is done", "every takeover starts at the first step")
+        .without("undo what may have happened", "a step whose response was lost is not compensated")
         .without(
             "remember that it failed",
-            "an instance that was killed while undoing is followed by one that goes forward")
-        .without("try an undo again", "what could not be undone at once stays for good")
-        .without(
-            "go on past a failing undo",
-            "one undo that always fails keeps the others from happening")
+            "after a crash during compensation, the next instance continues forward")
+        .without("try an undo again", "a failed compensation is never retried")
+        .without("go on past a failing undo", "one failing compensation blocks the others")
         .afterWord("choices.*.chosen", "saga");
   }
 }

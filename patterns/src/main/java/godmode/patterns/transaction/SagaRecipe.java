@@ -18,15 +18,15 @@ public final class SagaRecipe implements PatternRecipe {
         .warning(
             "others see each step before the saga is over, and what is undone was there for a"
                 + " while")
-        .without("undo what may have happened", "a step whose reply was lost stays")
+        .without("undo what may have happened", "a step whose response was lost is not compensated")
         .without(
-            "remember that it failed", "a process that was killed while undoing goes forward again")
-        .without("do not repeat what is done", "every restart begins at the first step")
-        .without("undo in reverse order", "a step is undone before what rests on it")
-        .without("ignore half an entry", "a crash while writing counts as a step done")
+            "remember that it failed",
+            "after a crash during compensation, the saga continues forward")
+        .without("do not repeat what is done", "every restart starts at the first step")
         .without(
-            "go on past a failing undo",
-            "one undo that always fails keeps the others from happening")
+            "undo in reverse order", "a step is compensated before the steps that depend on it")
+        .without("ignore half an entry", "a torn log entry counts as a completed step")
+        .without("go on past a failing undo", "one failing compensation blocks the others")
         .afterWord("choices.*.chosen", "saga");
   }
 }

@@ -30,23 +30,27 @@ public final class TwoPhaseCommitRecipe implements PatternRecipe {
             "TwoPhaseJournalTest.java",
             "TwoPhaseServerTest.java")
         .warning("it blocks: who has voted yes keeps its locks until the coordinator is back")
-        .without("wait for every vote", "some commit what others cannot do")
-        .without("count each participant once", "a vote that arrives twice counts for two")
-        .without("write the decision before telling it", "a crash makes others abort")
-        .without("remember until everybody has committed", "the last one to ask is told to abort")
-        .without("ask again for a vote", "one message that gets lost aborts a transaction")
-        .without("presume abort", "who is in doubt over what was never decided waits for ever")
-        .without("abort what takes too long", "one silent participant locks all others")
-        .without("write the vote before giving it", "a crash forgets what was promised")
-        .without("stay in doubt", "a time-out aborts what others commit")
-        .without("ask what was decided", "a decision that got lost leaves locks for ever")
-        .without("take the locks again", "others see and change what is in doubt")
+        .without("wait for every vote", "some participants commit although others cannot")
+        .without("count each participant once", "a duplicate vote is counted twice")
+        .without(
+            "write the decision before telling it",
+            "after a crash, some participants abort a committed transaction")
+        .without(
+            "remember until everybody has committed",
+            "the last participant to ask is told to abort")
+        .without("ask again for a vote", "one lost message aborts a transaction")
+        .without("presume abort", "a participant waits forever for a decision that was never made")
+        .without("abort what takes too long", "one silent participant blocks all others")
+        .without("write the vote before giving it", "a crash loses a yes vote")
+        .without("stay in doubt", "a timeout aborts a transaction that others commit")
+        .without("ask what was decided", "a lost decision leaves locks forever")
+        .without("take the locks again", "other transactions read and change in-doubt data")
         .without("commit before forgetting", "a crash in between loses the work")
-        .without("say again that it is done", "the coordinator never forgets")
-        .without("flush before answering", "a loss of power takes what was promised")
-        .without("check what was written", "half a write is taken for a whole one")
-        .without("cut off what a crash left", "what is written next cannot be read")
-        .without("refuse a damaged journal", "what was promised is forgotten in silence")
+        .without("say again that it is done", "the coordinator never discards the transaction")
+        .without("flush before answering", "a power loss drops a yes vote")
+        .without("check what was written", "a torn write is accepted as complete")
+        .without("cut off what a crash left", "records after a torn write cannot be read")
+        .without("refuse a damaged journal", "yes votes are lost silently")
         .afterWord("choices.*.chosen", "two-phase", "2pc", "xa");
   }
 }

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What all rules that only compare facts have in common, whatever they judge. */
+/** Evaluates the conditions that all declarative rules share. */
 interface DeclarativeConditions extends DataDefinedRule {
   DeclarativeRule rule();
 

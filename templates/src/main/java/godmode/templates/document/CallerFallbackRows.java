@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What the users of a component should do while it is down, as people decided. The words fit
+ * The table rows for the declared behavior of callers while a component is down. The words fit
  * services, jobs and consumers alike.
  */
 final class CallerFallbackRows {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Which rules judge what was decided, and what they say now. */
+/** Finds the rules that check a decision, and their current results. */
 final class DecisionRuleResults {
   private final Review review;
 

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What a document is made of.
+ * The data from which documents are rendered.
  *
  * @param kind which document
  * @param up the way from the document to the reviewed directory

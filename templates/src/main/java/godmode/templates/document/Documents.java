@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The files that a session leaves behind for people: documents, decisions, experiments. */
+/** Renders the documents, decision records and experiment scripts of a session. */
 public final class Documents {
   /** Where they live by default. */
   public static final String FOLDER = "docs/distributed";

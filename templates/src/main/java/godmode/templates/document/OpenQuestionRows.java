@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What people still have to answer or to confirm. */
+/** The table rows for decisions that are open or unconfirmed. */
 final class OpenQuestionRows {
   private final Review review;
   private final List<ChecklistItem> items;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What several tables need: names in one cell, and stores of any environment. */
+/** Helpers for cells that several tables use. */
 final class TableCells {
   private static final int NAMES_SHOWN = 3;
 

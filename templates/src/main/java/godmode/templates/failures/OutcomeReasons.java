@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Why the harmful and unknown outcomes of a store come about.
+ * The reasons for the harmful and unknown outcomes of a store.
  *
  * @param environments the title of its section; empty if the table has no titles
  * @param alike further stores of the section with the same reasons

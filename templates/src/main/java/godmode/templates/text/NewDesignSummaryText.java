@@ -6,7 +6,7 @@ import godmode.templates.PlannedStoreSettings;
 import java.util.List;
 import java.util.Map;
 
-/** How a new design ends: the settings that it needs, and the commands that write manifests. */
+/** Prints the settings that a new design needs, and the commands that generate manifests. */
 public final class NewDesignSummaryText {
   private NewDesignSummaryText() {}
 

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A question to a person at a terminal: what is asked, what was seen, what may be answered. */
+/** Prints a question with its evidence and its valid answers. */
 public final class QuestionText {
   /** What is chosen where nobody knows. */
   public static final String NOT_KNOWN = "not sure";

@@ -11,7 +11,7 @@ import godmode.templates.UntrustedTextEscaper;
 import java.util.List;
 import java.util.Locale;
 
-/** Why a rule did or did not fire on something: its outcome in each environment, and the facts. */
+/** Prints why a rule did or did not fire: its outcome in each environment, and the facts. */
 public final class RuleTraceText {
   private RuleTraceText() {}
 

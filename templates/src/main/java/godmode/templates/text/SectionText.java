@@ -11,7 +11,7 @@ import godmode.templates.RequirementRow;
 import godmode.templates.SectionView;
 import java.util.List;
 
-/** One part: this repository's facts with their evidence, its checklist items, what is open. */
+/** Prints one section of a review: its facts with evidence, checklist items and open decisions. */
 final class SectionText {
   private SectionText() {}
 

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The worst findings in a few lines, and how the first of them that a model shows comes about. */
+/** Prints the worst findings, and the counterexample of the first that has one. */
 final class WorstFindingsText {
   private static final int SHOWN = 3;
 

@@ -2,7 +2,7 @@ package godmode.templates.text;
 
 import godmode.core.report.TextStyle;
 
-/** Single messages, as wide as the terminal. */
+/** Wraps single messages at the width of the terminal. */
 public final class WrappedMessage {
   private WrappedMessage() {}
 

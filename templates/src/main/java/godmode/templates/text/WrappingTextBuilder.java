@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lines of text, as wide as the terminal where words allow it. All text goes through {@link
+ * Builds text that wraps at the width of the terminal. All text goes through {@link
  * UntrustedTextEscaper}; only {@link TextColors} adds escape sequences, after the text is measured.
  */
 final class WrappingTextBuilder {
