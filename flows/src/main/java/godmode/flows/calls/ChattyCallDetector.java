@@ -49,7 +49,7 @@ public final class ChattyCallDetector extends JavaCodeDetector {
 
   private static Stream<Repeated> repeated(TracedMethod request) {
     List<TracedSideEffect> calls =
-        BlockingCallTimeoutDetector.awaited(request).stream()
+        SynchronousCallChainDetector.awaited(request).stream()
             .filter(event -> !isCached(request, event))
             .toList();
     for (TracedSideEffect event : calls) {

@@ -36,7 +36,7 @@ class BlockingCallTimeoutDetectorTest {
   }
 
   private static List<String> of(String annotation, String body) {
-    return shop(annotation, body).by(new BlockingCallTimeoutDetector());
+    return shop(annotation, body).by(new SynchronousCallChainDetector());
   }
 
   @Test
@@ -67,7 +67,7 @@ class BlockingCallTimeoutDetectorTest {
                   .formatted(i, (i + 1) % services));
     }
 
-    assertThat(ring.by(new BlockingCallTimeoutDetector()))
+    assertThat(ring.by(new SynchronousCallChainDetector()))
         .hasSize(services)
         .anyMatch(flow -> flow.contains("row=s1, s2, s3"));
   }
@@ -91,7 +91,7 @@ class BlockingCallTimeoutDetectorTest {
                 .file(
                     "orders/src/main/resources/application.yml",
                     "spring.cloud.openfeign.circuitbreaker.enabled: true\n")
-                .by(new BlockingCallTimeoutDetector()))
+                .by(new SynchronousCallChainDetector()))
         .containsExactly(
             "Stock: called=stock-service, row=stock-service, cut-off-by=Feign's circuit breakers |"
                 + " Shop:4, Shop:4, Prices:6");
@@ -100,7 +100,7 @@ class BlockingCallTimeoutDetectorTest {
                 .file(
                     "mesh.yaml",
                     "kind: DestinationRule\nspec: {trafficPolicy: {outlierDetection: {}}}\n")
-                .by(new BlockingCallTimeoutDetector()))
+                .by(new SynchronousCallChainDetector()))
         .containsExactly(
             "Stock: called=stock-service, row=stock-service, cut-off-by=the mesh | Shop:4, Shop:4,"
                 + " Prices:6");
@@ -116,7 +116,7 @@ class BlockingCallTimeoutDetectorTest {
                     import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
                     @Configuration class Guards { CircuitBreakerRegistry all; }
                     """)
-                .by(new BlockingCallTimeoutDetector()))
+                .by(new SynchronousCallChainDetector()))
         .containsExactly(
             "Stock: called=stock-service, row=stock-service | Shop:4, Shop:4, Prices:6");
   }
@@ -140,7 +140,7 @@ class BlockingCallTimeoutDetectorTest {
                     }
                     """)
                 .file("orders/src/main/resources/application.yml", "taxes.url: http://taxes:8080\n")
-                .by(new BlockingCallTimeoutDetector()))
+                .by(new SynchronousCallChainDetector()))
         .containsExactly(
             "Shop: called=taxes, stock, row=taxes, cut-off-by=nothing | Shop:6, Shop:8");
   }
@@ -166,7 +166,7 @@ class BlockingCallTimeoutDetectorTest {
                       @GetMapping("/a") void show() { stock.ask("a"); }
                     }
                     """)
-                .by(new BlockingCallTimeoutDetector()))
+                .by(new SynchronousCallChainDetector()))
         .isEmpty();
   }
 
@@ -185,7 +185,7 @@ class BlockingCallTimeoutDetectorTest {
                 .file(
                     "stock/src/main/java/stock/Stocks.java",
                     "package stock;\n@Service class Stocks extends StockGrpc.StockImplBase {}\n")
-                .by(new BlockingCallTimeoutDetector()))
+                .by(new SynchronousCallChainDetector()))
         .containsExactly("Shop: called=stock, row=stock, cut-off-by=nothing | Shop:4, Shop:4");
   }
 
@@ -222,7 +222,7 @@ class BlockingCallTimeoutDetectorTest {
                     + "@FeignClient(\"taxes\") interface Taxes { @GetMapping(\"/t/{id}\") int"
                     + " of(String id); }\n");
 
-    assertThat(shop.by(new BlockingCallTimeoutDetector()))
+    assertThat(shop.by(new SynchronousCallChainDetector()))
         .contains(
             "Shop: called=stock, row=stock, taxes, cut-off-by=nothing"
                 + " | Shop:5, Shop:6, Items:4, Items:4");
@@ -238,7 +238,7 @@ class BlockingCallTimeoutDetectorTest {
                       }
                     }
                     """)
-                .by(new BlockingCallTimeoutDetector()))
+                .by(new SynchronousCallChainDetector()))
         .contains("Shop: called=stock, row=stock, cut-off-by=nothing | Shop:5, Shop:6");
   }
 }

@@ -26,11 +26,11 @@ final class RenderedYamlParser {
 
   private final String file;
   private final String text;
-  private final List<RenderOutput.Segment> pieces;
+  private final List<SourceMappedOutput.Segment> pieces;
   private final int[] lineStarts;
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
 
-  RenderedYamlParser(String file, RenderOutput output) {
+  RenderedYamlParser(String file, SourceMappedOutput output) {
     this.file = file;
     this.text = output.text();
     this.pieces = output.pieces();
@@ -143,7 +143,7 @@ final class RenderedYamlParser {
   }
 
   private String doubt(SourceLocation place) {
-    return piece(offset(place)).map(RenderOutput.Segment::doubt).orElse("");
+    return piece(offset(place)).map(SourceMappedOutput.Segment::doubt).orElse("");
   }
 
   private int offset(SourceLocation place) {
@@ -157,7 +157,7 @@ final class RenderedYamlParser {
     return found >= 0 ? found : -found - 2;
   }
 
-  private Optional<RenderOutput.Segment> piece(int offset) {
+  private Optional<SourceMappedOutput.Segment> piece(int offset) {
     int low = 0;
     int high = pieces.size() - 1;
     while (low < high) {
@@ -174,11 +174,11 @@ final class RenderedYamlParser {
   /** The template location that produced an output location. */
   private SourceLocation moved(SourceLocation place) {
     int offset = offset(place);
-    Optional<RenderOutput.Segment> piece = piece(offset);
+    Optional<SourceMappedOutput.Segment> piece = piece(offset);
     if (piece.isEmpty()) {
       return SourceLocation.startOf(file);
     }
-    RenderOutput.Segment found = piece.get();
+    SourceMappedOutput.Segment found = piece.get();
     if (!found.follows()) {
       return new SourceLocation(file, found.line(), found.column());
     }

@@ -72,10 +72,10 @@ final class Renderer {
   }
 
   /** Renders a template file with a root such as {@code {Values: …, Release: …}}. */
-  RenderOutput render(List<TemplateNode> nodes, Map<String, Object> root) {
+  SourceMappedOutput render(List<TemplateNode> nodes, Map<String, Object> root) {
     budget.startFile();
     calls = 0;
-    RenderOutput out = new RenderOutput();
+    SourceMappedOutput out = new SourceMappedOutput();
     run(nodes, root, rootScope(root), out);
     return out;
   }
@@ -109,7 +109,7 @@ final class Renderer {
     if (++calls > CALLS_MAX) {
       throw new InvalidTemplateException("named templates call each other endlessly", 1);
     }
-    RenderOutput out = new RenderOutput();
+    SourceMappedOutput out = new SourceMappedOutput();
     run(nodes, dot, rootScope(dot), out);
     calls--;
     String text = out.text();
@@ -121,7 +121,7 @@ final class Renderer {
     budget.spend(1, line);
   }
 
-  private Flow run(List<TemplateNode> nodes, Object dot, Scope scope, RenderOutput out) {
+  private Flow run(List<TemplateNode> nodes, Object dot, Scope scope, SourceMappedOutput out) {
     for (TemplateNode node : nodes) {
       Flow flow = run(node, dot, scope, out);
       if (flow != Flow.ON) {
@@ -131,7 +131,7 @@ final class Renderer {
     return Flow.ON;
   }
 
-  private Flow run(TemplateNode node, Object dot, Scope scope, RenderOutput out) {
+  private Flow run(TemplateNode node, Object dot, Scope scope, SourceMappedOutput out) {
     if (node instanceof TemplateNode.Text text) {
       step(text.line());
       out.write(text.text(), text.line(), text.column(), true);
@@ -188,7 +188,7 @@ final class Renderer {
         : "it";
   }
 
-  private Flow choose(TemplateNode.If choice, Object dot, Scope scope, RenderOutput out) {
+  private Flow choose(TemplateNode.If choice, Object dot, Scope scope, SourceMappedOutput out) {
     step(choice.line());
     Object condition = value(choice.condition(), dot, scope);
     Scope inner = new Scope(Optional.of(scope));
@@ -220,7 +220,7 @@ final class Renderer {
         .anyMatch(node -> !(node instanceof TemplateNode.Text text) || text.text().contains("\n"));
   }
 
-  private Flow with(TemplateNode.With with, Object dot, Scope scope, RenderOutput out) {
+  private Flow with(TemplateNode.With with, Object dot, Scope scope, SourceMappedOutput out) {
     step(with.line());
     Object value = value(with.value(), dot, scope);
     Scope inner = new Scope(Optional.of(scope));
@@ -238,7 +238,7 @@ final class Renderer {
         : run(with.otherwise(), dot, inner, out);
   }
 
-  private Flow repeat(TemplateNode.Range range, Object dot, Scope scope, RenderOutput out) {
+  private Flow repeat(TemplateNode.Range range, Object dot, Scope scope, SourceMappedOutput out) {
     step(range.line());
     Object value = value(range.value(), dot, scope);
     if (unknown(value).isPresent()) {

@@ -3,8 +3,9 @@
  * are reported with the reason.
  *
  * <p>Start at {@link godmode.formats.helm.HelmCharts}. {@code TemplateParser} builds {@link
- * godmode.formats.helm.TemplateNode} trees, {@code Renderer} executes them, {@code RenderOutput}
- * maps the output to template lines, and {@code RenderedYamlParser} parses it as YAML.
+ * godmode.formats.helm.TemplateNode} trees, {@code Renderer} executes them, {@code
+ * SourceMappedOutput} maps the output to template lines, and {@code RenderedYamlParser} parses it
+ * as YAML.
  */
 @NullMarked
 package godmode.formats.helm;

@@ -10,7 +10,7 @@ import godmode.core.requirement.ReviewedStore;
 import godmode.core.requirement.SharedPhrases;
 import godmode.core.review.Review;
 import godmode.core.vocabulary.Storage;
-import godmode.templates.StoreDescription;
+import godmode.templates.StoreProductAndUsers;
 import godmode.templates.diagram.StoreClientsView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -115,7 +115,7 @@ public final class StoreRunbookSections {
   }
 
   private Store store(ReviewedStore store) {
-    StoreDescription it = new StoreDescription(review, store);
+    StoreProductAndUsers it = new StoreProductAndUsers(review, store);
     List<String> what = new ArrayList<>(List.of(it.product()));
     store
         .cluster()
@@ -157,7 +157,7 @@ public final class StoreRunbookSections {
         String.join(" ", about));
   }
 
-  private List<Client> clients(StoreDescription store, boolean addressed) {
+  private List<Client> clients(StoreProductAndUsers store, boolean addressed) {
     List<Client> clients = new ArrayList<>();
     for (String user : store.users()) {
       Optional<SourceLocation> address = store.address(user);
@@ -178,7 +178,7 @@ public final class StoreRunbookSections {
             store ->
                 clients.put(
                     store.id(),
-                    clients(new StoreDescription(review, store), true).stream()
+                    clients(new StoreProductAndUsers(review, store), true).stream()
                         .map(Client::name)
                         .toList()));
     return StoreClientsView.of(clients);

@@ -5,7 +5,7 @@ import godmode.core.report.ReportRequest;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.requirement.SharedPhrases;
 import godmode.core.review.Review;
-import godmode.templates.StoreDescription;
+import godmode.templates.StoreProductAndUsers;
 import godmode.templates.ValueFormat;
 import java.util.Comparator;
 import java.util.List;
@@ -26,10 +26,10 @@ public final class StoreOverviewText {
             .sorted(Comparator.comparing(it -> !it.isInScope()))
             .toList();
     int name = width(stores, ReviewedStore::id, 24);
-    int product = width(stores, it -> new StoreDescription(review, it).shortProduct(), 16);
+    int product = width(stores, it -> new StoreProductAndUsers(review, it).shortProduct(), 16);
     page.painted(page.ink()::faint, line(name, product, "store", "product", "members", "used by"));
     for (ReviewedStore store : stores.subList(0, Math.min(STORES_SHOWN, stores.size()))) {
-      StoreDescription it = new StoreDescription(review, store);
+      StoreProductAndUsers it = new StoreProductAndUsers(review, store);
       String members = store.analysis().members().value().map(Object::toString).orElse("?");
       String start = line(name, product, store.id(), it.shortProduct(), members, "");
       page.line(start + users(store, it, page.columns() - WrappingTextBuilder.width(start)));
@@ -65,7 +65,7 @@ public final class StoreOverviewText {
   }
 
   /** As many names as fit. */
-  private static String users(ReviewedStore store, StoreDescription it, int room) {
+  private static String users(ReviewedStore store, StoreProductAndUsers it, int room) {
     List<String> users =
         Stream.concat(it.users().stream(), it.dependents().stream()).sorted().toList();
     String note = store.isInScope() ? "" : "(only in " + store.design().environment() + ") ";

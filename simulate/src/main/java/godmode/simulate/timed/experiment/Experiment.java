@@ -15,7 +15,7 @@ public interface Experiment {
    *
    * @throws IllegalArgumentException with a message for users if the plan is invalid
    */
-  SimulationRun<?> createRun(ProtocolRunConfiguration setup);
+  PreparedRun<?> createRun(ProtocolRunConfiguration setup);
 
   /**
    * The effective values of unspecified options, for the summary: {@code type} is {@code or-set}.

@@ -7,10 +7,10 @@ import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.fault.Fault;
 import godmode.simulate.timed.fault.FaultKind;
 import java.util.BitSet;
@@ -93,7 +93,7 @@ public final class ElectionExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     long heartbeat = setup.number("heartbeat");
     long patience = setup.number("patience");
     if (heartbeat < 1 || patience <= heartbeat) {
@@ -101,8 +101,8 @@ public final class ElectionExperiment implements Experiment {
     }
     Bully bully = new Bully(setup.nodes(), heartbeat, patience, setup.lacks("meek"));
     Leaders leaders = new Leaders();
-    return new SimulationRun<>(
-        SimulationRun.equal(setup.nodes(), bully),
+    return new PreparedRun<>(
+        PreparedRun.equal(setup.nodes(), bully),
         leaders,
         QUIET,
         ending -> {

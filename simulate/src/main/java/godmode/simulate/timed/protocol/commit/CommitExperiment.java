@@ -7,10 +7,10 @@ import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public final class CommitExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     long patience = setup.number("patience");
     long asks = setup.number("asks-every");
     long between = setup.number("between");
@@ -116,11 +116,11 @@ public final class CommitExperiment implements Experiment {
     nodes.add(
         new Coordinator(databases, patience, between, setup.duration(), !setup.lacks(FORGETFUL)));
     nodes.addAll(
-        SimulationRun.equal(
+        PreparedRun.equal(
             databases,
             new Participant(refusals, asks, !setup.lacks(IMPATIENT), !setup.lacks(NO_FLUSH))));
     Decisions decisions = new Decisions();
-    return new SimulationRun<>(nodes, decisions, QUIET, ending -> judge(setup, decisions, ending));
+    return new PreparedRun<>(nodes, decisions, QUIET, ending -> judge(setup, decisions, ending));
   }
 
   private static void judge(

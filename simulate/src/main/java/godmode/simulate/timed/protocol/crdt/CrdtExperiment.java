@@ -7,10 +7,10 @@ import godmode.simulate.timed.experiment.EndOfRunChecks;
 import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,20 +157,20 @@ public final class CrdtExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     return createRun(workload(setup), setup);
   }
 
-  private static <C> SimulationRun<CrdtMessage<C>> createRun(
+  private static <C> PreparedRun<CrdtMessage<C>> createRun(
       CrdtWorkload<C> workload, ProtocolRunConfiguration setup) {
     DeltaReplica<C> replica = replica(workload, setup);
     SizeRecorder<C> growth = new SizeRecorder<>(replica);
     int changes = setup.count("changes");
     long pause = Math.max(1, setup.duration() / changes);
     List<Protocol<?, CrdtMessage<C>>> nodes = new ArrayList<>();
-    nodes.addAll(SimulationRun.equal(setup.nodes(), replica));
+    nodes.addAll(PreparedRun.equal(setup.nodes(), replica));
     nodes.add(new CrdtClients<>(setup.nodes(), changes, pause));
-    return new SimulationRun<>(
+    return new PreparedRun<>(
         nodes,
         growth,
         setup.duration() + QUIET + SENDS_MORE * replica.every(),

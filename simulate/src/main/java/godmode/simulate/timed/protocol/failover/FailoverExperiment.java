@@ -7,10 +7,10 @@ import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ public final class FailoverExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     long beat = setup.number("beat");
     long patience = setup.number("patience");
     if (beat < 1 || patience <= beat) {
@@ -80,12 +80,12 @@ public final class FailoverExperiment implements Experiment {
     }
     List<Protocol<?, FailoverMessage>> nodes = new ArrayList<>();
     nodes.addAll(
-        SimulationRun.equal(
+        PreparedRun.equal(
             servers,
             new Server(servers, beat, !setup.lacks(ASYNCHRONOUS), !setup.lacks(NO_FENCING))));
     nodes.add(new Monitor(servers, patience, !setup.lacks(FORGETFUL)));
     nodes.addAll(
-        SimulationRun.equal(
+        PreparedRun.equal(
             setup.clients(),
             new FailoverClient(
                 servers,
@@ -93,7 +93,7 @@ public final class FailoverExperiment implements Experiment {
                 20 * ExperimentPlan.MILLI,
                 300 * ExperimentPlan.MILLI,
                 setup.duration())));
-    return new SimulationRun<>(
+    return new PreparedRun<>(
         nodes,
         new InvariantChecks<>(),
         QUIET,

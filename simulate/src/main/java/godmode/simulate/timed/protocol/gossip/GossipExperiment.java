@@ -7,10 +7,10 @@ import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.fault.Fault;
 import godmode.simulate.timed.fault.FaultKind;
 import java.util.HashMap;
@@ -107,7 +107,7 @@ public final class GossipExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     long every = setup.number("every");
     int fanout = setup.count("fanout");
     long phi = setup.number("phi");
@@ -118,8 +118,8 @@ public final class GossipExperiment implements Experiment {
         new Gossip(
             setup.nodes(), every, fanout, phi, !setup.lacks(UNFORGIVING), !setup.lacks(NO_RELAY));
     Suspicions suspicions = new Suspicions();
-    return new SimulationRun<>(
-        SimulationRun.equal(setup.nodes(), gossip),
+    return new PreparedRun<>(
+        PreparedRun.equal(setup.nodes(), gossip),
         suspicions,
         QUIET,
         ending -> {

@@ -4,10 +4,10 @@ import com.google.auto.service.AutoService;
 import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ public final class LockExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     int holders = setup.nodes() - LockOptions.HOLDERS;
     if (holders < 1) {
       throw new IllegalArgumentException(
@@ -82,8 +82,8 @@ public final class LockExperiment implements Experiment {
     List<Protocol<?, LockMessage>> nodes = new ArrayList<>();
     nodes.add(new LeaseLock(options));
     nodes.add(new GuardedStore(options));
-    nodes.addAll(SimulationRun.equal(holders, new LockHolder(options)));
+    nodes.addAll(PreparedRun.equal(holders, new LockHolder(options)));
     LockChecks checks = new LockChecks(setup.nodeNames());
-    return new SimulationRun<>(nodes, checks, ExperimentPlan.SECOND, ending -> checks.measure());
+    return new PreparedRun<>(nodes, checks, ExperimentPlan.SECOND, ending -> checks.measure());
   }
 }

@@ -7,10 +7,10 @@ import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.fault.FaultKind;
 import java.util.HashMap;
 import java.util.List;
@@ -105,7 +105,7 @@ public final class PaxosExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     int slots = setup.count("slots");
     long retry = retry(setup);
     if (slots < 1 || retry < 1) {
@@ -113,8 +113,8 @@ public final class PaxosExperiment implements Experiment {
     }
     Paxos paxos = new Paxos(setup.nodes(), slots, retry, setup.lacking(PaxosMutant.class));
     Learned learned = new Learned();
-    return new SimulationRun<>(
-        SimulationRun.equal(setup.nodes(), paxos),
+    return new PreparedRun<>(
+        PreparedRun.equal(setup.nodes(), paxos),
         learned,
         Math.max(QUIET, 2L * slots * setup.plan().place().roundTrip()),
         ending -> {

@@ -7,10 +7,10 @@ import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.MetricRecorder;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -110,12 +110,12 @@ public final class QuorumExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     QuorumOptions options = options(setup);
     List<Protocol<?, QuorumMessage>> nodes = new ArrayList<>();
-    nodes.addAll(SimulationRun.equal(setup.nodes(), new Replica(options)));
+    nodes.addAll(PreparedRun.equal(setup.nodes(), new Replica(options)));
     nodes.addAll(
-        SimulationRun.equal(
+        PreparedRun.equal(
             setup.clients(),
             new QuorumClient(
                 setup.nodes(),
@@ -124,7 +124,7 @@ public final class QuorumExperiment implements Experiment {
                 300 * ExperimentPlan.MILLI,
                 setup.duration())));
     Acknowledged acknowledged = new Acknowledged();
-    return new SimulationRun<>(
+    return new PreparedRun<>(
         nodes,
         acknowledged,
         QUIET,

@@ -6,10 +6,10 @@ import godmode.simulate.timed.experiment.Experiment;
 import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.Metric;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.ClientJournal;
 import godmode.simulate.timed.kernel.Protocol;
@@ -124,10 +124,10 @@ public final class RaftExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     RaftOptions options = options(setup);
     List<Protocol<?, RaftMessage>> nodes = new ArrayList<>();
-    nodes.addAll(SimulationRun.equal(setup.nodes(), new Raft(options)));
+    nodes.addAll(PreparedRun.equal(setup.nodes(), new Raft(options)));
     long changes = setup.number("change-members-every");
     for (int client = 0; client < setup.clients(); client++) {
       nodes.add(
@@ -137,7 +137,7 @@ public final class RaftExperiment implements Experiment {
                   setup.nodes(), ITEMS, THINKS, options.electionLeast(), setup.duration()));
     }
     RaftChecks checks = new RaftChecks(setup.nodeNames(), 2 * options.electionMost());
-    return new SimulationRun<>(
+    return new PreparedRun<>(
         nodes,
         checks,
         QUIET,

@@ -7,10 +7,10 @@ import godmode.simulate.timed.experiment.ExperimentPlan;
 import godmode.simulate.timed.experiment.InvariantChecks;
 import godmode.simulate.timed.experiment.Metric;
 import godmode.simulate.timed.experiment.NonServerNodes;
+import godmode.simulate.timed.experiment.PreparedRun;
 import godmode.simulate.timed.experiment.ProtocolMetadata;
 import godmode.simulate.timed.experiment.ProtocolParameter;
 import godmode.simulate.timed.experiment.ProtocolRunConfiguration;
-import godmode.simulate.timed.experiment.SimulationRun;
 import godmode.simulate.timed.fault.FaultKind;
 import godmode.simulate.timed.kernel.Protocol;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ public final class SagaExperiment implements Experiment {
   }
 
   @Override
-  public SimulationRun<?> createRun(ProtocolRunConfiguration setup) {
+  public PreparedRun<?> createRun(ProtocolRunConfiguration setup) {
     boolean orchestrated = setup.isOn("orchestrated");
     long every = setup.number("every");
     long retry = setup.number("retry");
@@ -91,11 +91,11 @@ public final class SagaExperiment implements Experiment {
                 steps, every, retry, setup.duration(), !setup.lacks(FORGETFUL), compensates)
             : new SagaInitiator(every, setup.duration()));
     nodes.addAll(
-        SimulationRun.equal(
+        PreparedRun.equal(
             steps,
             new SagaParticipant(
                 steps, refusals, retry, !orchestrated, !setup.lacks(NOT_IDEMPOTENT), compensates)));
-    return new SimulationRun<>(nodes, new InvariantChecks<>(), QUIET, SagaExperiment::judge);
+    return new PreparedRun<>(nodes, new InvariantChecks<>(), QUIET, SagaExperiment::judge);
   }
 
   private static void judge(EndOfRunChecks<SagaMessage> ending) {

@@ -17,12 +17,12 @@ import java.util.function.Consumer;
  * @param quiet how long it continues after clients and faults have stopped, in nanoseconds
  * @param judge the final checks of a completed run, which add violations and metrics
  */
-public record SimulationRun<M>(
+public record PreparedRun<M>(
     List<Protocol<?, M>> nodes,
     InvariantChecks<M> checks,
     long quiet,
     Consumer<EndOfRunChecks<M>> judge) {
-  public SimulationRun {
+  public PreparedRun {
     nodes = List.copyOf(nodes);
   }
 

@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the clients that requests block on, and the timeouts that bound the wait. */
+/** Finds the chains of remote calls that a request waits for, and their circuit breakers. */
 @AutoService(Detector.class)
-public final class BlockingCallTimeoutDetector extends JavaCodeDetector {
+public final class SynchronousCallChainDetector extends JavaCodeDetector {
   /** The maximum depth of a call chain; a chain this long is already far too deep. */
   private static final int DEPTH_MAX = 50;
 
-  public BlockingCallTimeoutDetector() {
+  public SynchronousCallChainDetector() {
     super("java-awaited-calls");
   }
 
@@ -35,7 +35,7 @@ public final class BlockingCallTimeoutDetector extends JavaCodeDetector {
   private record CallChain(List<String> hosts, List<CodeFlowStep> steps) {
     static final CallChain NONE = new CallChain(List.of(), List.of());
     static final Comparator<CallChain> BY_LENGTH =
-        Comparator.comparingInt(row -> row.hosts().size());
+        Comparator.comparingInt(chain -> chain.hosts().size());
   }
 
   /**
@@ -43,7 +43,7 @@ public final class BlockingCallTimeoutDetector extends JavaCodeDetector {
    *
    * @param host empty if it is not known
    */
-  private record Awaited(RemoteCall call, String host, String cutOffBy, CallChain row) {
+  private record Awaited(RemoteCall call, String host, String cutOffBy, CallChain chain) {
     boolean isOpen() {
       return cutOffBy.equals(CircuitBreakers.NOTHING);
     }
@@ -58,14 +58,16 @@ public final class BlockingCallTimeoutDetector extends JavaCodeDetector {
      */
     Awaited or(Awaited other) {
       boolean better =
-          isOpen() == other.isOpen() ? CallChain.BY_LENGTH.compare(other.row, row) > 0 : isOpen();
+          isOpen() == other.isOpen()
+              ? CallChain.BY_LENGTH.compare(other.chain, chain) > 0
+              : isOpen();
       return better ? other : this;
     }
   }
 
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository units) {
-    Map<Method, CallChain> rows = new HashMap<>();
+    Map<Method, CallChain> chains = new HashMap<>();
     CircuitBreakers breakers = new CircuitBreakers(units);
     Map<String, Map<String, Awaited>> clients = new LinkedHashMap<>();
     for (TracedMethod method : TracedMethod.all(units).toList()) {
@@ -74,8 +76,8 @@ public final class BlockingCallTimeoutDetector extends JavaCodeDetector {
           start.isPresent() ? awaited(method) : List.<TracedSideEffect>of()) {
         RemoteCall call = RemoteCall.of(method, event);
         String host = call.host().orElse("");
-        CallChain row = row(start.orElseThrow(), method, event, rows, 1);
-        Awaited found = new Awaited(call, host, breakers.on(method, event), row);
+        CallChain chain = chain(start.orElseThrow(), method, event, chains, 1);
+        Awaited found = new Awaited(call, host, breakers.on(method, event), chain);
         clients
             .computeIfAbsent(
                 call.in().type().folder() + " " + found.client(), unused -> new LinkedHashMap<>())
@@ -93,7 +95,7 @@ public final class BlockingCallTimeoutDetector extends JavaCodeDetector {
   }
 
   /** The longest call chain that starts with a call. */
-  private static CallChain row(
+  private static CallChain chain(
       CodeFlowStep start,
       TracedMethod from,
       TracedSideEffect event,
@@ -104,7 +106,7 @@ public final class BlockingCallTimeoutDetector extends JavaCodeDetector {
         HttpEndpoints.of(from.repository())
             .answering(call)
             .filter(next -> depth < DEPTH_MAX)
-            .map(next -> row(next, known, depth + 1))
+            .map(next -> chain(next, known, depth + 1))
             .orElse(CallChain.NONE);
     String host = call.host().orElse("");
     return new CallChain(
@@ -112,44 +114,44 @@ public final class BlockingCallTimeoutDetector extends JavaCodeDetector {
         Stream.of(List.of(start), event.steps(), rest.steps()).flatMap(List::stream).toList());
   }
 
-  private static CallChain row(TracedMethod answering, Map<Method, CallChain> known, int depth) {
+  private static CallChain chain(TracedMethod answering, Map<Method, CallChain> known, int depth) {
     // Reaching this method again means a cycle.
-    CallChain row = known.putIfAbsent(answering.method(), CallChain.NONE);
-    if (row == null) {
+    CallChain chain = known.putIfAbsent(answering.method(), CallChain.NONE);
+    if (chain == null) {
       CodeFlowStep start =
           new CodeFlowStep(answering.name() + " answers it", answering.method().at());
-      row =
+      chain =
           awaited(answering).stream()
-              .map(event -> row(start, answering, event, known, depth))
+              .map(event -> chain(start, answering, event, known, depth))
               .filter(next -> !next.hosts().get(0).isEmpty())
               .max(CallChain.BY_LENGTH)
               .orElse(CallChain.NONE);
-      known.put(answering.method(), row);
+      known.put(answering.method(), chain);
     }
-    return row;
+    return chain;
   }
 
   /** Reports each client once, with its unprotected calls if there are any. */
   private static CodeFlowMatch flow(List<Awaited> calls) {
     List<Awaited> open = calls.stream().filter(Awaited::isOpen).toList();
-    List<Awaited> told = open.isEmpty() ? calls : open;
-    List<Awaited> named = told.stream().filter(call -> !call.host().isEmpty()).toList();
+    List<Awaited> reported = open.isEmpty() ? calls : open;
+    List<Awaited> named = reported.stream().filter(call -> !call.host().isEmpty()).toList();
     Awaited first =
         named.stream()
-            .max(Comparator.comparing(Awaited::row, CallChain.BY_LENGTH))
-            .orElse(told.get(0));
+            .max(Comparator.comparing(Awaited::chain, CallChain.BY_LENGTH))
+            .orElse(reported.get(0));
     SourceLocation at = first.call().act().call().at();
     CodeFlowMatch flow =
         new CodeFlowMatch(
                 calls.get(0).call().in().type(), first.client(), CodeFlowKind.AWAITED_CALL)
-            .steps(first.row().steps());
+            .steps(first.chain().steps());
     if (!named.isEmpty()) {
       flow.fact(
               Attributes.CALLED, String.join(", ", named.stream().map(Awaited::host).toList()), at)
-          .fact(Attributes.CALL_CHAIN, String.join(", ", first.row().hosts()), at);
+          .fact(Attributes.CALL_CHAIN, String.join(", ", first.chain().hosts()), at);
     }
     boolean known =
-        told.stream().noneMatch(call -> call.cutOffBy().equals(CircuitBreakers.PERHAPS));
+        reported.stream().noneMatch(call -> call.cutOffBy().equals(CircuitBreakers.PERHAPS));
     return known ? flow.fact(Attributes.CIRCUIT_BREAKER, first.cutOffBy(), at) : flow;
   }
 }

@@ -18,14 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What a store is and who uses it, as far as the files or a correction of the map say so. */
-public final class StoreDescription {
+public final class StoreProductAndUsers {
   private static final Pattern TESTS = Pattern.compile("(?i)(^|[-_.])(e2e|tests?)($|[-_.])");
 
   private final Topology topology;
   private final ReviewedStore store;
   private final Component component;
 
-  public StoreDescription(Review review, ReviewedStore store) {
+  public StoreProductAndUsers(Review review, ReviewedStore store) {
     this.topology = review.topology();
     this.store = store;
     this.component = topology.component(store.id()).orElseThrow();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The output of a template, mapped to the template lines that produced it. */
-final class RenderOutput {
+final class SourceMappedOutput {
   /** The maximum output length, in characters. */
   static final int LENGTH_MAX = 5 * 1024 * 1024;
 
