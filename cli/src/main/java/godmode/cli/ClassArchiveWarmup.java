@@ -1,8 +1,10 @@
 package godmode.cli;
 
 import godmode.core.report.ReportRequest;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 
@@ -25,6 +27,7 @@ final class ClassArchiveWarmup {
               + " --format=sarif=2 --format=junit=3 --format=github=4 --format=markdown=5"
               + " --format=gitlab=6 --format=checkstyle=7",
           "distributed shop --validate",
+          "distributed platform --validate --since=HEAD",
           "distributed shop --failures",
           "fix shop",
           "simulate --list",
@@ -35,7 +38,8 @@ final class ClassArchiveWarmup {
   private ClassArchiveWarmup() {}
 
   /** Takes no arguments. */
-  public static void main(String[] args) {
+  public static void main(String[] args) throws IOException {
+    WarmupRepository.write(Path.of("platform"));
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Godmode.RunContext around =
         new Godmode.RunContext(Clock.systemUTC(), false, true, "", ReportRequest.COLUMNS, false);

@@ -2,6 +2,7 @@ package godmode.cli;
 
 import godmode.core.report.ReportRequest;
 import godmode.core.secret.Secrets;
+import godmode.engine.Engine;
 import godmode.engine.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -48,6 +49,9 @@ public final class Godmode implements Callable<Integer> {
 
   /** Runs the program and ends the process. */
   public static void main(String[] args) {
+    if (args.length > 0 && args[0].equals("distributed")) {
+      Engine.preload();
+    }
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int code = run(out, err, RunContext.ofProcess(), args);
@@ -64,6 +68,11 @@ public final class Godmode implements Callable<Integer> {
    * @return the exit code
    */
   public static int run(PrintWriter out, PrintWriter err, RunContext around, String... args) {
+    if (args.length == 1 && (args[0].equals("--version") || args[0].equals("-V"))) {
+      out.println(Version.line()); // picocli would take longer than starting the JVM
+      out.flush();
+      return ExitCode.OK.value();
+    }
     CommandLine line =
         commandLine(around, needed(args))
             .setOut(out)
@@ -81,11 +90,9 @@ public final class Godmode implements Callable<Integer> {
     return commandLine(around, COMMANDS);
   }
 
-  /** The command that is named first, none for the version, or all. Each takes time to load. */
+  /** The command that is named first, or all. Each takes time to load. */
   private static List<Class<?>> needed(String... args) {
-    if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
-      return List.of();
-    }
+
     return COMMANDS.stream()
         .filter(type -> args.length > 0 && name(type).equals(args[0]))
         .filter(type -> type != CompletionCommand.class) // it completes the others
@@ -175,7 +182,11 @@ public final class Godmode implements Callable<Integer> {
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
-      return new String[] {"godmode " + number().orElse("unreleased")};
+      return new String[] {line()};
+    }
+
+    static String line() {
+      return "godmode " + number().orElse("unreleased");
     }
 
     /** The number, where the program runs from its jar. */

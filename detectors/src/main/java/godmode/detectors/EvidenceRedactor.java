@@ -115,7 +115,12 @@ final class EvidenceRedactor {
     return secretsByFile.computeIfAbsent(
         path,
         unused ->
-            new FileSecrets(
-                snapshot.file(path).flatMap(SourceFile::text).orElse("").lines().toList()));
+            snapshot
+                .cache()
+                .parse(
+                    FileSecrets.class,
+                    path,
+                    snapshot.file(path).flatMap(SourceFile::text).orElse(""),
+                    text -> new FileSecrets(text.lines().toList())));
   }
 }

@@ -8,6 +8,7 @@ import godmode.core.design.Design;
 import godmode.core.design.DesignBuilder;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
+import godmode.core.evidence.ParseCache;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.Topology;
 import godmode.core.evidence.TopologyAssembler;
@@ -51,6 +52,23 @@ public final class Engine {
     this.models = models;
   }
 
+  /**
+   * Loads the catalog, the rules and the detectors on another core while a command line is parsed.
+   */
+  public static void preload() {
+    Thread loader =
+        new Thread(
+            () -> {
+              Catalog.load();
+              Rules.onClassPath();
+              DetectorRunner.onClassPath();
+            },
+            "preload");
+    loader.setDaemon(true);
+    loader.setUncaughtExceptionHandler((thread, failure) -> {}); // the review meets it again
+    loader.start();
+  }
+
   /** With the catalog, the rules and the models on the class path. */
   public static Engine bundled() {
     return bundled(phase -> {});
@@ -82,7 +100,13 @@ public final class Engine {
 
   /** Runs all detectors. One that fails becomes a notice and does not stop the others. */
   public Analysis analyze(RepositorySnapshot whole, Config config, String folder) {
-    RepositorySnapshot snapshot = new IgnoreFilteredSnapshot(whole, config);
+    return analyze(whole, config, folder, new ParseCache());
+  }
+
+  /** The same, without parsing or rendering again what the last review with this cache has seen. */
+  Analysis analyze(RepositorySnapshot whole, Config config, String folder, ParseCache cache) {
+    cache.startReview();
+    RepositorySnapshot snapshot = new IgnoreFilteredSnapshot(whole, config, cache);
     progress.accept(Phase.READ);
     ParsedRepository units = ParsedRepository.of(snapshot);
     units.readAhead(ParallelExecutor.onAllCores());

@@ -1,5 +1,6 @@
 package godmode.engine;
 
+import godmode.core.evidence.ParseCache;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SkippedFile;
 import godmode.core.evidence.SourceFile;
@@ -11,11 +12,13 @@ import java.util.Optional;
 final class IgnoreFilteredSnapshot implements RepositorySnapshot {
   private final RepositorySnapshot whole;
   private final Config config;
+  private final ParseCache cache;
 
   /** Asked for by every reader, so it is filtered once. */
   private final List<SourceFile> files;
 
-  IgnoreFilteredSnapshot(RepositorySnapshot whole, Config config) {
+  IgnoreFilteredSnapshot(RepositorySnapshot whole, Config config, ParseCache cache) {
+    this.cache = cache;
     this.whole = whole;
     this.config = config;
     this.files = whole.files().stream().filter(file -> isReviewed(file.path())).toList();
@@ -39,6 +42,11 @@ final class IgnoreFilteredSnapshot implements RepositorySnapshot {
   @Override
   public List<SkippedFile> skipped() {
     return whole.skipped().stream().filter(skipped -> isReviewed(skipped.path())).toList();
+  }
+
+  @Override
+  public ParseCache cache() {
+    return cache;
   }
 
   private boolean isReviewed(String path) {

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.jgit.errors.AmbiguousObjectException;
 import org.eclipse.jgit.errors.IncorrectObjectTypeException;
@@ -38,6 +40,7 @@ final class RevisionCheckout implements AutoCloseable {
   private final Path folder;
   private final List<Path> roots = new ArrayList<>();
   private final List<Path> valuesFiles = new ArrayList<>();
+  private final Set<Path> folders = new HashSet<>();
   private final Map<Path, String> links = new LinkedHashMap<>();
 
   private RevisionCheckout(String name, Path folder) {
@@ -213,7 +216,9 @@ final class RevisionCheckout implements AutoCloseable {
           if (mode.equals(FileMode.SYMLINK)) {
             links.put(place.get(), new String(blob.getBytes(), StandardCharsets.UTF_8));
           } else if (blob.getSize() <= FILE_BYTES_MAX) {
-            Files.createDirectories(place.get().getParent());
+            if (folders.add(place.get().getParent())) {
+              Files.createDirectories(place.get().getParent());
+            }
             Files.write(place.get(), blob.getBytes());
           }
         }

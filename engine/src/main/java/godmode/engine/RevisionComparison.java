@@ -68,8 +68,7 @@ record RevisionComparison(
       throws IOException {
     SessionRequest request = now.request();
     try {
-      return new Session(
-          now.engine(),
+      return now.forRevision(
           checkout
               .applyTo(request)
               .withAnswers(Optional.of(now.system()), request.answers(), request.settings())

@@ -4,6 +4,7 @@ import godmode.core.catalog.TechnologyLookup;
 import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.evidence.Environment;
+import godmode.core.evidence.ParseCache;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.fact.FactOrigin;
 import godmode.core.report.SourceLines;
@@ -42,6 +43,7 @@ public final class Session {
       new DesignRecordWriter.Note(Provenance.ASSUMED.word(), "", "", "");
 
   private final Engine engine;
+  private final ParseCache cache;
   private final SessionRequest request;
   private final DotGodmodeFolder project;
   private final String inRepository;
@@ -64,7 +66,12 @@ public final class Session {
    * @throws UserError if a path, the record, the answers or the configuration cannot be used
    */
   public Session(Engine engine, SessionRequest request) throws IOException {
+    this(engine, request, new ParseCache());
+  }
+
+  private Session(Engine engine, SessionRequest request, ParseCache cache) throws IOException {
     this.engine = engine;
+    this.cache = cache;
     this.request = request;
     List<Path> roots = SnapshotFactory.roots(request.roots());
     Path root = roots.get(0);
@@ -75,7 +82,7 @@ public final class Session {
     this.config = piped ? project.config().forAllPaths() : project.config();
     this.files =
         SnapshotFactory.of(request.roots(), request.standardInput(), request.valuesFiles());
-    Analysis seen = engine.analyze(files, config, folder(root));
+    Analysis seen = engine.analyze(files, config, folder(root), cache);
     this.answers = NonInteractiveAnswers.of(request.answers(), request.settings());
     Optional<String> asked = request.system().or(() -> answers.fromFile().text("system.name"));
     this.system =
@@ -338,10 +345,15 @@ public final class Session {
     return config;
   }
 
+  /** A session for another revision; it reuses what this one has parsed and rendered. */
+  Session forRevision(SessionRequest revision) throws IOException {
+    return new Session(engine, revision, cache);
+  }
+
   /** The review of other contents of the same files, with the same options and answers. */
   public Review reviewWith(RepositorySnapshot edited) throws IOException {
     return AcceptanceApplyingReviewer.of(engine, request, project, config, inRepository, edited)
-        .of(engine.analyze(edited, config, folder()), system, declared);
+        .of(engine.analyze(edited, config, folder(), cache), system, declared);
   }
 
   /** What is known about products. */

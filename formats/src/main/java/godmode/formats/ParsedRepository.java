@@ -74,7 +74,7 @@ public final class ParsedRepository {
    */
   public ParsedRepository(
       RepositorySnapshot snapshot, Iterable<? extends FormatReader<?>> readers) {
-    this.snapshot = new ReadTrackingSnapshot(OrphanModuleFilter.of(snapshot));
+    this.snapshot = new ReadTrackingSnapshot(OrphanModuleFilter.of(snapshot), snapshot.cache());
     this.files = new FileIndex(this.snapshot.files());
     for (FormatReader<?> reader : readers) {
       if (this.readers.put(reader.type(), reader) != null) {

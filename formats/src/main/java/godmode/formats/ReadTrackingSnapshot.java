@@ -1,5 +1,6 @@
 package godmode.formats;
 
+import godmode.core.evidence.ParseCache;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SkippedFile;
 import godmode.core.evidence.SourceFile;
@@ -8,16 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** A snapshot whose files record whether they were read, and what was wrong with them. */
 public final class ReadTrackingSnapshot implements RepositorySnapshot {
   private final RepositorySnapshot snapshot;
+  private final ParseCache cache;
   private final List<SourceFile> files;
   private final Set<String> read = ConcurrentHashMap.newKeySet();
   private final Set<ReadProblem> problems = ConcurrentHashMap.newKeySet();
 
-  ReadTrackingSnapshot(RepositorySnapshot snapshot) {
+  ReadTrackingSnapshot(RepositorySnapshot snapshot, ParseCache cache) {
     this.snapshot = snapshot;
+    this.cache = cache;
     this.files = snapshot.files().stream().map(this::tracked).toList();
   }
 
@@ -43,6 +47,11 @@ public final class ReadTrackingSnapshot implements RepositorySnapshot {
   @Override
   public List<SkippedFile> skipped() {
     return snapshot.skipped();
+  }
+
+  @Override
+  public ParseCache cache() {
+    return cache;
   }
 
   /** Whether a reader called {@link SourceFile#markRead} on the file or on a link to it. */
@@ -79,6 +88,11 @@ public final class ReadTrackingSnapshot implements RepositorySnapshot {
     @Override
     public Optional<byte[]> bytes() {
       return file.bytes();
+    }
+
+    @Override
+    public <T> T parse(Class<T> type, Function<String, T> parser) {
+      return ledger.cache.parse(type, path(), text().orElse(""), parser);
     }
 
     @Override

@@ -11,7 +11,9 @@ public final class RepositoryPath {
   /** Resolves a path against a folder; empty if it leaves the reviewed directory. */
   public static Optional<String> resolve(String folder, String path) {
     String written = path.strip().replace('\\', '/');
-    if (written.startsWith("/") || written.startsWith("~") || written.matches("[A-Za-z]:/.*")) {
+    if (written.startsWith("/")
+        || written.startsWith("~")
+        || (written.startsWith(":/", 1) && written.matches("[A-Za-z]:/.*"))) {
       return Optional.empty();
     }
     Deque<String> segments = new ArrayDeque<>();

@@ -1,5 +1,6 @@
 package godmode.formats;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Recognizes test folders by name. The systems that they start are never deployed. */
@@ -14,11 +15,23 @@ public final class TestFolders {
 
   /** Whether one folder of a path, or the path's end, has such a name. */
   public static boolean isIn(String path) {
+    if (!mayMatch(path.toLowerCase(Locale.ROOT))) {
+      return false;
+    }
     for (String folder : path.split("/", -1)) {
       if (NAME.matcher(folder).matches()) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Every path is checked several times, and the pattern is slow. */
+  private static boolean mayMatch(String path) {
+    return path.contains("test")
+        || path.contains("ci")
+        || path.contains("e2e")
+        || path.contains("end-to-end")
+        || path.contains("fixture");
   }
 }

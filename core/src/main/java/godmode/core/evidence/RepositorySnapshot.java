@@ -25,4 +25,9 @@ public interface RepositorySnapshot {
   default List<String> valuesFiles() {
     return List.of();
   }
+
+  /** What earlier reviews have parsed and rendered. */
+  default ParseCache cache() {
+    return ParseCache.NONE;
+  }
 }

@@ -2,6 +2,7 @@ package godmode.core.evidence;
 
 import godmode.core.fact.SourceLocation;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A file of the repository that can be read. */
 public interface SourceFile {
@@ -20,6 +21,15 @@ public interface SourceFile {
   /** The contents as they are; empty where they are too large, gone or nowhere but in memory. */
   default Optional<byte[]> bytes() {
     return Optional.empty();
+  }
+
+  /**
+   * Parses the text, or reuses the result for the same path and text; see {@link ParseCache}.
+   *
+   * @param parser gets an empty string if the file has no text
+   */
+  default <T> T parse(Class<T> type, Function<String, T> parser) {
+    return parser.apply(text().orElse(""));
   }
 
   /** Whether the user named this file or piped it in, so that its name and folder do not matter. */

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,7 +34,7 @@ public final class FileSecrets {
       Pattern.compile("^\\s*+(?:- )?[\"']?kind[\"']?:\\s*+[\"']?\\w*Secret");
   private static final Pattern VALUE_START =
       Pattern.compile("\\s*+(?:- ++){0,8}(?:[\"']?[\\w./$-]++[\"']?\\s*+:\\s++)?[\"']?");
-  private static final Pattern SEPARATORS = Pattern.compile("[\\s\"',;:=/@()\\[\\]{}]+");
+  private static final String SEPARATORS = " \t\n\u000B\f\r\"',;:=/@()[]{}";
 
   private final List<String> lines;
   private final List<BitSet> hidden = new ArrayList<>();
@@ -96,8 +97,12 @@ public final class FileSecrets {
   /** A value after {@code --requirepass} on the line above, or next to {@code name: PASSWORD}. */
   private void hideNamedElsewhere(int index, BitSet bits) {
     String line = lines.get(index);
-    Matcher last = LAST_NAME.matcher(index == 0 ? "" : tail(lines.get(index - 1)));
-    if (last.find() && SecretNames.isSecret(last.group(1)) && continues(last, line)) {
+    String above = index == 0 ? "" : tail(lines.get(index - 1));
+    Matcher last = LAST_NAME.matcher(above);
+    if (SecretNames.mayOccurIn(above)
+        && last.find()
+        && SecretNames.isSecret(last.group(1))
+        && continues(last, line)) {
       hideRest(line, VALUE_START, bits);
     }
     if ((line.contains("value") || line.contains("default"))
@@ -180,10 +185,14 @@ public final class FileSecrets {
     candidates.removeIf(value -> value.length() < LENGTH_MIN || isOrdinary(value));
     if (!candidates.stream().allMatch(SecretNames::looksRandom)) {
       for (int i = 0; i < lines.size(); i++) {
-        SEPARATORS
-            .splitAsStream(Secrets.mask(lines.get(i), hidden.get(i)))
-            .filter(word -> candidates.contains(word) && !SecretNames.looksRandom(word))
-            .forEach(candidates::remove);
+        StringTokenizer words =
+            new StringTokenizer(Secrets.mask(lines.get(i), hidden.get(i)), SEPARATORS);
+        while (words.hasMoreTokens()) {
+          String word = words.nextToken();
+          if (candidates.contains(word) && !SecretNames.looksRandom(word)) {
+            candidates.remove(word);
+          }
+        }
       }
     }
     for (String value : candidates) {

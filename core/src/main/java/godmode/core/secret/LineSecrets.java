@@ -30,7 +30,10 @@ final class LineSecrets {
   private static final Pattern REFERENCE = Pattern.compile("\\{\\{|\\$+\\{[\\w.-]+}(?!\\w)");
   private static final Pattern LITERAL = Pattern.compile("\"([^\"]++)\"");
 
-  /** A pattern whose group 1 is a secret, and a text that every match contains. */
+  /**
+   * A pattern whose group 1 is a secret, and texts separated by | of which every match contains
+   * one.
+   */
   private record Form(String hint, Pattern pattern) {
     Form(String hint, String pattern) {
       this(hint, Pattern.compile(pattern));
@@ -51,7 +54,7 @@ final class LineSecrets {
           new Form(
               "-a", "\\b(?:redis|valkey|keydb)-cli\\b[^|;&]{0,200}?[\\s\"']-a[\\s\"',]++" + WORD),
           new Form(
-              "-",
+              "-p|-P",
               "\\b(?:mongo(?:sh|dump|restore)?|cqlsh|sqlcmd|sshpass|login)[\\s\"',][^|;&]{0,200}?(?<=[\\s\"'])-[pP][\\s\"',]++"
                   + WORD),
           new Form("auth-pass", "\\bauth-pass\\s++\\S++\\s++" + WORD),
@@ -66,12 +69,17 @@ final class LineSecrets {
           new Form("://", "://[^\\s\"'<>]{1,300}?[?&](?:key|code)=([^\\s\"'<>&]++)"),
           new Form("IA", "((?:AKIA|ASIA)[0-9A-Z]{12,})"),
           new Form(
-              "",
+              "_|glpat-|xox|sk-|AIza|SG.|hvs.|hvb.|eyJ",
               "(?<![\\w-])((?:gh[a-z]_|github_pat_|glpat-|xox[a-z]-|[srp]k_(?:live|test)_|sk-(?=[\\w-]{20})|AIza|SG\\.|hv[sb]\\.|eyJ)[\\w.=-]{8,})"),
           new Form("-----BEGIN", "(-----BEGIN.*)"));
 
+  private static final Substrings HINTS =
+      new Substrings(FORMS.stream().map(form -> List.of(form.hint().split("\\|", -1))).toList());
+
+  private static final int CODE_LENGTH_MIN = 32;
   private static final Pattern LONG_CODE =
-      Pattern.compile("(?<![A-Za-z0-9+=])(?<!sha256:|sha512:)[A-Za-z0-9+=]{32,}+");
+      Pattern.compile(
+          "(?<![A-Za-z0-9+=])(?<!sha256:|sha512:)[A-Za-z0-9+=]{" + CODE_LENGTH_MIN + ",}+");
 
   private LineSecrets() {}
 
@@ -79,25 +87,35 @@ final class LineSecrets {
   static BitSet in(String line) {
     BitSet hidden = new BitSet();
     Matcher name = NAME.matcher(line);
-    for (int from = 0; name.find(from); ) {
+    boolean mayHaveName = SecretNames.mayOccurIn(line);
+    for (int from = 0; mayHaveName && name.find(from); ) {
       from = name.end();
       if (SecretNames.isSecret(name.group())) {
         from = Math.max(from, hideValue(line, name.start(), name.end(), hidden));
       }
     }
-    for (Form form : FORMS) {
-      if (line.contains(form.hint())) {
-        for (Matcher found = form.pattern().matcher(line); found.find(); ) {
-          hide(line, found.start(1), found.end(1), hidden);
-        }
+    for (long hints = HINTS.in(line); hints != 0; hints &= hints - 1) {
+      Pattern form = FORMS.get(Long.numberOfTrailingZeros(hints)).pattern();
+      for (Matcher found = form.matcher(line); found.find(); ) {
+        hide(line, found.start(1), found.end(1), hidden);
       }
     }
-    for (Matcher code = LONG_CODE.matcher(line); code.find(); ) {
+    boolean mayHaveCode = hasLongWord(line);
+    for (Matcher code = LONG_CODE.matcher(line); mayHaveCode && code.find(); ) {
       if (code.group().chars().filter(Character::isDigit).count() > 2) {
         hidden.set(code.start(), code.end());
       }
     }
     return hidden;
+  }
+
+  private static boolean hasLongWord(String line) {
+    int length = 0;
+    for (int i = 0; i < line.length() && length < CODE_LENGTH_MIN; i++) {
+      char c = line.charAt(i);
+      length = c == ' ' || c == '.' || c == '/' || c == '-' ? 0 : length + 1;
+    }
+    return length == CODE_LENGTH_MIN;
   }
 
   /** Hides the value after a secret name, and returns where it ends. */

@@ -9,25 +9,27 @@ final class SecretNames {
   private static final int LENGTH_MAX = 200;
 
   /** A cheap filter: every secret name contains one of these. */
-  private static final List<String> STEMS =
-      List.of(
-          "pass",
-          "pw",
-          "secret",
-          "token",
-          "cred",
-          "key",
-          "auth",
-          "cookie",
-          "hook",
-          "salt",
-          "pin",
-          "jwt",
-          "encrypt",
-          "sig",
-          "dsn",
-          "identified",
-          "pat");
+  private static final Substrings STEMS =
+      new Substrings(
+          List.of(
+              List.of(
+                  "pass",
+                  "pw",
+                  "secret",
+                  "token",
+                  "cred",
+                  "key",
+                  "auth",
+                  "cookie",
+                  "hook",
+                  "salt",
+                  "pin",
+                  "jwt",
+                  "encrypt",
+                  "sig",
+                  "dsn",
+                  "identified",
+                  "pat")));
 
   /** Matches a name in lower case, with its words separated by spaces. */
   private static final Pattern SECRET =
@@ -57,9 +59,13 @@ final class SecretNames {
 
   private SecretNames() {}
 
+  /** False if no part of a text is a secret name. */
+  static boolean mayOccurIn(String text) {
+    return STEMS.in(text.toLowerCase(Locale.ROOT)) != 0;
+  }
+
   static boolean isSecret(String name) {
-    String lower = name.toLowerCase(Locale.ROOT);
-    if (name.length() > LENGTH_MAX || STEMS.stream().noneMatch(lower::contains)) {
+    if (name.length() > LENGTH_MAX || !mayOccurIn(name)) {
       return false;
     }
     String words = WORD_BREAK.matcher(name).replaceAll(" ").strip().toLowerCase(Locale.ROOT);

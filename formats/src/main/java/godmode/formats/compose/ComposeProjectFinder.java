@@ -67,11 +67,16 @@ public final class ComposeProjectFinder {
   private static boolean isComposeByContent(SourceFile file) {
     return FileTypes.mayBeYaml(file)
         && (file.isExplicit() || !ComposeFileNames.isHidden(file.folder()))
-        && file.text().filter(text -> SERVICES.matcher(text).find()).isPresent()
+        && file.text().filter(ComposeProjectFinder::hasServices).isPresent()
         && YamlReader.probe(file).roots().stream()
             .anyMatch(
                 root ->
                     ComposeNormalizer.isPlainlyCompose(root) || ComposeNormalizer.isOverlay(root));
+  }
+
+  private static boolean hasServices(String text) {
+    int first = text.indexOf("services:");
+    return first >= 0 && SERVICES.matcher(text).find(first);
   }
 
   private static boolean isMain(ComposeProject project) {

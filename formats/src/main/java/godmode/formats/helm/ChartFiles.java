@@ -1,6 +1,5 @@
 package godmode.formats.helm;
 
-import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.formats.RepositoryPath;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -18,28 +18,12 @@ import java.util.regex.Pattern;
  * are read lazily.
  */
 final class ChartFiles extends AbstractMap<String, Object> implements Renderer.Methods {
-  /** The chart's own definition files are not part of {@code .Files}. */
-  private static final Pattern OWN =
-      Pattern.compile("(templates|charts)/.*|Chart\\.(yaml|lock)|values\\.(yaml|schema\\.json)");
-
   private final Map<String, SourceFile> files;
+  private final Function<SourceFile, String> reader;
 
-  private ChartFiles(Map<String, SourceFile> files) {
+  ChartFiles(Map<String, SourceFile> files, Function<SourceFile, String> reader) {
     this.files = files;
-  }
-
-  static ChartFiles of(RepositorySnapshot snapshot, String folder) {
-    Map<String, SourceFile> files = new TreeMap<>();
-    String start = folder.isEmpty() ? "" : folder + "/";
-    for (SourceFile file : snapshot.files()) {
-      if (file.path().startsWith(start)) {
-        String path = file.path().substring(start.length());
-        if (!OWN.matcher(path).matches()) {
-          files.put(path, file);
-        }
-      }
-    }
-    return new ChartFiles(files);
+    this.reader = reader;
   }
 
   @Override
@@ -58,21 +42,21 @@ final class ChartFiles extends AbstractMap<String, Object> implements Renderer.M
   private String text(String path) {
     return RepositoryPath.resolve("", path)
         .flatMap(found -> Optional.ofNullable(files.get(found)))
-        .flatMap(SourceFile::text)
+        .map(reader)
         .orElse("");
   }
 
   private ChartFiles matching(Pattern pattern) {
     Map<String, SourceFile> found = new TreeMap<>(files);
     found.keySet().removeIf(path -> !pattern.matcher(path).matches());
-    return new ChartFiles(found);
+    return new ChartFiles(found, reader);
   }
 
   private String contents(boolean encoded) {
     Map<String, Object> contents = new TreeMap<>();
     files.forEach(
         (path, file) -> {
-          String text = file.text().orElse("");
+          String text = reader.apply(file);
           contents.put(
               file.name(),
               encoded
@@ -117,7 +101,7 @@ final class ChartFiles extends AbstractMap<String, Object> implements Renderer.M
   @Override
   public Set<Map.Entry<String, Object>> entrySet() {
     Map<String, Object> texts = new TreeMap<>();
-    files.forEach((path, file) -> texts.put(path, file.text().orElse("")));
+    files.forEach((path, file) -> texts.put(path, reader.apply(file)));
     return texts.entrySet();
   }
 

@@ -13,6 +13,7 @@ import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the charts of a repository and their subcharts. */
@@ -27,8 +29,13 @@ final class ChartFinder {
   /** How the reason of an unreadable file ends. The file itself is already reported. */
   static final String UNREADABLE = " could not be read";
 
+  /** The files that define a chart are not part of its {@code .Files}. */
+  private static final Pattern DEFINITION =
+      Pattern.compile("(templates|charts)/.*|Chart\\.(yaml|lock)|values\\.(yaml|schema\\.json)");
+
   private final RepositorySnapshot snapshot;
   private final FileIndex files;
+  private final Map<String, Map<String, SourceFile>> ownFiles = new HashMap<>();
   private final Map<String, Chart> byFolder = new TreeMap<>();
 
   ChartFinder(RepositorySnapshot snapshot, Predicate<String> deployed) {
@@ -111,6 +118,22 @@ final class ChartFinder {
     }
     return Optional.of(
         ConfigNode.unresolved(SourceLocation.startOf(file.path()), "", file.path() + UNREADABLE));
+  }
+
+  /** The content of a chart's {@code .Files}, sorted by the path within the chart. */
+  Map<String, SourceFile> ownFiles(Chart chart) {
+    return ownFiles.computeIfAbsent(chart.folder(), this::listOwnFiles);
+  }
+
+  private Map<String, SourceFile> listOwnFiles(String folder) {
+    Map<String, SourceFile> own = new TreeMap<>();
+    for (SourceFile file : files.below(folder)) {
+      String path = file.path().substring(folder.isEmpty() ? 0 : folder.length() + 1);
+      if (!DEFINITION.matcher(path).matches()) {
+        own.put(path, file);
+      }
+    }
+    return own;
   }
 
   Optional<Chart> in(String folder) {

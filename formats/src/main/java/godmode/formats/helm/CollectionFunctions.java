@@ -39,7 +39,7 @@ final class CollectionFunctions {
   private static Optional<Object> maps(String name, List<Object> a, RenderBudget budget) {
     return switch (name) {
       case "get" -> Optional.of(at(a.get(0), text(a, 1), ""));
-      case "hasKey" -> Optional.of(TemplateValueOperations.asMap(a.get(0)).containsKey(text(a, 1)));
+      case "hasKey" -> Optional.of(hasKey(a.get(0), text(a, 1)));
       case "keys" -> Optional.of(new ArrayList<Object>(keys(a)));
       case "values" ->
           Optional.of(new ArrayList<>(TemplateValueOperations.asMap(a.get(0)).values()));
@@ -56,8 +56,13 @@ final class CollectionFunctions {
     };
   }
 
+  private static boolean hasKey(Object map, String key) {
+    return map instanceof Map<?, ?> entries && entries.containsKey(key);
+  }
+
   private static Object at(Object map, String key, Object missing) {
-    return TemplateValueOperations.asMap(map).getOrDefault(key, missing);
+    Object value = map instanceof Map<?, ?> entries ? entries.get(key) : null;
+    return value == null ? missing : value;
   }
 
   private static List<String> keys(List<Object> maps) {

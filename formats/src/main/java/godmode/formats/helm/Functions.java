@@ -50,19 +50,26 @@ final class Functions {
 
   @SuppressWarnings("ReferenceEquality") // an argument that is passed through costs nothing
   private static boolean isOneOf(Object result, List<Object> arguments) {
-    return arguments.stream().anyMatch(argument -> argument == result);
+    for (Object argument : arguments) {
+      if (argument == result) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Object apply(String name, List<Object> arguments) {
     try {
-      return flow(name, arguments)
-          .or(() -> unknownIn(arguments).map(unknown -> (Object) unknown))
-          .or(() -> logic(name, arguments))
-          .or(() -> TextFunctions.call(name, arguments))
-          .or(() -> NumberFunctions.call(name, arguments))
-          .or(() -> CollectionFunctions.call(name, arguments, budget))
-          .or(() -> conversion(name, arguments))
-          .orElseGet(() -> new Unknown("function " + name + " has no value in the repository"));
+      Optional<?> result = flow(name, arguments);
+      result = result.isPresent() ? result : unknownIn(arguments);
+      result = result.isPresent() ? result : logic(name, arguments);
+      result = result.isPresent() ? result : TextFunctions.call(name, arguments);
+      result = result.isPresent() ? result : NumberFunctions.call(name, arguments);
+      result = result.isPresent() ? result : CollectionFunctions.call(name, arguments, budget);
+      result = result.isPresent() ? result : conversion(name, arguments);
+      return result.isPresent()
+          ? result.get()
+          : new Unknown("function " + name + " has no value in the repository");
     } catch (IndexOutOfBoundsException | NumberFormatException e) {
       return new Unknown("function " + name + " has invalid arguments");
     }
@@ -70,7 +77,13 @@ final class Functions {
 
   /** An argument that is unknown makes the result unknown; inside of collections it does not. */
   private static Optional<Unknown> unknownIn(List<Object> arguments) {
-    return arguments.stream().flatMap(one -> Renderer.unknown(one).stream()).findFirst();
+    for (Object argument : arguments) {
+      Optional<Unknown> unknown = Renderer.unknown(argument);
+      if (unknown.isPresent()) {
+        return unknown;
+      }
+    }
+    return Optional.empty();
   }
 
   /** Functions that take unknown arguments, too. */

@@ -7,6 +7,7 @@ import godmode.core.fact.SourceLocation;
 import godmode.formats.FileTypes;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
+import godmode.formats.yaml.ConfigContent;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,8 @@ public final class HelmCharts {
   private final RepositorySnapshot snapshot;
   private final ChartFinder charts;
   private final AtomicLong steps = new AtomicLong();
+  private final RenderCache cache;
+  private final Map<String, Optional<String>> templateTexts = new HashMap<>();
   private final Map<String, Optional<TemplateParser.Parsed>> parsed = new HashMap<>();
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
   private final List<RenderedChart> rendered = new ArrayList<>();
@@ -46,6 +49,7 @@ public final class HelmCharts {
   private HelmCharts(RepositorySnapshot snapshot, Predicate<String> deployed) {
     this.snapshot = PackagedSubchartUnpacker.unpacked(snapshot);
     this.charts = new ChartFinder(this.snapshot, deployed);
+    this.cache = new RenderCache(this.snapshot, steps);
   }
 
   /**
@@ -98,6 +102,9 @@ public final class HelmCharts {
     private final List<ConfigNode> files;
     private final String release;
     private final List<ConfigNode> documents = new ArrayList<>();
+    private final List<ReadProblem> templateProblems = new ArrayList<>();
+    private final Map<String, String> filesRead = new HashMap<>();
+    private long characters;
     private final List<ExternalChart> absent = new ArrayList<>();
     private final Map<String, List<TemplateNode>> named = new TreeMap<>();
 
@@ -131,6 +138,39 @@ public final class HelmCharts {
         values = TemplateValueOperations.over(TemplateValueOperations.map(files.get(i)), values);
       }
       part(chart, chart.name(), chart.name(), values, 0);
+      RenderCache.Output output =
+          cache.get(
+              new RenderCache.Input(
+                  environment,
+                  release,
+                  contents(files.stream()),
+                  parts.stream().map(this::input).toList()),
+              this::renderTemplates);
+      problems.addAll(output.problems());
+      return new RenderedChart(chart.folder(), environment, output.documents(), absent);
+    }
+
+    private RenderCache.Part input(Part part) {
+      Chart own = part.chart();
+      Map<String, Optional<String>> templates = new HashMap<>();
+      own.templates().forEach(path -> templates.put(path, templateText(path)));
+      return new RenderCache.Part(
+          part.path(),
+          own.folder(),
+          contents(Stream.concat(Stream.of(own.root(), own.values()), own.dependencies().stream())),
+          templates,
+          List.copyOf(charts.ownFiles(own).keySet()));
+    }
+
+    private static List<ConfigContent> contents(Stream<ConfigNode> trees) {
+      return trees.map(ConfigContent::new).toList();
+    }
+
+    private String readFile(SourceFile file) {
+      return filesRead.computeIfAbsent(file.path(), path -> file.text().orElse(""));
+    }
+
+    private RenderCache.Output renderTemplates() {
       Renderer renderer = new Renderer(named, steps);
       for (Part part : parts) {
         for (String path : part.chart().templates()) {
@@ -139,7 +179,7 @@ public final class HelmCharts {
           }
         }
       }
-      return new RenderedChart(chart.folder(), environment, documents, absent);
+      return new RenderCache.Output(documents, templateProblems, filesRead, characters);
     }
 
     private static boolean isRendered(String path) {
@@ -249,7 +289,7 @@ public final class HelmCharts {
       Map<String, Object> described = part.described();
       described.put("Name", name);
       root.put("Chart", described);
-      root.put("Files", ChartFiles.of(snapshot, part.folder()));
+      root.put("Files", new ChartFiles(charts.ownFiles(part), this::readFile));
       root.put("Capabilities", Capabilities.described());
       root.put(
           "Release",
@@ -288,14 +328,18 @@ public final class HelmCharts {
           CollectionFunctions.dict(
               List.of("Name", name(part, path), "BasePath", part.path() + "/templates")));
       try {
-        RenderedYamlParser text =
-            new RenderedYamlParser(path, renderer.render(found.get().nodes(), root));
+        SourceMappedOutput output = renderer.render(found.get().nodes(), root);
+        characters += output.length();
+        RenderedYamlParser text = new RenderedYamlParser(path, output);
         documents.addAll(text.documents());
-        problems.addAll(text.problems());
+        templateProblems.addAll(text.problems());
       } catch (InvalidTemplateException e) {
-        problem(path, e);
+        templateProblems.add(problem(path, e));
       } catch (StackOverflowError e) {
-        problem(path, new InvalidTemplateException("its calls or values are nested too deeply", 1));
+        templateProblems.add(
+            problem(
+                path,
+                new InvalidTemplateException("its calls or values are nested too deeply", 1)));
       }
     }
   }
@@ -307,19 +351,29 @@ public final class HelmCharts {
     }
     Optional<TemplateParser.Parsed> read = Optional.empty();
     try {
-      read = snapshot.file(path).flatMap(SourceFile::text).map(TemplateParser::parse);
+      read =
+          templateText(path)
+              .map(
+                  text ->
+                      snapshot
+                          .cache()
+                          .parse(TemplateParser.Parsed.class, path, text, TemplateParser::parse));
     } catch (InvalidTemplateException e) {
-      problem(path, e);
+      problems.add(problem(path, e));
     }
     parsed.put(path, read);
     return read;
   }
 
-  private void problem(String path, InvalidTemplateException e) {
-    problems.add(
-        new ReadProblem(
-            new SourceLocation(path, Math.max(1, e.line()), 1),
-            SKIPPED + e.what() + "; review the output of `helm template` instead"));
+  private Optional<String> templateText(String path) {
+    return templateTexts.computeIfAbsent(
+        path, unused -> snapshot.file(path).flatMap(SourceFile::text));
+  }
+
+  private static ReadProblem problem(String path, InvalidTemplateException e) {
+    return new ReadProblem(
+        new SourceLocation(path, Math.max(1, e.line()), 1),
+        SKIPPED + e.what() + "; review the output of `helm template` instead");
   }
 
   /** Every top-level chart with each of its values files, sorted by folder. */

@@ -1,5 +1,6 @@
 package godmode.formats.helm;
 
+import godmode.core.evidence.ParseCache;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SkippedFile;
 import godmode.core.evidence.SourceFile;
@@ -176,5 +177,10 @@ final class PackagedSubchartUnpacker implements RepositorySnapshot {
   @Override
   public List<SkippedFile> skipped() {
     return all.skipped();
+  }
+
+  @Override
+  public ParseCache cache() {
+    return all.cache();
   }
 }

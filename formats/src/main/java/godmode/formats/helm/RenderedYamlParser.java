@@ -21,12 +21,15 @@ final class RenderedYamlParser {
   private static final Set<String> IDENTIFYING =
       Set.of("image", "kind", "apiVersion", "spec", "template", "containers");
 
+  private static final Set<String> METADATA = Set.of("labels", "annotations", "namespace");
+
   /** The kind of the document being read. */
   private String kind = "";
 
   private final String file;
   private final String text;
   private final List<SourceMappedOutput.Segment> pieces;
+  private final boolean hasDoubts;
   private final int[] lineStarts;
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
 
@@ -34,13 +37,12 @@ final class RenderedYamlParser {
     this.file = file;
     this.text = output.text();
     this.pieces = output.pieces();
-    this.lineStarts =
-        IntStream.concat(
-                IntStream.of(0),
-                IntStream.range(0, text.length())
-                    .filter(i -> text.charAt(i) == '\n')
-                    .map(i -> i + 1))
-            .toArray();
+    this.hasDoubts = pieces.stream().anyMatch(piece -> !piece.doubt().isEmpty());
+    IntStream.Builder starts = IntStream.builder().add(0);
+    for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) {
+      starts.add(end + 1);
+    }
+    this.lineStarts = starts.build().toArray();
   }
 
   /** Its documents; those whose existence is in doubt are left out. */
@@ -136,14 +138,14 @@ final class RenderedYamlParser {
     node.items().forEach(item -> report(item, key));
     for (ConfigNode.Entry entry : node.entries()) {
       boolean secret = kind.equals("Secret") && Set.of("data", "stringData").contains(entry.key());
-      if (!secret && !Set.of("labels", "annotations", "namespace").contains(entry.key())) {
+      if (!secret && !METADATA.contains(entry.key())) {
         report(entry.value(), entry.key());
       }
     }
   }
 
   private String doubt(SourceLocation place) {
-    return piece(offset(place)).map(SourceMappedOutput.Segment::doubt).orElse("");
+    return hasDoubts ? piece(offset(place)).map(SourceMappedOutput.Segment::doubt).orElse("") : "";
   }
 
   private int offset(SourceLocation place) {

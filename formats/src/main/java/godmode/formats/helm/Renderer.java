@@ -61,7 +61,7 @@ final class Renderer {
       if (own != null) {
         return own;
       }
-      return outer.map(o -> o.get(name)).orElse(TemplateValueOperations.NOTHING);
+      return outer.isPresent() ? outer.get().get(name) : TemplateValueOperations.NOTHING;
     }
   }
 
@@ -318,7 +318,7 @@ final class Renderer {
       if (stage instanceof Expression.Call call) {
         result = call(call.function(), call.arguments(), last, dot, scope);
       } else if (stage instanceof Expression.Method method) {
-        List<Object> arguments = new ArrayList<>(values(method.arguments(), dot, scope));
+        List<Object> arguments = values(method.arguments(), dot, scope);
         arguments.addAll(last);
         result = method(method.target(), arguments, dot, scope);
       } else if (stage instanceof Expression.Path path) {
@@ -335,7 +335,7 @@ final class Renderer {
     if (function.equals("and") || function.equals("or")) {
       return lazily(function.equals("and"), arguments, last, dot, scope);
     }
-    List<Object> all = new ArrayList<>(values(arguments, dot, scope));
+    List<Object> all = values(arguments, dot, scope);
     all.addAll(last);
     boolean hasMessage = function.equals("fail") || function.equals("required");
     if (hasMessage
@@ -367,7 +367,11 @@ final class Renderer {
   }
 
   private List<Object> values(List<Expression> expressions, Object dot, Scope scope) {
-    return expressions.stream().map(one -> value(one, dot, scope)).toList();
+    List<Object> values = new ArrayList<>(expressions.size() + 1);
+    for (Expression expression : expressions) {
+      values.add(value(expression, dot, scope));
+    }
+    return values;
   }
 
   private Object method(Expression.Path path, List<Object> arguments, Object dot, Scope scope) {

@@ -45,6 +45,10 @@ final class SourceMappedOutput {
     doubt = before;
   }
 
+  int length() {
+    return text.length();
+  }
+
   String text() {
     return text.toString();
   }

@@ -31,6 +31,8 @@ final class TextFunctions {
 
   private static final Pattern VERB = Pattern.compile("%([-+ #0]*\\d*(?:\\.\\d*)?)([a-zA-Z%])");
 
+  private static final Pattern WIDTH = Pattern.compile("(-?)(0?)([1-9]\\d?)");
+
   private TextFunctions() {}
 
   static Optional<Object> call(String name, List<Object> a) {
@@ -234,7 +236,7 @@ final class TextFunctions {
   }
 
   private static String padded(String flags, String text) {
-    Matcher width = Pattern.compile("(-?)(0?)([1-9]\\d?)").matcher(flags);
+    Matcher width = WIDTH.matcher(flags);
     if (!width.matches()) {
       return text;
     }

@@ -13,10 +13,12 @@ final class UnknownValueMarkers {
   private static final char CLOSE = '\uE0A1';
   private static final Pattern MARK = Pattern.compile(OPEN + "([^" + CLOSE + "]*)" + CLOSE);
 
+  private static final Pattern UNSAFE = Pattern.compile("[^\\w ./$|()-]");
+
   private UnknownValueMarkers() {}
 
   static String of(TemplateValueOperations.Unknown unknown) {
-    String reason = unknown.reason().replaceAll("[^\\w ./$|()-]", "_");
+    String reason = UNSAFE.matcher(unknown.reason()).replaceAll("_");
     return OPEN + reason + CLOSE;
   }
 
@@ -26,11 +28,11 @@ final class UnknownValueMarkers {
 
   /** Why a text is not known. */
   static Optional<String> reason(String text) {
-    Matcher matcher = MARK.matcher(text);
-    if (matcher.find()) {
-      return Optional.of(matcher.group(1));
+    if (!isIn(text)) {
+      return Optional.empty();
     }
-    return isIn(text) ? Optional.of("part of it is unknown") : Optional.empty();
+    Matcher matcher = MARK.matcher(text);
+    return Optional.of(matcher.find() ? matcher.group(1) : "part of it is unknown");
   }
 
   /** A text with its unknown parts shown as dots. */

@@ -3,7 +3,6 @@ package godmode.formats.helm;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Converts values to and from YAML and JSON. */
@@ -44,7 +43,7 @@ final class YamlAndJsonConversion {
     check(depth, out);
     String indent = " ".repeat(2 * depth);
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {
-      new TreeMap<>(TemplateValueOperations.asMap(map))
+      TemplateValueOperations.asMap(map)
           .forEach(
               (key, item) -> {
                 out.append(indent).append(scalar(key)).append(':');

@@ -34,7 +34,7 @@ final class ChartReleases implements ReferenceResolver {
   private final RepositorySnapshot snapshot;
   private final HelmCharts charts;
   private final ProblemSink problems;
-  private final List<KubernetesObjects> units = new ArrayList<>();
+  private final Map<String, ConfigNode> objectsByKindAndName = new HashMap<>();
   private final Set<String> known = new HashSet<>();
   private final Set<String> usedFiles = new HashSet<>();
   private final Map<String, Optional<ConfigNode>> read = new HashMap<>();
@@ -52,7 +52,7 @@ final class ChartReleases implements ReferenceResolver {
    */
   List<RenderedChart> of(List<KubernetesObjects> more) {
     int before = released.size();
-    units.addAll(more);
+    more.forEach(unit -> unit.objects().forEach(this::index));
     for (KubernetesObjects unit : more) {
       for (KubernetesObject written : unit.objects()) {
         for (KubernetesObject object : ApplicationSets.applications(written, this)) {
@@ -66,6 +66,11 @@ final class ChartReleases implements ReferenceResolver {
       }
     }
     return List.copyOf(released.subList(before, released.size()));
+  }
+
+  private void index(KubernetesObject object) {
+    objectsByKindAndName.putIfAbsent(object.kind() + "/" + object.name(), object.root());
+    objectsByKindAndName.putIfAbsent(object.kind() + "/" + object.deployedName(), object.root());
   }
 
   /** The charts that other files request. */
@@ -186,11 +191,7 @@ final class ChartReleases implements ReferenceResolver {
 
   @Override
   public Optional<ConfigNode> object(String kind, String name) {
-    return units.stream()
-        .flatMap(unit -> unit.objects().stream())
-        .filter(object -> object.kind().equals(kind) && object.hasName(name))
-        .map(KubernetesObject::root)
-        .findFirst();
+    return Optional.ofNullable(objectsByKindAndName.get(kind + "/" + name));
   }
 
   @Override

@@ -7,6 +7,7 @@ import godmode.formats.kustomize.Kustomizations;
 import godmode.formats.kustomize.KustomizeOutput;
 import godmode.formats.kustomize.KustomizedObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,9 +63,9 @@ final class DeployedOverlays {
     boolean alternative =
         deployed.stream()
             .filter(other -> !other.folder().equals(one.folder()))
-            .filter(other -> byPath(other).equals(environment))
+            .filter(other -> !Collections.disjoint(other.bases(), one.bases()))
             .filter(other -> !other.bases().contains(one.folder()))
-            .anyMatch(other -> other.bases().stream().anyMatch(one.bases()::contains));
+            .anyMatch(other -> byPath(other).equals(environment));
     String name = RepositoryPath.name(one.folder());
     return alternative && !name.isEmpty() && !DeployablePathFilter.isManifestFolder(name)
         ? Environment.named(name)

@@ -46,8 +46,9 @@ final class EnvironmentFromPath {
   }
 
   private static Environment byEnding(String name) {
-    String[] words = name.split("[-_.]", -1);
-    String last = words[words.length - 1];
+    int end =
+        Math.max(name.lastIndexOf('-'), Math.max(name.lastIndexOf('_'), name.lastIndexOf('.')));
+    String last = name.substring(end + 1);
     return ENDINGS.contains(last) ? Environment.named(last) : Environment.DEFAULT;
   }
 

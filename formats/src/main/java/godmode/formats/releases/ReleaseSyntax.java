@@ -40,11 +40,13 @@ final class ReleaseSyntax {
   private final ConfigNode described;
   private final Optional<Pattern> files;
   private final List<String> says;
+  private final List<String> kinds;
 
   private ReleaseSyntax(ConfigNode described) {
     this.described = described;
     this.files = described.text("files").map(Pattern::compile);
     this.says = texts(described, "says");
+    this.kinds = texts(described, "kinds");
   }
 
   static List<ReleaseSyntax> all() {
@@ -73,7 +75,8 @@ final class ReleaseSyntax {
 
   /** Whether a tool of its own reads this file, which describes no part of the system itself. */
   static boolean isBuildFile(String path) {
-    return path.matches("(?:(?!\\.|node_modules|tests?/).*/)?skaffold[^/]*\\.ya?ml");
+    return path.contains("skaffold")
+        && path.matches("(?:(?!\\.|node_modules|tests?/).*/)?skaffold[^/]*\\.ya?ml");
   }
 
   private boolean isAt(String path) {
@@ -82,7 +85,7 @@ final class ReleaseSyntax {
 
   /** Whether objects of this kind refer to charts in this form. */
   boolean isKind(String group, String kind) {
-    return texts("kinds").contains(group + "/" + kind);
+    return kinds.contains(group + "/" + kind);
   }
 
   /** Whether a file may refer to charts in this form, by its path and text. */

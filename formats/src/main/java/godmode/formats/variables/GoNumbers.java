@@ -17,13 +17,16 @@ public final class GoNumbers {
 
   /** Parses an unquoted scalar as a number; empty if it is not one. */
   public static Optional<Double> read(String written) {
+    if (written.isEmpty() || "+-.0123456789eE".indexOf(written.charAt(0)) < 0) {
+      return Optional.empty();
+    }
     if (OCTAL.matcher(written).matches()) {
       return Optional.of((double) Long.parseLong(written.replace("o", ""), 8));
     }
     if (HEXADECIMAL.matcher(written).matches()) {
       return Optional.of((double) Long.parseLong(written.substring(2), 16));
     }
-    return DECIMAL.matcher(written).matches() && written.matches(".*\\d.*")
+    return DECIMAL.matcher(written).matches() && written.chars().anyMatch(Character::isDigit)
         ? Optional.of(Double.valueOf(written))
         : Optional.empty();
   }

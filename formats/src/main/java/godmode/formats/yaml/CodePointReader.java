@@ -1,5 +1,6 @@
 package godmode.formats.yaml;
 
+import java.util.Arrays;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.scanner.Constant;
@@ -17,7 +18,18 @@ final class CodePointReader extends StreamReader {
 
   CodePointReader(String text) {
     super("");
-    this.codePoints = text.codePoints().toArray();
+    char[] characters = text.toCharArray();
+    int[] found = new int[characters.length];
+    int count = 0;
+    for (int at = 0; at < characters.length; at++) {
+      found[count] = characters[at];
+      if (Character.isHighSurrogate(characters[at])) {
+        found[count] = Character.codePointAt(characters, at);
+        at += Character.charCount(found[count]) - 1;
+      }
+      count++;
+    }
+    this.codePoints = count == found.length ? found : Arrays.copyOf(found, count);
   }
 
   @Override
@@ -29,7 +41,10 @@ final class CodePointReader extends StreamReader {
   public void forward(int length) {
     for (int i = 0; i < length && index < codePoints.length; i++) {
       int c = codePoints[index++];
-      if (Constant.LINEBR.has(c) || (c == '\r' && index < codePoints.length && peek() != '\n')) {
+      if (c >= ' ' && c <= '~') {
+        column++;
+      } else if (Constant.LINEBR.has(c)
+          || (c == '\r' && index < codePoints.length && peek() != '\n')) {
         line++;
         column = 0;
       } else if (c != '\uFEFF') {

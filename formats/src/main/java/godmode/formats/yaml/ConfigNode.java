@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A configuration value with its source location: a mapping, sequence, scalar or unresolved value.
@@ -20,6 +21,9 @@ import java.util.Optional;
 public final class ConfigNode {
   /** A longer scalar is unresolved. Kubernetes has the same limit for a whole ConfigMap. */
   public static final int LENGTH_MAX = 1024 * 1024;
+
+  /** Up to this many entries are searched in order, which saves the memory of an index. */
+  private static final int UNINDEXED_MAX = 8;
 
   /** What a value is. */
   public enum Kind {
@@ -44,7 +48,11 @@ public final class ConfigNode {
   private final String written;
   private final boolean quoted;
   private final String reason;
-  private final Map<String, Entry> entries;
+  private final List<Entry> entries;
+
+  /** Empty for a small mapping. */
+  private final Map<String, Entry> index;
+
   private final List<ConfigNode> items;
   private final long nodes;
   private final long characters;
@@ -58,7 +66,8 @@ public final class ConfigNode {
       String written,
       boolean quoted,
       String reason,
-      Map<String, Entry> entries,
+      List<Entry> entries,
+      Map<String, Entry> index,
       List<ConfigNode> items) {
     this.kind = kind;
     this.place = place;
@@ -68,16 +77,19 @@ public final class ConfigNode {
     this.quoted = quoted;
     this.reason = reason;
     this.entries = entries;
+    this.index = index;
     this.items = items;
     long nodeCount = 1;
     long characterCount = written.length();
     int deepest = 0;
-    for (Entry entry : entries.values()) {
+    for (int i = 0; i < entries.size(); i++) {
+      Entry entry = entries.get(i);
       nodeCount += 1 + entry.value().nodes;
       characterCount += entry.value().characters;
       deepest = Math.max(deepest, entry.value().depth);
     }
-    for (ConfigNode item : items) {
+    for (int i = 0; i < items.size(); i++) {
+      ConfigNode item = items.get(i);
       nodeCount += item.nodes;
       characterCount += item.characters;
       deepest = Math.max(deepest, item.depth);
@@ -89,17 +101,42 @@ public final class ConfigNode {
 
   /** A mapping; of two entries with one key, the later wins. */
   public static ConfigNode mapping(SourceLocation place, List<Entry> entries) {
+    if (entries.size() <= UNINDEXED_MAX && hasDistinctKeys(entries)) {
+      return new ConfigNode(
+          Kind.MAPPING, place, place, "", "", false, "", List.copyOf(entries), Map.of(), List.of());
+    }
     Map<String, Entry> byKey = new LinkedHashMap<>();
     for (Entry entry : entries) {
       byKey.put(entry.key(), entry);
     }
-    return new ConfigNode(Kind.MAPPING, place, place, "", "", false, "", byKey, List.of());
+    return new ConfigNode(
+        Kind.MAPPING,
+        place,
+        place,
+        "",
+        "",
+        false,
+        "",
+        List.copyOf(byKey.values()),
+        byKey,
+        List.of());
+  }
+
+  private static boolean hasDistinctKeys(List<Entry> entries) {
+    for (int i = 1; i < entries.size(); i++) {
+      for (int j = 0; j < i; j++) {
+        if (entries.get(i).key().equals(entries.get(j).key())) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** A sequence. */
   public static ConfigNode sequence(SourceLocation place, List<ConfigNode> items) {
     return new ConfigNode(
-        Kind.SEQUENCE, place, place, "", "", false, "", Map.of(), List.copyOf(items));
+        Kind.SEQUENCE, place, place, "", "", false, "", List.of(), Map.of(), List.copyOf(items));
   }
 
   /**
@@ -120,7 +157,7 @@ public final class ConfigNode {
           String.format(Locale.ROOT, "a value is longer than %,d characters", LENGTH_MAX));
     }
     return new ConfigNode(
-        Kind.SCALAR, place, textPlace, "", written, quoted, "", Map.of(), List.of());
+        Kind.SCALAR, place, textPlace, "", written, quoted, "", List.of(), Map.of(), List.of());
   }
 
   /**
@@ -131,12 +168,15 @@ public final class ConfigNode {
    */
   public static ConfigNode unresolved(SourceLocation place, String written, String reason) {
     return new ConfigNode(
-        Kind.UNRESOLVED, place, place, "", written, false, reason, Map.of(), List.of());
+        Kind.UNRESOLVED, place, place, "", written, false, reason, List.of(), Map.of(), List.of());
   }
 
   /** The same value under an explicit tag; an empty one takes the tag away. */
   public ConfigNode withTag(String other) {
-    return new ConfigNode(kind, place, textPlace, other, written, quoted, reason, entries, items);
+    return other.equals(tag)
+        ? this
+        : new ConfigNode(
+            kind, place, textPlace, other, written, quoted, reason, entries, index, items);
   }
 
   /** A scalar at the same place with another text. */
@@ -206,21 +246,40 @@ public final class ConfigNode {
 
   /** The value under exactly this key; dots have no meaning. */
   public Optional<ConfigNode> at(String key) {
-    return entry(key).map(Entry::value);
+    Entry entry = find(key);
+    return entry == null ? Optional.empty() : Optional.of(entry.value());
   }
 
   /** The entry under exactly this key, with the key's own place. */
   public Optional<Entry> entry(String key) {
-    return Optional.ofNullable(entries.get(key));
+    return Optional.ofNullable(find(key));
+  }
+
+  private @Nullable Entry find(String key) {
+    if (!index.isEmpty()) {
+      return index.get(key);
+    }
+    for (int i = 0; i < entries.size(); i++) {
+      if (entries.get(i).key().equals(key)) {
+        return entries.get(i);
+      }
+    }
+    return null;
   }
 
   /** The value under a path of keys with dots between, {@code deploy.replicas}. */
   public Optional<ConfigNode> get(String path) {
-    Optional<ConfigNode> here = Optional.of(this);
-    for (String key : path.split("\\.", -1)) {
-      here = here.flatMap(node -> node.at(key));
+    ConfigNode here = this;
+    int from = 0;
+    for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', from)) {
+      Entry entry = here.find(path.substring(from, dot));
+      if (entry == null) {
+        return Optional.empty();
+      }
+      here = entry.value();
+      from = dot + 1;
     }
-    return here;
+    return here.at(path.substring(from));
   }
 
   /** A scalar's text as written; empty for null and for all other kinds. */
@@ -257,7 +316,7 @@ public final class ConfigNode {
 
   /** A mapping's entries in the order of the file; empty for all other kinds. */
   public List<Entry> entries() {
-    return List.copyOf(entries.values());
+    return entries;
   }
 
   /** How many values and keys this tree holds, aliases expanded. */
@@ -281,7 +340,7 @@ public final class ConfigNode {
     String prefix = tag.isEmpty() ? "" : tag + " ";
     if (isMapping()) {
       List<String> parts = new ArrayList<>();
-      entries.forEach((key, entry) -> parts.add(key + ": " + entry.value()));
+      entries.forEach(entry -> parts.add(entry.key() + ": " + entry.value()));
       return prefix + "{" + String.join(", ", parts) + "}";
     }
     if (isSequence()) {

@@ -14,7 +14,8 @@ final class LineBreaks {
   static int[] lineStarts(String text) {
     IntStream.Builder starts = IntStream.builder().add(0);
     for (int i = 0; i < text.length(); i++) {
-      if (endsLine(text, i)) {
+      char c = text.charAt(i);
+      if ((c <= '\r' || c > '~') && endsLine(text, i)) {
         starts.add(i + 1);
       }
     }

@@ -53,7 +53,7 @@ public final class YamlReader {
 
   /** Parses a file that may be meant for another reader, without marking or reporting it. */
   public static YamlFile probe(SourceFile file) {
-    return read(SourceLocation.startOf(file.path()), file.text().orElse(""));
+    return file.parse(YamlFile.class, text -> read(SourceLocation.startOf(file.path()), text));
   }
 
   /**

@@ -22,6 +22,11 @@ final class YamlRepairer {
     StringBuilder clean = null;
     String body = text.startsWith("\uFEFF") ? text.substring(1) : text;
     for (int i = 0; i < body.length(); ) {
+      char ascii = body.charAt(i);
+      if (ascii >= ' ' && ascii <= '~') {
+        i++;
+        continue;
+      }
       int c = body.codePointAt(i);
       int width = Character.charCount(c);
       if (!StreamReader.isPrintable(c)) {

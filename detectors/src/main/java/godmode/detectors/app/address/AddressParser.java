@@ -79,6 +79,12 @@ public final class AddressParser {
           "(?i)cors|origins|(allow(ed)?|trusted).?origin|redirect|callback.?ur[il]"
               + "|(^|[._])(client|front.?end).?(url|app)$");
 
+  private static final Pattern WORD_BREAK = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");
+  private static final Pattern LIST_BREAK = Pattern.compile("[,;\\s]+");
+  private static final Pattern URL_BREAK = Pattern.compile("[,\\s]+(?=[A-Za-z][A-Za-z0-9+.-]*://)");
+  private static final Pattern AFTER_PORT = Pattern.compile("[:/].*$");
+  private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
+
   private AddressParser() {}
 
   /** Whether a key names a link for browsers, which the application does not call. */
@@ -88,7 +94,7 @@ public final class AddressParser {
 
   /** Whether a key names an address. */
   public static boolean isAddressName(String key) {
-    String[] words = key.replaceAll("([a-z0-9])([A-Z])", "$1_$2").split("[-_.]", -1);
+    String[] words = WORD_BREAK.split(key, -1);
     return ADDRESS_WORDS.contains(words[words.length - 1].toLowerCase(Locale.ROOT))
         || String.join("", words).toLowerCase(Locale.ROOT).contains("connectionstring");
   }
@@ -107,7 +113,7 @@ public final class AddressParser {
       return List.of(server.get());
     }
     List<Address> found = new ArrayList<>();
-    for (String item : OPTIONS.matcher(text).replaceFirst("").split("[,;\\s]+", -1)) {
+    for (String item : LIST_BREAK.split(OPTIONS.matcher(text).replaceFirst(""), -1)) {
       Optional<Address> address = hostAndPort("", item, "");
       if (address.isEmpty()) {
         return List.of(); // a word that is not a host means that the text is prose
@@ -124,7 +130,10 @@ public final class AddressParser {
       return hostAndPort("", go.group(1), go.group(2));
     }
     Matcher server = SERVER.matcher(text);
-    if (text.contains("\n") || !server.find() || !LOGIN.matcher(text).find()) {
+    if (!text.contains("=")
+        || text.contains("\n")
+        || !server.find()
+        || !LOGIN.matcher(text).find()) {
       return Optional.empty();
     }
     String port = server.group(2) == null ? first(PAIRED_PORT, text) : server.group(2);
@@ -139,7 +148,7 @@ public final class AddressParser {
   /** Comma-separated addresses. Either each has a scheme, or only the first. */
   private static List<Address> urls(String text) {
     List<Address> found = new ArrayList<>();
-    for (String part : text.split("[,\\s]+(?=[A-Za-z][A-Za-z0-9+.-]*://)", -1)) {
+    for (String part : URL_BREAK.split(text, -1)) {
       Matcher matcher = URL.matcher(part);
       if (matcher.matches()) {
         String scheme = matcher.group(1).toLowerCase(Locale.ROOT);
@@ -166,8 +175,8 @@ public final class AddressParser {
   private static Optional<Address> hostAndPort(String scheme, String text, String database) {
     int colon = text.indexOf(':');
     String host = colon < 0 ? text : text.substring(0, colon);
-    String port = colon < 0 ? "" : text.substring(colon + 1).replaceFirst("[:/].*$", "");
-    boolean numeric = host.matches("[0-9.]+");
+    String port = colon < 0 ? "" : AFTER_PORT.matcher(text.substring(colon + 1)).replaceFirst("");
+    boolean numeric = NUMERIC.matcher(host).matches();
     boolean valid =
         HOST.matcher(host).matches()
             && !numeric

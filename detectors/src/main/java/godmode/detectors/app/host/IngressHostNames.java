@@ -123,7 +123,9 @@ public final class IngressHostNames {
     if (host.isPresent() && service.isPresent() && !host.get().startsWith("*")) {
       byHost
           .computeIfAbsent(host.get().toLowerCase(Locale.ROOT), unused -> new ArrayList<>())
-          .add(new Route(path.replaceFirst("[*(].*$", ""), service.get()));
+          .add(
+              new Route(
+                  path.replaceFirst("[*(].*$", ""), service.get().replaceFirst("\\..*$", "")));
     }
   }
 
@@ -134,17 +136,18 @@ public final class IngressHostNames {
    * @param address the URL, whose path selects the Service
    */
   public Optional<String> service(String host, String address) {
+    List<Route> routes = byHost.get(host.toLowerCase(Locale.ROOT));
+    if (routes == null) {
+      return Optional.empty();
+    }
     Matcher url = URL_PATH.matcher(address);
     String path = url.matches() && url.group(1) != null ? url.group(1) : "/";
-    List<Route> fitting =
-        byHost.getOrDefault(host.toLowerCase(Locale.ROOT), List.of()).stream()
-            .filter(route -> path.startsWith(route.path()))
-            .toList();
+    List<Route> fitting = routes.stream().filter(route -> path.startsWith(route.path())).toList();
     int longest = fitting.stream().mapToInt(route -> route.path().length()).max().orElse(0);
     List<String> services =
         fitting.stream()
             .filter(route -> route.path().length() == longest)
-            .map(route -> route.service().replaceFirst("\\..*$", ""))
+            .map(Route::service)
             .distinct()
             .sorted(Comparator.naturalOrder())
             .toList();

@@ -38,13 +38,6 @@ public final class ChartResourceNames {
     return override.filter(text -> !text.isEmpty()).orElse(both.isEmpty() ? own : both);
   }
 
-  /** Whether files address what a chart deploys by this name. */
-  public static boolean hasName(ExternalChart chart, String host) {
-    String name = name(chart);
-    return host.equals(name)
-        || (host.startsWith(name) && SUFFIXES.contains(host.substring(name.length())));
-  }
-
   /**
    * All names, the usual one first.
    *
@@ -64,10 +57,9 @@ public final class ChartResourceNames {
   }
 
   /** The names that nearly all charts give to their workloads and Services. */
-  static List<String> usual(ExternalChart chart) {
-    return Stream.concat(Stream.of(""), SUFFIXES.stream())
-        .map(suffix -> name(chart) + suffix)
-        .toList();
+  public static List<String> usual(ExternalChart chart) {
+    String name = name(chart);
+    return Stream.concat(Stream.of(""), SUFFIXES.stream()).map(suffix -> name + suffix).toList();
   }
 
   private static Optional<String> filled(

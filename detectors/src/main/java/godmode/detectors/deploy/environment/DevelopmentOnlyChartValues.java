@@ -39,7 +39,9 @@ public final class DevelopmentOnlyChartValues {
     int line = 1;
     int from = 0;
     Matcher action = ACTION.matcher(text);
-    while (action.find()) {
+    for (int next = text.indexOf("{{");
+        next >= 0 && action.find(next);
+        next = text.indexOf("{{", action.end())) {
       line += (int) text.substring(from, action.start()).chars().filter(c -> c == '\n').count();
       from = action.start();
       if (line > place.line()) {

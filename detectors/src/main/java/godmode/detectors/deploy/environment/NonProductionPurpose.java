@@ -3,7 +3,9 @@ package godmode.detectors.deploy.environment;
 import godmode.core.evidence.Environment;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.ParsedRepository;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The stated purpose of a file: development, tests or demos.
@@ -15,6 +17,18 @@ public record NonProductionPurpose(Environment environment, SourceLocation at) {
 
   /** What the path of a file, the comment at its top and the documents beside it say. */
   public static Optional<NonProductionPurpose> of(String file, ParsedRepository units) {
+    return units
+        .shared(ByFile.class, unused -> new ByFile())
+        .purposes
+        .computeIfAbsent(file, unused -> find(file, units));
+  }
+
+  /** Each object of each environment asks for its file. */
+  private static final class ByFile {
+    final Map<String, Optional<NonProductionPurpose>> purposes = new ConcurrentHashMap<>();
+  }
+
+  private static Optional<NonProductionPurpose> find(String file, ParsedRepository units) {
     return PurposeFromPath.environment(file)
         .map(environment -> new NonProductionPurpose(environment, SourceLocation.startOf(file)))
         .or(() -> PurposeFromFileComment.atTop(file, units.snapshot()))

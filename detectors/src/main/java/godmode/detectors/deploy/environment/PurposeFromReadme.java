@@ -151,15 +151,17 @@ final class PurposeFromReadme {
   }
 
   private static boolean isAbout(Line line, String file) {
-    String folder = line.folder().isEmpty() ? "" : line.folder() + "/";
-    if (!file.startsWith(folder)) {
+    String folder = line.folder();
+    if (!folder.isEmpty() && !(file.startsWith(folder) && file.startsWith("/", folder.length()))) {
       return false;
     }
-    String path = file.substring(folder.length());
-    boolean isStandard = STANDARD.matcher(path.toLowerCase(Locale.ROOT)).matches();
-    return Pattern.compile("(^|[\\s`\"'(./])" + Pattern.quote(path) + "($|[\\s`\"'),.:])")
-            .matcher(line.text())
-            .find()
-        || (isStandard && STARTED.matcher(line.text()).find());
+    String path = folder.isEmpty() ? file : file.substring(folder.length() + 1);
+
+    return (line.text().contains(path)
+            && Pattern.compile("(^|[\\s`\"'(./])" + Pattern.quote(path) + "($|[\\s`\"'),.:])")
+                .matcher(line.text())
+                .find())
+        || (STANDARD.matcher(path.toLowerCase(Locale.ROOT)).matches()
+            && STARTED.matcher(line.text()).find());
   }
 }

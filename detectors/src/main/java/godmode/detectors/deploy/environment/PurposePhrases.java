@@ -88,6 +88,9 @@ final class PurposePhrases {
 
   /** The environment that a text names as a purpose; empty if it names none. */
   static Optional<Environment> environment(String text) {
+    if (text.strip().indexOf(' ') < 0) {
+      return Optional.empty(); // every phrase has several words
+    }
     if (DEVELOPMENT.matcher(text).find()) {
       return Optional.of(Environment.DEV);
     }

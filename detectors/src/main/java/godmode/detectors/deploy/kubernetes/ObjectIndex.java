@@ -27,6 +27,7 @@ final class ObjectIndex {
   private final Map<Map.Entry<String, String>, List<ServiceSelector>> services = new HashMap<>();
 
   private final Map<String, KubernetesObject> byOperatedService = new HashMap<>();
+  private final Map<String, List<Workload>> byImportedConfigMap = new HashMap<>();
   private final Set<String> namespaces = new TreeSet<>();
 
   ObjectIndex(List<KubernetesObject> objects, Workloads all) {
@@ -61,6 +62,9 @@ final class ObjectIndex {
 
   private void add(Workload workload) {
     workloads.add(workload);
+    for (String map : workload.importedConfigMaps()) {
+      byImportedConfigMap.computeIfAbsent(map, unused -> new ArrayList<>()).add(workload);
+    }
     workload.labels().entrySet().forEach(label -> listed(byLabel, label).add(workload));
   }
 
@@ -106,6 +110,10 @@ final class ObjectIndex {
 
   List<Workload> workloads() {
     return workloads;
+  }
+
+  List<Workload> importing(String configMap) {
+    return byImportedConfigMap.getOrDefault(configMap, List.of());
   }
 
   List<KubernetesObject> ofKind(String kind) {

@@ -5,7 +5,6 @@ import godmode.core.catalog.Technology;
 import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.ObservedValue;
-import godmode.detectors.deploy.charts.ChartResourceNames;
 import godmode.detectors.deploy.charts.ChartServer;
 import godmode.detectors.server.role.ClientFailover;
 import godmode.formats.ParsedRepository;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Resolves references from one unit: first among its own objects, then in its environment, then in
@@ -27,16 +27,18 @@ import java.util.TreeMap;
  */
 final class ObjectReferenceResolver {
   private final List<ObjectIndex> scopes;
-  private final List<ExternalChart> absent;
+  private final Function<String, List<ExternalChart>> chartsNamed;
 
   private final Workloads workloads;
   private final IdentityHashMap<ConfigNode, List<RawSetting>> settings = new IdentityHashMap<>();
 
   private ObjectReferenceResolver(
-      List<ObjectIndex> scopes, List<ExternalChart> absent, Workloads workloads) {
+      List<ObjectIndex> scopes,
+      Function<String, List<ExternalChart>> chartsNamed,
+      Workloads workloads) {
     this.workloads = workloads;
     this.scopes = scopes;
-    this.absent = absent;
+    this.chartsNamed = chartsNamed;
   }
 
   /** The resolver of each unit, created on first use. */
@@ -58,9 +60,10 @@ final class ObjectReferenceResolver {
       KubernetesObjects unit, ParsedRepository units, Workloads all) {
     ObjectIndex here = ObjectIndex.of(unit.environment(), units, all);
     ObjectIndex standard = ObjectIndex.of(Environment.DEFAULT, units, all);
+    ExternalChartIndex charts = units.shared(ExternalChartIndex.class, ExternalChartIndex::new);
     return new ObjectReferenceResolver(
         List.of(new ObjectIndex(unit.objects(), all), here, standard),
-        absent(unit.environment(), units),
+        name -> charts.named(name, unit.environment()),
         all);
   }
 
@@ -74,17 +77,6 @@ final class ObjectReferenceResolver {
     return scopes.get(0).workloads().stream().filter(workload -> !workload.isJob()).toList();
   }
 
-  /** Charts are mostly released by other files than those that use what they deploy. */
-  private static List<ExternalChart> absent(Environment environment, ParsedRepository units) {
-    return units.of(KubernetesObjects.class).stream()
-        .filter(
-            other ->
-                other.environment().equals(environment)
-                    || other.environment().equals(Environment.DEFAULT))
-        .flatMap(other -> other.absent().stream())
-        .toList();
-  }
-
   /** All settings of a workload's container, read once, highest precedence first. */
   synchronized List<RawSetting> settings(Workload workload) {
     return settings.computeIfAbsent(
@@ -93,15 +85,24 @@ final class ObjectReferenceResolver {
 
   /** The nearest object of a kind and name. */
   Optional<KubernetesObject> find(String kind, String name) {
-    return scopes.stream()
-        .flatMap(scope -> scope.named(name).stream())
-        .filter(object -> object.kind().equals(kind))
-        .findFirst();
+    for (ObjectIndex scope : scopes) {
+      for (KubernetesObject object : scope.named(name)) {
+        if (object.kind().equals(kind)) {
+          return Optional.of(object);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** All objects of a kind in this unit and environment. */
   List<KubernetesObject> all(String kind) {
     return scopes.get(1).ofKind(kind);
+  }
+
+  /** The workloads of this environment that take all entries of a ConfigMap as variables. */
+  List<Workload> importing(String configMap) {
+    return scopes.get(1).importing(configMap);
   }
 
   /** All workloads of this environment. */
@@ -175,10 +176,15 @@ final class ObjectReferenceResolver {
 
   /** The nearest workload of that name. */
   Optional<Workload> workload(String name) {
-    return scopes.stream()
-        .flatMap(scope -> scope.named(name).stream())
-        .flatMap(object -> workload(object).stream())
-        .findFirst();
+    for (ObjectIndex scope : scopes) {
+      for (KubernetesObject object : scope.named(name)) {
+        Optional<Workload> workload = workload(object);
+        if (workload.isPresent()) {
+          return workload;
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** The Service that a host names: in the namespace that follows its name, or else in this one. */
@@ -197,7 +203,7 @@ final class ObjectReferenceResolver {
   /** Whether something of that name can be addressed. */
   boolean knows(String name) {
     return find("Service", name).isPresent()
-        || target(name).isPresent()
+        || workload(name).isPresent()
         || isAbsent(name)
         || operated(name).isPresent();
   }
@@ -229,12 +235,18 @@ final class ObjectReferenceResolver {
 
   /** Whether a chart that is not in the repository deploys something of that name. */
   private boolean isAbsent(String name) {
-    return absent.stream().anyMatch(chart -> ChartResourceNames.hasName(chart, name));
+    return !chartsNamed.apply(name).isEmpty();
   }
 
   /** The resource whose operator creates a Service of that name. */
   private Optional<KubernetesObject> operated(String service) {
-    return scopes.stream().flatMap(scope -> scope.operating(service).stream()).findFirst();
+    for (ObjectIndex scope : scopes) {
+      Optional<KubernetesObject> resource = scope.operating(service);
+      if (resource.isPresent()) {
+        return resource;
+      }
+    }
+    return Optional.empty();
   }
 
   /** Which members of a store a host leads to. */
@@ -249,8 +261,7 @@ final class ObjectReferenceResolver {
     boolean isOnePod =
         !host.startsWith(name) || host.substring(name.length()).matches("-\\d+(\\..*)?");
     boolean isOfChart =
-        absent.stream()
-            .filter(chart -> ChartResourceNames.hasName(chart, name))
+        chartsNamed.apply(name).stream()
             .flatMap(chart -> ChartServer.of(chart, known).stream())
             .anyMatch(server -> server.selectsAnyMember(name));
     Optional<ServiceSelector> service = find("Service", name).map(ServiceSelector::of);
@@ -273,8 +284,7 @@ final class ObjectReferenceResolver {
   /** What runs behind a name. */
   Optional<Technology> technology(String name, TechnologyLookup known) {
     Optional<Technology> outside =
-        absent.stream()
-            .filter(chart -> ChartResourceNames.hasName(chart, name))
+        chartsNamed.apply(name).stream()
             .flatMap(chart -> ChartServer.of(chart, known).stream())
             .map(ChartServer::technology)
             .findFirst();

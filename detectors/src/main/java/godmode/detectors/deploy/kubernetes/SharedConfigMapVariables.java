@@ -112,17 +112,16 @@ final class SharedConfigMapVariables {
   /** Whether it is in a ConfigMap that a workload with another image is given, too. */
   private static boolean isShared(
       RawSetting variable, Workload workload, ObjectReferenceResolver cluster) {
-    return maps(workload).stream()
+    return workload.importedConfigMaps().stream()
         .filter(map -> isIn(variable, map, cluster))
         .anyMatch(
             map ->
-                cluster.workloads().stream()
-                    .filter(
+                cluster.importing(map).stream()
+                    .anyMatch(
                         other ->
-                            !other.isJob()
-                                && !other.product().isKnown()
-                                && !other.image().equals(workload.image()))
-                    .anyMatch(other -> maps(other).contains(map)));
+                            !other.product().isKnown()
+                                && !other.image().equals(workload.image())
+                                && !other.isJob()));
   }
 
   private static boolean isIn(RawSetting variable, String map, ObjectReferenceResolver cluster) {
@@ -133,13 +132,6 @@ final class SharedConfigMapVariables {
         .orElse(List.of())
         .stream()
         .anyMatch(entry -> entry.value().place().equals(variable.at()));
-  }
-
-  /** The ConfigMaps whose entries all become variables. */
-  private static List<String> maps(Workload workload) {
-    return workload.container().at("envFrom").map(ConfigNode::items).orElse(List.of()).stream()
-        .flatMap(from -> from.text("configMapRef.name").stream())
-        .toList();
   }
 
   private Stream<SourceFile> files(Module module) {

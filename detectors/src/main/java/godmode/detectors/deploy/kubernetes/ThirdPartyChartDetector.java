@@ -55,10 +55,11 @@ public final class ThirdPartyChartDetector implements Detector {
 
   /** Whether a script or a document installs a chart that this repository publishes. */
   private static boolean isOwn(ExternalChart chart, ParsedRepository units) {
-    String own = "/" + chart.name() + "/" + CHART;
+    String own = chart.name() + "/" + CHART;
+    String below = "/" + own;
     return !chart.at().file().endsWith(CHART)
         && units.files().ending("yaml").stream()
-            .anyMatch(file -> ("/" + file.path()).endsWith(own));
+            .anyMatch(file -> file.path().endsWith(below) || file.path().equals(own));
   }
 
   private void chart(

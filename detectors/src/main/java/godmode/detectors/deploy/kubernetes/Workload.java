@@ -136,6 +136,13 @@ record Workload(
             .map(n -> ObservedValue.stated(Attributes.MEMBERS, n, written.get().place()));
   }
 
+  /** The ConfigMaps whose entries all become variables. */
+  List<String> importedConfigMaps() {
+    return container.at("envFrom").map(ConfigNode::items).orElse(List.of()).stream()
+        .flatMap(from -> from.text("configMapRef.name").stream())
+        .toList();
+  }
+
   /** The words of its command and arguments. */
   List<String> words() {
     return ContainerProducts.words(container);

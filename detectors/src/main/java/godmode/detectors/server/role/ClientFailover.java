@@ -33,6 +33,11 @@ public final class ClientFailover {
           "(?i)target_?session_?attrs=(read-write|primary)|targetServerType=(primary|master)|replicaSet=|mongodb\\+srv:|sentinel|:26379\\b");
   private static final Pattern CLUSTER_NODES = Pattern.compile("spring(data)?redisclusternodes");
 
+  private static final Pattern SENTINEL_KEY =
+      Pattern.compile(
+          "(?=\\w*+=)\\w*?(sentinel|mastername|rediscluster|targetsession|targetserver)");
+  private static final Pattern SENTINEL_PORT = Pattern.compile(":26379\\b|=26379\\z");
+
   private ClientFailover() {}
 
   /**
@@ -75,9 +80,9 @@ public final class ClientFailover {
   private static boolean discovers(Technology store, RawSetting other) {
     String text = plain(other.key()) + "=" + other.value();
     return store.id().equals("mongodb")
-        ? text.matches("(?s).*(replicaset|replset).*")
-        : text.matches(
-            "(?s)\\w*(sentinel|mastername|rediscluster|targetsession|targetserver)\\w*=.*|.*:26379\\b.*|.*=26379");
+        ? text.contains("replicaset") || text.contains("replset")
+        : SENTINEL_KEY.matcher(text).lookingAt()
+            || (text.contains("26379") && SENTINEL_PORT.matcher(text).find());
   }
 
   /** Lettuce, the default client of Spring Boot, keeps its first view of a Redis Cluster. */
@@ -91,7 +96,7 @@ public final class ClientFailover {
   }
 
   private static String plain(String key) {
-    return key.toLowerCase(Locale.ROOT).replaceAll("[._-]", "");
+    return key.toLowerCase(Locale.ROOT).replace(".", "").replace("_", "").replace("-", "");
   }
 
   private static Optional<ObservedValue<Boolean>> fact(

@@ -39,6 +39,8 @@ public final class CommandParser {
 
   private static final Set<String> AS_USER = Set.of("gosu", "su-exec");
 
+  private static final Pattern SPACE = Pattern.compile("\\s");
+
   private CommandParser() {}
 
   /**
@@ -61,7 +63,7 @@ public final class CommandParser {
   }
 
   private static boolean isText(String word) {
-    return word.matches("(?s).*\\s.*");
+    return SPACE.matcher(word).find();
   }
 
   private static void add(List<String> command, List<List<String>> into) {

@@ -3,6 +3,7 @@ package godmode.detectors.server.settings;
 import godmode.core.catalog.Technology;
 import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.ComponentType;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,19 +48,20 @@ public final class ServerExecutables {
    * @param command entry point and arguments; a script may be one of them
    */
   public static Optional<Technology> server(List<String> command, TechnologyLookup known) {
-    if (command.isEmpty() || isSentinel(command)) {
+    List<List<String>> programs = CommandParser.started(command);
+    if (command.isEmpty() || hasSentinel(programs)) {
       return Optional.empty();
     }
     List<String> started =
         Stream.concat(
-                CommandParser.started(command).stream().map(words -> words.get(0)),
+                programs.stream().map(words -> words.get(0)),
                 // a script that may also start what follows it
                 command.stream()
                     .map(word -> word.substring(word.lastIndexOf('/') + 1))
                     .filter(word -> word.endsWith(".sh")))
             .toList();
     return known.all().stream()
-        .filter(technology -> technology.spelling().programs().stream().anyMatch(started::contains))
+        .filter(technology -> !Collections.disjoint(technology.spelling().programs(), started))
         .findFirst();
   }
 
@@ -70,7 +72,11 @@ public final class ServerExecutables {
    * @param command entry point and arguments; a script may be one of them
    */
   public static boolean isSentinel(List<String> command) {
-    return CommandParser.started(command).stream()
+    return hasSentinel(CommandParser.started(command));
+  }
+
+  private static boolean hasSentinel(List<List<String>> programs) {
+    return programs.stream()
         .anyMatch(
             program ->
                 SENTINELS.contains(program.get(0))

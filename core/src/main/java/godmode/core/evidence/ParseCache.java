@@ -1,0 +1,67 @@
+package godmode.core.evidence;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/**
+ * Parsed files and rendered charts, by their content. A review of another revision or of edited
+ * files reuses what did not change. The results must be immutable. Thread-safe.
+ */
+public final class ParseCache {
+  /** Keeps nothing. */
+  public static final ParseCache NONE = new ParseCache(0);
+
+  /** A syntax tree takes up to ten times the memory of its text. */
+  private static final long CHARACTERS_MAX = 48L * 1024 * 1024;
+
+  private final long charactersMax;
+  private final AtomicLong characters = new AtomicLong();
+  private volatile Map<Object, Object> current = new ConcurrentHashMap<>();
+  private volatile Map<Object, Object> previous = Map.of();
+
+  /** An empty cache. */
+  public ParseCache() {
+    this(CHARACTERS_MAX);
+  }
+
+  ParseCache(long charactersMax) {
+    this.charactersMax = charactersMax;
+  }
+
+  /** Drops what the last review did not use, so that memory does not grow with each review. */
+  public void startReview() {
+    previous = current;
+    current = new ConcurrentHashMap<>();
+    characters.set(0);
+  }
+
+  /** Applies a parser whose result depends only on the path and the text; one parser per type. */
+  public <T> T parse(Class<T> type, String path, String text, Function<String, T> parser) {
+    Map.Entry<String, String> input = Map.entry(path, text);
+    T result = find(type, input).orElseGet(() -> parser.apply(text));
+    keep(type, input, result, text.length());
+    return result;
+  }
+
+  /** The result for an equal input. Call {@link #keep} to carry it over to the next review. */
+  public <T> Optional<T> find(Class<T> type, Object input) {
+    Object key = Map.entry(type, input);
+    Object found = current.get(key);
+    return Optional.ofNullable(type.cast(found == null ? previous.get(key) : found));
+  }
+
+  /**
+   * Stores a result while there is room.
+   *
+   * @param size the characters of text that it was parsed from
+   */
+  public <T> void keep(Class<T> type, Object input, T result, long size) {
+    if (characters.get() + size < charactersMax
+        && current.put(Map.entry(type, input), result) == null) {
+      characters.addAndGet(size);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package godmode.core.secret;
+
+import java.util.Arrays;
+import java.util.List;
+
+/** Finds in one pass which of up to 64 groups of ASCII strings occur in a text. */
+final class Substrings {
+  private static final int ASCII = 128;
+
+  private record Member(String text, long groupBit) {}
+
+  private final Member[][] byFirstCharacter = new Member[ASCII][0];
+
+  Substrings(List<List<String>> groups) {
+    if (groups.size() > Long.SIZE) {
+      throw new IllegalArgumentException("too many groups: " + groups.size());
+    }
+    for (int group = 0; group < groups.size(); group++) {
+      for (String text : groups.get(group)) {
+        Member[] before = byFirstCharacter[text.charAt(0)];
+        Member[] members = Arrays.copyOf(before, before.length + 1);
+        members[before.length] = new Member(text, 1L << group);
+        byFirstCharacter[text.charAt(0)] = members;
+      }
+    }
+  }
+
+  /** Bit n is set if the text contains a string of group n. */
+  long in(String text) {
+    long found = 0;
+    for (int at = 0; at < text.length(); at++) {
+      char first = text.charAt(at);
+      if (first < ASCII) {
+        for (Member member : byFirstCharacter[first]) {
+          if (text.startsWith(member.text(), at)) {
+            found |= member.groupBit();
+          }
+        }
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,42 @@
+package godmode.detectors.deploy.kubernetes;
+
+import godmode.core.evidence.Environment;
+import godmode.detectors.deploy.charts.ChartResourceNames;
+import godmode.formats.ParsedRepository;
+import godmode.formats.helm.ExternalChart;
+import godmode.formats.kubernetes.KubernetesObjects;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The charts outside the repository, by the names of their workloads and Services. */
+final class ExternalChartIndex {
+  private record Release(Environment environment, ExternalChart chart) {}
+
+  private final Map<String, List<Release>> byName = new HashMap<>();
+
+  ExternalChartIndex(ParsedRepository units) {
+    for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
+      for (ExternalChart chart : unit.absent()) {
+        for (String name : ChartResourceNames.usual(chart)) {
+          byName
+              .computeIfAbsent(name, unused -> new ArrayList<>())
+              .add(new Release(unit.environment(), chart));
+        }
+      }
+    }
+  }
+
+  /** Those of an environment and of the default one, whichever file releases them. */
+  List<ExternalChart> named(String name, Environment environment) {
+    List<ExternalChart> charts = new ArrayList<>();
+    for (Release release : byName.getOrDefault(name, List.of())) {
+      if (release.environment().equals(environment)
+          || release.environment().equals(Environment.DEFAULT)) {
+        charts.add(release.chart());
+      }
+    }
+    return charts;
+  }
+}

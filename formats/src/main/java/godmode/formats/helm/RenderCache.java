@@ -1,0 +1,86 @@
+package godmode.formats.helm;
+
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SourceFile;
+import godmode.formats.ReadProblem;
+import godmode.formats.yaml.ConfigContent;
+import godmode.formats.yaml.ConfigNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/** Reuses the output of a chart's templates if nothing that they can see has changed. */
+final class RenderCache {
+  private final RepositorySnapshot snapshot;
+  private final AtomicLong steps;
+
+  /**
+   * All that a rendering depends on, except the texts that it gets from {@code .Files}.
+   *
+   * @param values highest precedence first
+   */
+  record Input(
+      Environment environment, String release, List<ConfigContent> values, List<Part> parts) {}
+
+  /**
+   * A chart or an enabled subchart.
+   *
+   * @param path Helm's path for its templates
+   * @param definition its {@code Chart.yaml}, its values and its dependencies
+   * @param templates their texts by path
+   * @param files the paths in {@code .Files}
+   */
+  record Part(
+      String path,
+      String folder,
+      List<ConfigContent> definition,
+      Map<String, Optional<String>> templates,
+      List<String> files) {}
+
+  /**
+   * What the templates render to.
+   *
+   * @param filesRead the texts that they got from {@code .Files}, by path in the repository
+   * @param characters the length of the rendered text
+   */
+  record Output(
+      List<ConfigNode> documents,
+      List<ReadProblem> problems,
+      Map<String, String> filesRead,
+      long characters) {}
+
+  private record Entry(Output output, long steps) {}
+
+  /** A reused rendering costs the same steps, so that the limit skips the same charts. */
+  RenderCache(RepositorySnapshot snapshot, AtomicLong steps) {
+    this.snapshot = snapshot;
+    this.steps = steps;
+  }
+
+  Output get(Input input, Supplier<Output> render) {
+    long before = steps.get();
+    Entry entry = snapshot.cache().find(Entry.class, input).filter(this::isValid).orElse(null);
+    if (entry == null) {
+      entry = new Entry(render.get(), steps.get() - before);
+    } else {
+      steps.addAndGet(entry.steps());
+    }
+    if (steps.get() <= RenderBudget.STEPS_IN_ALL_MAX) {
+      snapshot.cache().keep(Entry.class, input, entry, entry.output().characters());
+    }
+    return entry.output();
+  }
+
+  private boolean isValid(Entry entry) {
+    return steps.get() + entry.steps() <= RenderBudget.STEPS_IN_ALL_MAX
+        && entry.output().filesRead().entrySet().stream()
+            .allMatch(read -> text(read.getKey()).equals(read.getValue()));
+  }
+
+  private String text(String path) {
+    return snapshot.file(path).flatMap(SourceFile::text).orElse("");
+  }
+}
