@@ -143,6 +143,14 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
     }
   }
 
+  /** The version of the product, if it is a plain release number. */
+  void version(String path) {
+    spec.get(path)
+        .filter(value -> value.written().matches("\\d+(\\.\\d+){1,2}"))
+        .map(value -> ObservedValue.stated(Attributes.VERSION, value.written(), value.place()))
+        .ifPresent(this::say);
+  }
+
   /** States that storage is ephemeral on purpose, which hazards ask for. */
   void ephemeral(String path) {
     spec.get(path)

@@ -130,6 +130,7 @@ public final class OperatorSettingsDetector implements Detector {
   private static void read(OperatorResource is, KubernetesObject object, KubernetesObjects unit) {
     switch (object.kind()) {
       case "Kafka" -> {
+        is.version("kafka.version");
         is.ephemeral("kafka.storage.type");
         OperatorMemberCounter.pools(object, unit)
             .forEach(

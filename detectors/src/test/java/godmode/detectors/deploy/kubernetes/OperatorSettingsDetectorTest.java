@@ -67,6 +67,21 @@ class OperatorSettingsDetectorTest {
   }
 
   @Test
+  void reads_the_version_of_kafka_unless_it_is_a_placeholder() {
+    String kafka =
+        """
+        apiVersion: kafka.strimzi.io/v1
+        kind: Kafka
+        metadata: {name: events}
+        spec: {kafka: {version: '%s'}}
+        """;
+
+    assertThat(detect(kafka.formatted("4.1.1")))
+        .containsExactly("a.yaml:4 AttributeSeen[component=events, said=version=4.1.1 STATED]");
+    assertThat(detect(kafka.formatted("${VERSION}"))).isEmpty();
+  }
+
+  @Test
   void reads_how_postgres_replicates_under_three_operators() {
     assertThat(
             detect(
