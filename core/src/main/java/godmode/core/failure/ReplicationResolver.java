@@ -239,12 +239,17 @@ final class ReplicationResolver {
     if (!family.is(CONSENSUS) && !family.is(IN_SYNC_REPLICAS)) {
       return server;
     }
-    return ofClients(
-            Attributes.ACKNOWLEDGED_BY,
-            Set.of(WriteAcknowledgment.NONE, WriteAcknowledgment.LEADER)::contains)
+    return weakAcknowledgment()
         .map(by -> false)
         .or(() -> ofClients(Attributes.ACKNOWLEDGED_BY, by -> true).map(by -> true))
         .or(() -> server);
+  }
+
+  /** The setting of a client that waits for no other copy; unknown if there is none. */
+  private DerivedValue<WriteAcknowledgment> weakAcknowledgment() {
+    return ofClients(
+        Attributes.ACKNOWLEDGED_BY,
+        Set.of(WriteAcknowledgment.NONE, WriteAcknowledgment.LEADER)::contains);
   }
 
   private <T> DerivedValue<T> ofClients(Attribute<T> attribute, Predicate<T> wanted) {
@@ -340,6 +345,10 @@ final class ReplicationResolver {
     DerivedValue<Boolean> twoQuorums = votesNeeded.with(voters, (q, n) -> q > 0 && 2 * q <= n);
     if (twoQuorums.is(true)) {
       return twoQuorums.map(yes -> false);
+    }
+    // An isolated Kafka leader does not step down, and its minimum applies only to acks=all.
+    if (family.is(IN_SYNC_REPLICAS) && weakAcknowledgment().isKnown()) {
+      return weakAcknowledgment().map(by -> false);
     }
     // A member that is alone cannot acknowledge a write that needs a second copy.
     if (copiesNeeded.matches(n -> n > 1) && !family.is(CONSENSUS)) {

@@ -208,6 +208,16 @@ class FailureModelTest {
   }
 
   @Test
+  void an_isolated_kafka_leader_keeps_acknowledging_writes_that_wait_for_it_alone() {
+    String kafka = "kafka kafka members=3 replication-factor=3 min-insync-replicas=2" + PODS;
+
+    assertThat(brief(analyze(kafka, "api -> kafka acknowledged-by=leader"), Fault.PARTITION))
+        .isEqualTo("split recent");
+    assertThat(brief(analyze(kafka, "api -> kafka acknowledged-by=all"), Fault.PARTITION))
+        .isEqualTo("continue none");
+  }
+
+  @Test
   void a_store_stops_with_its_coordinator() {
     String spread = " node-spread=one-each storage=claim" + PODS;
     StoreAnalysis patroni =
