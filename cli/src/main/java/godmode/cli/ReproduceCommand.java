@@ -26,7 +26,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jline.reader.EndOfFileException;
@@ -45,7 +47,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Try a finding on real servers.",
       "",
-      "Starts Redis, Valkey, etcd, PostgreSQL or Kafka as local processes with the repository's"
+      "Starts Redis, Valkey, etcd, PostgreSQL, MongoDB or Kafka as local processes with the repository's"
           + " settings, writes, injects a fault and reads back. Then it does so again with the fix"
           + " applied to the running cluster. Without a rule, it checks the rows of the failure"
           + " table.",
@@ -63,6 +65,7 @@ final class ReproduceCommand implements Callable<Integer> {
   }
 
   private final Godmode.RunContext around;
+  private final Map<String, Boolean> answers = new HashMap<>();
 
   @Spec private CommandSpec spec;
 
@@ -153,6 +156,8 @@ final class ReproduceCommand implements Callable<Integer> {
         }
         results.add(result);
       }
+    } catch (UserInterruptException atPrompt) {
+      return ExitCode.INTERRUPTED.value();
     }
     if (format == Format.JSON) {
       out.print(ResultJson.of(results));
@@ -229,13 +234,15 @@ final class ReproduceCommand implements Callable<Integer> {
   }
 
   private boolean mayDownload(String what) {
-    if (download) {
+    boolean isAllowed =
+        download || (around.interactive() && answers.computeIfAbsent(what, this::askToDownload));
+    if (isAllowed) {
       spec.commandLine().getErr().println("godmode: downloading " + what);
-      return true;
     }
-    if (!around.interactive()) {
-      return false;
-    }
+    return isAllowed;
+  }
+
+  private boolean askToDownload(String what) {
     try (Terminal terminal = around.terminals().open()) {
       String answer =
           LineReaderBuilder.builder()
@@ -243,7 +250,7 @@ final class ReproduceCommand implements Callable<Integer> {
               .build()
               .readLine("Download " + what + "? [y/N] ");
       return answer.strip().matches("(?i)y(es)?");
-    } catch (EndOfFileException | UserInterruptException declined) {
+    } catch (EndOfFileException declined) {
       return false;
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);

@@ -26,6 +26,7 @@ final class DrawnStore {
       case "etcd" -> store.etcd();
       case "postgresql" -> store.postgresql();
       case "kafka" -> store.kafka();
+      case "mongodb" -> store.mongodb();
       default -> throw new IllegalArgumentException("there is no driver for " + product);
     }
     return store.services + (store.hasVolumes ? "volumes:\n" + String.join("", store.volumes) : "");
@@ -89,6 +90,19 @@ final class DrawnStore {
             "KAFKA_MIN_INSYNC_REPLICAS=" + (1 + random.nextInt(copies)));
     for (int i = 1; i <= members; i++) {
       service("kafka-" + i, "apache/kafka:3.9.0", "", "/var/lib/kafka/data", variables);
+    }
+  }
+
+  private void mongodb() {
+    int members = 1 + random.nextInt(4);
+    int arbiters = members == 1 ? 0 : random.nextInt(2);
+    for (int i = 1; i <= members + arbiters; i++) {
+      String mode = i == 1 ? "primary" : i > members ? "arbiter" : "secondary";
+      List<String> variables =
+          members == 1
+              ? List.of()
+              : List.of("MONGODB_REPLICA_SET_MODE=" + mode, "MONGODB_REPLICA_SET_NAME=rs0");
+      service("mongo-" + i, "bitnami/mongodb:8.0", "", "/bitnami/mongodb", variables);
     }
   }
 

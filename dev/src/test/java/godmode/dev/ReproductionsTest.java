@@ -38,7 +38,7 @@ class ReproductionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"redis", "etcd", "postgresql", "kafka"})
+  @ValueSource(strings = {"redis", "etcd", "postgresql", "kafka", "mongodb"})
   void drawn_stores_are_read_as_one_cluster(String product) throws IOException {
     List<Experiment> experiments = FailureOracle.draw(product, 6, 1);
     assertThat(experiments).filteredOn(it -> it.name().equals("member")).hasSize(6);

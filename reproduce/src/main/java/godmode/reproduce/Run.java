@@ -97,6 +97,12 @@ final class Run {
       case KILL_FOLLOWER -> kill(followers(leader()).limit(1).toList());
       case KILL_HOST ->
           kill(Stream.concat(Stream.of(leader()), driver.voters().stream().limit(1)).toList());
+      case STOP_FOLLOWERS -> {
+        List<Node> followers = followers(leader()).toList();
+        Node.stop(followers);
+        log(names(followers) + " stopped");
+      }
+      case SWAP_MEMBERS -> swapMembers();
       case REPLACE_LEADER -> replace(List.of(leader()));
       case REPLACE_ALL -> replace(network.nodes());
       case START -> startAll();
@@ -181,6 +187,16 @@ final class Run {
   private void kill(List<Node> nodes) {
     nodes.forEach(Node::kill);
     log(names(nodes) + " killed");
+  }
+
+  private void swapMembers() throws IOException {
+    List<Node> stale = driver.members().stream().filter(it -> !it.isRunning()).toList();
+    kill(driver.members().stream().filter(Node::isRunning).toList());
+    for (Node member : stale) {
+      member.restart();
+    }
+    boolean leads = new Deadline(patience).isMet(() -> stale.contains(driver.leader()));
+    log(names(stale) + " started and " + (leads ? "became" : "did not become") + " leader");
   }
 
   private void replace(List<Node> nodes) throws IOException {

@@ -70,7 +70,9 @@ public final class Runner {
 
   private Judgement judge(Trial trial, Programs programs) throws IOException {
     server = Optional.of(programs.find(experiment.technology(), experiment.version()));
-    trial.scenario().overrides().forEach((key, value) -> adjustments.add(key + " " + value));
+    for (String key : trial.scenario().overrides().keySet()) {
+      adjustments.add(key + " " + trial.setup().value(key));
+    }
     Judgement judgement;
     if (trial.expected() instanceof OfRule rule) {
       Observation seen =

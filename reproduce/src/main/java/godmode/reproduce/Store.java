@@ -15,12 +15,12 @@ import godmode.core.failure.StoreAnalysis;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.ReplicationFamily;
 import godmode.core.vocabulary.Storage;
-import godmode.core.vocabulary.WriteAcknowledgment;
 import godmode.reproduce.sandbox.Inconclusive;
 import godmode.reproduce.scenario.Product;
 import godmode.reproduce.scenario.Setting;
 import godmode.reproduce.scenario.Setup;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -163,9 +163,8 @@ final class Store {
   private Optional<String> weakestClient() {
     return design.linksTo(id()).stream()
         .flatMap(link -> link.fact(Attributes.ACKNOWLEDGED_BY).value().stream())
-        .filter(List.of(WriteAcknowledgment.NONE, WriteAcknowledgment.LEADER)::contains)
-        .map(Object::toString)
-        .findFirst();
+        .min(Comparator.naturalOrder())
+        .map(Object::toString);
   }
 
   private Optional<?> computed(String name) {

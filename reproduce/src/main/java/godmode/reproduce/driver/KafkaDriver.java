@@ -78,15 +78,16 @@ final class KafkaDriver extends Driver {
 
   @Override
   public List<String> adjustments() {
+    String timeout = "broker.session.timeout.ms " + KafkaNodes.SESSION_TIMEOUT.toMillis();
     return setup.number("controllers") == 0
-        ? List.of("one separate KRaft controller, because the files show none")
-        : List.of();
+        ? List.of(timeout, "one separate KRaft controller, because the files show none")
+        : List.of(timeout);
   }
 
   @Override
   public Duration patience() {
-    // A failover waits for broker.session.timeout.ms (9 s), twice if the controller fails, too.
-    return Duration.ofSeconds(setup.members() == 1 ? 10 : 25);
+    // The session starts again if the controller fails, too; its election also takes time.
+    return KafkaNodes.SESSION_TIMEOUT.multipliedBy(setup.members() == 1 ? 1 : 3);
   }
 
   @Override
@@ -189,7 +190,8 @@ final class KafkaDriver extends Driver {
   }
 
   private <R> R ask(Connections.Request<KafkaClient, R> request) throws IOException {
-    return clients.use(members.get(0), request);
+    Node running = members.stream().filter(Node::isRunning).findFirst().orElse(members.get(0));
+    return clients.use(running, request);
   }
 
   @Override

@@ -88,7 +88,11 @@ final class KafkaLibrary {
 
   private static IOException refusal(Exception wrapper) {
     Throwable cause = wrapper.getCause() == null ? wrapper : wrapper.getCause();
-    return new IOException(cause.getClass().getSimpleName() + ": " + cause.getMessage(), cause);
+    // The admin client describes a late request with its timestamps and counters.
+    String message =
+        String.valueOf(cause.getMessage())
+            .replaceFirst("^Call\\(callName=(\\w+).*", "$1 timed out");
+    return new IOException(cause.getClass().getSimpleName() + ": " + message, cause);
   }
 
   private Class<?> type(String name) throws IOException {

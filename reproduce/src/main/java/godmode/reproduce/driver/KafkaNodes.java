@@ -10,6 +10,7 @@ import godmode.reproduce.scenario.Setup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 
 /** Configures and starts the brokers and controllers of a KRaft cluster. */
 final class KafkaNodes {
+  /** A broker that is silent for so long loses its partitions. Kafka's default is 9 s. */
+  static final Duration SESSION_TIMEOUT = Duration.ofSeconds(5);
+
   private static final String CLUSTER_ID = "Z29kbW9kZS1yZXByb2R1Yw";
 
   /** These versions tell each other where their controller listens; earlier ones refuse that. */
@@ -71,21 +75,30 @@ final class KafkaNodes {
     }
     List<Roles> down = nodes.stream().filter(it -> !it.node().isRunning()).toList();
     for (Roles roles : down) {
-      Path file = sandbox.write(fileOf(roles), properties(roles, setup));
+      Path file = sandbox.write(roles.node().name() + ".properties", properties(roles, setup));
       if (!Files.exists(roles.node().data())) {
-        sandbox.run(
-            "kafka-storage",
-            java("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", file.toString()));
+        format(roles, file);
       }
-    }
-    for (Roles roles : down) {
-      roles.node().start(java("kafka.Kafka", sandbox.path(fileOf(roles)).toString()));
+      roles.node().start(java("kafka.Kafka", file.toString()));
     }
     down.forEach(roles -> roles.node().awaitListening());
   }
 
-  private static String fileOf(Roles roles) {
-    return roles.node().name() + ".properties";
+  /** The storage tool takes seconds, so it runs once, and every node gets a copy of its output. */
+  private void format(Roles roles, Path settings) throws IOException {
+    Path template = sandbox.path("formatted");
+    if (!Files.exists(template)) {
+      sandbox.run(
+          "kafka-storage",
+          java("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", settings.toString()));
+      Files.move(roles.node().data(), template);
+    }
+    String name = roles.node().name();
+    sandbox.copy(template.resolve("bootstrap.checkpoint"), sandbox.directory(name));
+    // Without a directory.id, the node draws its own.
+    sandbox.write(
+        name + "/meta.properties",
+        List.of("version=1", "cluster.id=" + CLUSTER_ID, "node.id=" + roles.id()));
   }
 
   private List<String> properties(Roles roles, Setup setup) {
@@ -129,6 +142,8 @@ final class KafkaNodes {
             "auto.create.topics.enable=false",
             "offsets.topic.num.partitions=1",
             "initial.broker.registration.timeout.ms=180000",
+            "broker.session.timeout.ms=" + SESSION_TIMEOUT.toMillis(),
+            "broker.heartbeat.interval.ms=500",
             "log.cleaner.dedupe.buffer.size=2097152",
             "num.network.threads=1",
             "num.io.threads=2"));
@@ -147,6 +162,8 @@ final class KafkaNodes {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-Djava.net.preferIPv4Stack=true",
                 "-Djava.io.tmpdir=" + sandbox.path(""),
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",

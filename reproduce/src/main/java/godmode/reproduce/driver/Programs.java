@@ -71,6 +71,7 @@ public final class Programs {
             case "redis" -> redis("redis-server", "valkey-server");
             case "valkey" -> redis("valkey-server", "redis-server");
             case "etcd" -> etcd();
+            case "mongodb" -> mongodb();
             case "kafka" -> kafka(KafkaJars.releaseFor(version));
             case "postgresql", "patroni" -> postgresql(version.orElse(""));
             default -> throw new IllegalArgumentException("no driver for " + technology);
@@ -92,6 +93,16 @@ public final class Programs {
   private Installation etcd() throws IOException {
     Path program = path.find("etcd").orElseThrow(() -> missing("etcd", "etcd-server", "etcd"));
     return new Installation("etcd", versionOf(program), on -> new EtcdDriver(on, program));
+  }
+
+  private Installation mongodb() throws IOException {
+    Path program =
+        path.find("mongod")
+            .orElseThrow(
+                () ->
+                    new Inconclusive(
+                        "mongod is not installed; run 'conda install -c conda-forge mongodb', or use --programs"));
+    return new Installation("MongoDB", versionOf(program), on -> new MongoDriver(on, program));
   }
 
   private Installation postgresql(String version) throws IOException {

@@ -134,6 +134,8 @@ final class RedisDriver extends Driver {
     for (Node sentinel : sentinels) {
       List<String> self = call(sentinel, "SENTINEL", "MASTER", GROUP);
       List<String> peers = new ArrayList<>(call(sentinel, "SENTINEL", "SENTINELS", GROUP));
+      // A Sentinel can keep the last vote of a peer long after the failover.
+      peers.replaceAll(flags -> flags.replace(",master_down", ""));
       peers.addAll(call(sentinel, "SENTINEL", "SLAVES", GROUP));
       if (!self.get(self.indexOf("flags") + 1).equals("master")
           || !self.get(self.indexOf("port") + 1).equals("" + proxy(members.get(primary)))

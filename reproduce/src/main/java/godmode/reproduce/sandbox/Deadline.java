@@ -11,6 +11,7 @@ public final class Deadline {
   private static final long LONGEST_POLL_MILLIS = 700;
 
   private final long end;
+  private String lastError = "";
 
   /** A question to a server. A failure to answer counts as "not yet". */
   @FunctionalInterface
@@ -34,12 +35,18 @@ public final class Deadline {
    */
   public static void await(String what, Condition condition) {
     Deadline deadline = new Deadline(GENEROUS);
-    String lastError = "";
+    if (!deadline.isMet(condition)) {
+      throw new Inconclusive("timed out waiting until " + what + deadline.lastError);
+    }
+  }
+
+  /** Waits until a condition holds. Returns false if the deadline passes first. */
+  public boolean isMet(Condition condition) {
     long millis = 30;
-    while (!deadline.hasPassed()) {
+    while (!hasPassed()) {
       try {
         if (condition.holds()) {
-          return;
+          return true;
         }
       } catch (IOException notYet) {
         lastError = " (" + notYet.getMessage() + ")";
@@ -47,7 +54,7 @@ public final class Deadline {
       pause(Duration.ofMillis(millis));
       millis = Math.min(LONGEST_POLL_MILLIS, millis * 3 / 2);
     }
-    throw new Inconclusive("timed out waiting until " + what + lastError);
+    return false;
   }
 
   /** Paces polls and writes. */

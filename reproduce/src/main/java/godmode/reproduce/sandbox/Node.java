@@ -14,6 +14,7 @@ public final class Node {
   private final String name;
   private final int port;
   private volatile Optional<Server> server = Optional.empty();
+  private List<String> command = List.of();
 
   Node(Sandbox sandbox, String name) throws IOException {
     this.sandbox = sandbox;
@@ -37,7 +38,14 @@ public final class Node {
 
   /** Starts the process and returns at once. */
   public void start(List<String> command) throws IOException {
+    this.command = command;
     server = Optional.of(sandbox.start(name, command));
+  }
+
+  /** Starts it again with its last command, and waits until it listens. */
+  public void restart() throws IOException {
+    start(command);
+    awaitListening();
   }
 
   /** Waits until the process holds its port, and checks that all its listeners are on loopback. */

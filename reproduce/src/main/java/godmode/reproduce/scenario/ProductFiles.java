@@ -19,7 +19,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** Reads the YAML file of each product from this package. */
 final class ProductFiles {
   static final List<Product> ALL =
-      Stream.of("redis", "etcd", "postgresql", "kafka").map(ProductFiles::read).toList();
+      Stream.of("redis", "etcd", "postgresql", "kafka", "mongodb").map(ProductFiles::read).toList();
 
   private ProductFiles() {}
 

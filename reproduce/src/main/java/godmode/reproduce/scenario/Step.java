@@ -14,6 +14,10 @@ public enum Step {
   KILL_FOLLOWER,
   /** Crashes the leader and one Sentinel. */
   KILL_HOST,
+  /** Shuts all members but the leader down in order. */
+  STOP_FOLLOWERS,
+  /** Crashes all running members, and starts those that were down. They get time to take over. */
+  SWAP_MEMBERS,
   /** Shuts the leader down in order. Without a volume, its data is deleted. */
   REPLACE_LEADER,
   /** Shuts everything down in order. Without a volume, all data is deleted. */

@@ -1,0 +1,215 @@
+package godmode.reproduce.driver;
+
+import static godmode.reproduce.sandbox.Sandbox.HOST;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import godmode.reproduce.sandbox.Deadline;
+import godmode.reproduce.sandbox.Node;
+import godmode.reproduce.scenario.Load;
+import godmode.reproduce.scenario.Setup;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** MongoDB: a standalone server, or a replica set with at most one arbiter. */
+final class MongoDriver extends Driver {
+  private static final String SET = "records";
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(5);
+  private static final Map<String, Object> W =
+      Map.of("majority", "majority", "leader", 1, "none", 0);
+
+  private final Path program;
+  private final boolean isReplicaSet;
+  private final List<Node> arbiters = new ArrayList<>();
+
+  /** The entry of each node in the configuration of the replica set. */
+  private final Map<Node, Map<String, Object>> entries = new LinkedHashMap<>();
+
+  private final Connections<MongoClient> clients =
+      new Connections<>(node -> new MongoClient(node.port()));
+
+  MongoDriver(Context context, Path program) {
+    super(context);
+    this.program = program;
+    this.isReplicaSet = setup.members() + setup.number("arbiters") > 1;
+  }
+
+  @Override
+  public void start() throws IOException {
+    while (members.size() < setup.members()) {
+      members.add(add("mongo-" + (members.size() + 1), Map.of()));
+    }
+    if (arbiters.size() < setup.number("arbiters")) {
+      arbiters.add(add("arbiter", Map.of("arbiterOnly", true)));
+    }
+    for (Node node : entries.keySet()) {
+      if (!node.isRunning()) {
+        launch(node);
+      }
+    }
+    entries.keySet().forEach(Node::awaitListening);
+    Node first = members.get(0);
+    Deadline.await(
+        "the replica set is initiated",
+        () ->
+            !isReplicaSet
+                || hello(first).has("setName")
+                || call(first, "replSetInitiate", configuration(1), Map.of()).has("ok"));
+  }
+
+  private Node add(String name, Map<String, Object> options) throws IOException {
+    Node node = network.add(name);
+    Map<String, Object> entry = new HashMap<>(options);
+    entry.put("_id", network.nodes().size());
+    entry.put("host", HOST + ":" + network.proxy(node, node.port()));
+    entries.put(node, entry);
+    return node;
+  }
+
+  private void launch(Node node) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                program.toString(),
+                "--bind_ip=" + HOST,
+                "--port=" + node.port(),
+                "--nounixsocket",
+                "--dbpath=" + sandbox.directory(node.name()),
+                "--wiredTigerCacheSizeGB=0.25",
+                "--setParameter=diagnosticDataCollectionEnabled=false",
+                "--setParameter=shutdownTimeoutMillisForSignaledShutdown=100"));
+    if (isReplicaSet) {
+      command.addAll(List.of("--replSet=" + SET, "--oplogSize=50"));
+    }
+    node.start(command);
+  }
+
+  private Map<String, Object> configuration(int version) {
+    Map<String, Object> settings =
+        Map.of("electionTimeoutMillis", (int) ELECTION_TIMEOUT.toMillis());
+    List<?> all = List.copyOf(entries.values());
+    return Map.of("_id", SET, "version", version, "members", all, "settings", settings);
+  }
+
+  @Override
+  public List<String> adjustments() {
+    return isReplicaSet
+        ? List.of("electionTimeoutMillis " + ELECTION_TIMEOUT.toMillis())
+        : List.of();
+  }
+
+  @Override
+  public Duration patience() {
+    return ELECTION_TIMEOUT.multipliedBy(isReplicaSet ? 3 : 1);
+  }
+
+  @Override
+  boolean isSettled() throws IOException {
+    Node leader = leader();
+    JsonNode newest = hello(leader).at("/lastWrite/opTime");
+    for (Node member : members) {
+      JsonNode own = hello(member);
+      if (!member.equals(leader)
+          && !(own.path("secondary").asBoolean() && own.at("/lastWrite/opTime").equals(newest))) {
+        return false;
+      }
+    }
+    for (Node arbiter : arbiters) {
+      if (!hello(arbiter).has("primary")) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public Node leader() throws IOException {
+    for (Node member : members) {
+      if (member.isRunning() && hello(member).path("isWritablePrimary").asBoolean()) {
+        return member;
+      }
+    }
+    throw new IOException("no member is primary");
+  }
+
+  @Override
+  public void write(Node member, Load kind, int id) throws IOException {
+    Map<String, Object> arguments = new HashMap<>();
+    arguments.put("$db", SET);
+    arguments.put("documents", List.of(Map.of("_id", id)));
+    Object w = W.get(setup.value("acknowledged-by"));
+    if (w != null) {
+      arguments.put("writeConcern", Map.of("w", w));
+    }
+    clients.use(member, client -> client.call(timeout(kind), "insert", SET, arguments));
+  }
+
+  @Override
+  public Set<Integer> read() throws IOException {
+    Set<Integer> ids = new HashSet<>();
+    call(leader(), "distinct", SET, Map.of("$db", SET, "key", "_id"))
+        .path("values")
+        .forEach(id -> ids.add(id.asInt()));
+    return ids;
+  }
+
+  /** Takes the steps that the findings advise. MongoDB allows one change of votes at a time. */
+  @Override
+  void migrate(Setup earlier) throws IOException {
+    if (setup.number("arbiters") < arbiters.size()) {
+      Map<String, ?> concern = Map.of("defaultWriteConcern", Map.of("w", 1));
+      call(leader(), "setDefaultRWConcern", 1, concern);
+    }
+    while (members.size() < setup.members()) {
+      Node node = add("mongo-" + (members.size() + 1), Map.of("votes", 0, "priority", 0));
+      members.add(node);
+      launch(node);
+      node.awaitListening();
+      reconfigure();
+      Map<String, Object> entry = Objects.requireNonNull(entries.get(node));
+      entry.put("votes", 1);
+      reconfigure();
+      if (setup.number("arbiters") < arbiters.size()) {
+        Node arbiter = arbiters.remove(0);
+        entries.remove(arbiter);
+        reconfigure();
+        arbiter.kill();
+      }
+      entry.put("priority", 1);
+      reconfigure();
+    }
+  }
+
+  private void reconfigure() {
+    Deadline.await(
+        "the replica set is reconfigured",
+        () -> {
+          Node leader = leader();
+          int version = hello(leader).path("setVersion").asInt() + 1;
+          return call(leader, "replSetReconfig", configuration(version), Map.of()).has("ok");
+        });
+    settle();
+  }
+
+  private JsonNode hello(Node node) throws IOException {
+    return call(node, "hello", 1, Map.of());
+  }
+
+  private JsonNode call(Node node, String command, Object subject, Map<String, ?> arguments)
+      throws IOException {
+    return clients.use(node, client -> client.call(QUERY_TIMEOUT, command, subject, arguments));
+  }
+
+  @Override
+  public void disconnect() {
+    clients.close();
+  }
+}
