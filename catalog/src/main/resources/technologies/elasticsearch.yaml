@@ -197,6 +197,7 @@ hazards:
     consequence: >-
       An election needs a majority, so the cluster cannot reliably survive the loss of either node. Without a master,
       nothing can be indexed.
+    edit: {members: '3'}
     remedy: Add a third master-eligible node; it can be voting-only.
     safety: needs-steps
     steps:

@@ -130,6 +130,11 @@ hazards:
     consequence: >-
       Workers with the same group.id form one cluster, whatever their deployments are called. Any connector can run on any of
       them, also on one that lacks its plugin or its secrets.
+    edit:
+      group.id: '{component}'
+      offset.storage.topic: '{component}-offsets'
+      config.storage.topic: '{component}-configs'
+      status.storage.topic: '{component}-status'
     remedy: Give each cluster its own {key:group.id} and its own topics for offsets, configuration and status.
     safety: needs-steps
     steps:

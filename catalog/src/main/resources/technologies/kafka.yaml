@@ -358,6 +358,7 @@ hazards:
         steps: []
         bad: {members: 1, version: 3.6.2, min.insync.replicas: 2, offsets.topic.replication.factor: 1}
       - when: {version: <3.7}
+        edit: {offsets.topic.replication.factor: '3'}
         bad: {members: 3, version: 3.6.2, min.insync.replicas: 2, offsets.topic.replication.factor: 1}
       - when: {floating-image: {written: false}, version: {written: false}}
         assumes: '{component} runs a Kafka version before 3.7'

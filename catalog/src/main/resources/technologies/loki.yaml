@@ -75,7 +75,9 @@ hazards:
     remedy: >-
       Run {replication_factor} ingesters, with shared object storage. Or set {key:replication_factor} to 1, and accept that
       a failed disk loses recent logs.
-    safety: needs-decision
+    edit: {members: '{replication_factor}'}
+    safety: needs-steps
+    steps: Check that all ingesters write to the same object storage, and that a node can run one more.
     accept-when: Logs may be missing while a server restarts.
     checked: repo:grafana/loki@65e30f8488:vendor/github.com/grafana/dskit/ring/replication_strategy.go
     bad: {members: 2, replication_factor: 3}

@@ -296,11 +296,12 @@ hazards:
       writes to {component} stop when a replica is down: a commit waits for {rpl_semi_sync_source_wait_for_replica_count} of
       {rpl_semi_sync_replica_enabled} semi-synchronous replicas
     consequence: Every commit then waits for the timeout, which is at least an hour.
+    edit: {rpl_semi_sync_replica_enabled: 'ON'}
     remedy: Turn on {key:rpl_semi_sync_replica_enabled} for one more replica than a commit waits for.
     safety: needs-steps
     steps:
       - Add a replica if necessary, and let it catch up.
-      - Enable the setting there, and restart its replication I/O thread.
+      - Load the semi-synchronous plugin there, enable the setting, and restart its replication I/O thread.
     accept-when: Writes should stop rather than have a single copy.
     checked: https://dev.mysql.com/doc/refman/8.0/en/replication-semisync-interface.html
     bad:

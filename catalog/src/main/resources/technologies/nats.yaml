@@ -124,6 +124,7 @@ hazards:
     severity: warning
     problem: '{component} runs JetStream on 2 servers: a majority of 2 is 2, so it tolerates 0 failures'
     consequence: While one server is down, streams with 2 replicas reject messages, and no stream or consumer can be created.
+    edit: {members: '3'}
     remedy: Run 3 servers, and give the streams 3 replicas.
     safety: needs-steps
     steps:

@@ -320,6 +320,7 @@ hazards:
     consequence: >-
       Free space is checked at intervals, and a burst of messages can fill the rest in between. The node then crashes and can
       lose data.
+    edit: {disk_free_limit.absolute: 2GB}
     remedy: Set disk_free_limit.absolute to at least the memory threshold of the node, for example 2GB.
     safety: needs-steps
     steps: Check that every node has much more free disk space than the new limit; otherwise all publishers are blocked at once.

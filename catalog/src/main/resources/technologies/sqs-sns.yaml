@@ -44,6 +44,7 @@ settings:
   - key: VisibilityTimeout
     scopes: [queue]
     default: '30'
+    also: [visibility_timeout_seconds]
     safe: '>= 6 x handler p99 (Lambda rule) and extend while working'
     risk: duplication
     why: expired visibility = concurrent second processing

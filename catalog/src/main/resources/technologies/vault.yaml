@@ -163,6 +163,7 @@ hazards:
     severity: warning
     problem: '{component} has 2 voters: a majority of 2 is 2, so it tolerates 0 failures'
     consequence: While one of them is down, there is no leader, and no secret can be read. Two servers are less available than one.
+    edit: {members: '3'}
     remedy: Run 3 servers.
     safety: needs-steps
     steps: Join and unseal the third server, and wait until vault operator raft list-peers shows it as a voter before any restart.

@@ -203,11 +203,10 @@ class FixCommandTest {
   }
 
   @Test
-  void a_claim_needs_a_decision_and_is_inserted_in_the_style_of_the_file() throws IOException {
+  void a_claim_is_inserted_in_the_style_of_the_file() throws IOException {
     write("db.yaml", STATEFUL_SET);
 
-    assertThat(fix("--apply", "--unsafe", "--preview").out())
-        .contains("Nothing was changed", "decision;");
+    assertThat(fix("--apply", "--preview").out()).contains("Nothing was changed", "decision;");
     assertThat(fix("--apply", "--unsafe", "--rule", "volatile-store").out())
         .contains("1. Back up the data first");
 

@@ -58,25 +58,9 @@ class HazardSpellingsTest {
 
     assertThat(first.code()).as(first.err()).isZero();
     assertThat(fixable).hasSizeGreaterThan(50);
-    List<String> left = found().stream().filter(fixable::containsKey).toList();
-    for (String server : left) {
-      // The setting is missing, and the server has no file and no known variable for it.
-      assertThat(folder.resolve(server).toFile().list()).as(server).containsOnly("compose.yaml");
-      assertThat(first.out().replaceAll("\\s+", " "))
-          .contains(
-              fixable.get(server) + " on " + server + ": " + server + "/compose.yaml has no place");
-    }
-    assertThat(left.stream().map(fixable::get).distinct())
-        .containsOnly(
-            "dropped-records",
-            "lenient-synchronous-mode",
-            "lost-prepared-statements",
-            "store-bound-primary",
-            "thin-mirror",
-            "unconfirmed-failover",
-            "unmirrored-offsets",
-            "unrewound-primary");
-    assertThat(left).hasSizeLessThan(fixable.size() / 8);
+    assertThat(found())
+        .as(first.out().replaceFirst("(?s).*?No edit", "No edit"))
+        .doesNotContainAnyElementsOf(fixable.keySet());
     assertThat(Run.of("fix", folder.toString(), "--diff", "--unsafe", rules).out()).isEmpty();
   }
 

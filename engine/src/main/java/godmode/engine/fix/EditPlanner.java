@@ -31,12 +31,9 @@ final class EditPlanner {
   /** How many definitions of a reference are tried, one by one. */
   private static final int DEFINITIONS_MAX = 3;
 
-  /**
-   * An edit that adds lines.
-   *
-   * @param at the place that it works from; places further up stay valid
-   */
-  record Addition(SourceLocation at, UnaryOperator<String> edit) {}
+  private static final String IMMUTABLE_CLAIMS =
+      "Claim templates are immutable, so 'helm upgrade' fails until you delete the StatefulSet"
+          + " with --cascade=orphan. An operator has its own procedure.";
 
   private record Replacement(List<Definition> definitions, String value, String key) {}
 
@@ -44,44 +41,62 @@ final class EditPlanner {
   private final Review review;
   private final References references;
   private final MissingSettings missing;
+  private final ChartEdits charts;
+
+  /** The edits for the changes of one fix. */
+  private static final class Draft {
+    final List<Replacement> replacements = new ArrayList<>();
+    final List<Addition> additions = new ArrayList<>();
+
+    /** The lines whose value is replaced. */
+    final Set<SourceLocation> judged = new HashSet<>();
+  }
 
   EditPlanner(EditedSnapshot files, Review review, TechnologyLookup catalog) {
     this.files = files;
     this.review = review;
     this.references = new References(files);
-    this.missing = new MissingSettings(catalog);
+    this.missing = new MissingSettings(files, catalog);
+    this.charts = new ChartEdits(files, catalog);
   }
 
   /**
-   * Ways to make the changes, the most likely first. Each has new texts by path.
+   * The edits for a finding.
    *
-   * @throws EditRefused if there is none
+   * @throws EditRefused if there are none
    */
-  List<SortedMap<String, String>> candidates(Finding finding) {
-    List<Replacement> replacements = new ArrayList<>();
-    List<Addition> additions = new ArrayList<>();
-    Set<SourceLocation> judged = new HashSet<>();
-    for (var change : finding.remedy().changes()) {
-      Target target = Target.of(change, finding, review);
-      List<Addition> structural = WorkloadEdits.of(target, files);
-      additions.addAll(structural);
-      if (structural.isEmpty()) {
-        plan(target, replacements, additions, judged);
-      }
-    }
-    replacements.forEach(it -> requireUnshared(it, judged, replacements));
+  Plan plan(Finding finding) {
+    Draft draft = new Draft();
+    List<Target> targets =
+        finding.remedy().changes().stream().map(it -> Target.of(it, finding, review)).toList();
+    targets.forEach(target -> plan(target, finding, draft));
+    List<Addition.Caution> cautions = new ArrayList<>();
+    draft.additions.forEach(it -> cautions.addAll(it.cautions()));
+    targets.stream()
+        .filter(it -> it.attribute().equals(Attributes.PERSISTENT))
+        .filter(it -> it.sites().stream().noneMatch(site -> VolumeEdits.isWorkload(files, site.at())))
+        .forEach(it -> cautions.add(new Addition.Caution(IMMUTABLE_CLAIMS, false)));
+    return new Plan(candidates(draft), Precautions.of(finding.remedy(), targets, cautions));
+  }
+
+  private List<SortedMap<String, String>> candidates(Draft draft) {
+    List<Replacement> replacements = draft.replacements;
+    replacements.forEach(it -> requireUnshared(it, draft.judged, replacements));
     int ways = replacements.stream().mapToInt(it -> it.definitions().size()).max().orElse(1);
     List<SortedMap<String, String>> candidates = new ArrayList<>();
     for (int way = 0; way < Math.min(ways, DEFINITIONS_MAX); way++) {
-      candidates.add(apply(replacements, way, additions));
+      candidates.add(apply(replacements, way, draft.additions));
     }
     if (ways > 1) {
-      candidates.add(apply(replacements, -1, additions));
+      candidates.add(apply(replacements, -1, draft.additions));
     }
     if (candidates.get(0).isEmpty()) {
       throw new EditRefused("no edit is known for it");
     }
     for (String file : candidates.get(0).keySet()) {
+      if (file.endsWith(".java")) {
+        throw new EditRefused("the value is set in Java code");
+      }
       if (review.topology().chartValueOrigins().isThirdParty(SourceLocation.startOf(file))) {
         throw new EditRefused(file + " belongs to a chart that others maintain");
       }
@@ -89,26 +104,39 @@ final class EditPlanner {
     return candidates;
   }
 
-  private void plan(
-      Target target,
-      List<Replacement> replacements,
-      List<Addition> additions,
-      Set<SourceLocation> judged) {
+  private void plan(Target target, Finding finding, Draft draft) {
+    List<ChartEdits.Assignment> values = charts.of(target, finding);
+    for (ChartEdits.Assignment value : values) {
+      value
+          .written()
+          .ifPresentOrElse(
+              site -> replace(target, site, value.value(), draft),
+              () -> draft.additions.add(charts.insert(value)));
+    }
+    if (!values.isEmpty() || draft.additions.addAll(StructuralEdits.of(target, finding, files))) {
+      return;
+    }
     List<Site> written =
-        target.sites().stream().filter(it -> it.directness() != InferenceLevel.DEFAULT).toList();
-    if (target.attribute().equals(Attributes.MISPLACED_VOLUME)) {
-      VolumeEdits.requireOwnDirectory(target.value());
-    }
+        target.sites().stream()
+            .filter(it -> it.directness() != InferenceLevel.DEFAULT && !missing.isDefault(it))
+            .toList();
     if (written.isEmpty()) {
-      additions.addAll(missing.additions(target));
+      draft.additions.addAll(missing.additions(target));
     }
-    for (Site site : written) {
-      if (!Literals.same(site.value(), target.value())) {
-        Span token = token(target, site);
-        judged.add(references.lineOf(token));
-        replacements.add(replacement(target, site, token));
-      }
+    written.forEach(site -> replace(target, site, target.value(), draft));
+  }
+
+  private void replace(Target target, Site site, String value, Draft draft) {
+    if (Literals.same(site.value(), value)) {
+      return;
     }
+    Span token = token(target, site);
+    List<Definition> definitions = references.follow(token, site.value());
+    if (definitions.isEmpty()) {
+      throw new EditRefused("the value at " + site.at() + " is computed");
+    }
+    draft.judged.add(references.lineOf(token));
+    draft.replacements.add(new Replacement(definitions, value, key(target, site)));
   }
 
   private static String key(Target target, Site site) {
@@ -127,14 +155,6 @@ final class EditPlanner {
     return token
         .filter(it -> type != Duration.class || it.in(text).matches("\\d+"))
         .orElseThrow(() -> new EditRefused(site.at() + " does not spell out the value of " + key));
-  }
-
-  private Replacement replacement(Target target, Site site, Span token) {
-    List<Definition> definitions = references.follow(token, site.value());
-    if (definitions.isEmpty()) {
-      throw new EditRefused("the value at " + site.at() + " is computed");
-    }
-    return new Replacement(definitions, target.value(), key(target, site));
   }
 
   /** Refuses a variable that other settings use, too. */

@@ -1,5 +1,6 @@
 package godmode.engine.fix;
 
+import java.util.Optional;
 import godmode.core.report.AutomaticFixes;
 import godmode.core.review.Finding;
 import godmode.core.review.Fix;
@@ -32,6 +33,7 @@ public final class Fixer {
   private final List<Refusal> refusals = new ArrayList<>();
   private EditedSnapshot files;
   private Review review;
+  private EditPlanner planner;
   private Map<String, String> lastTexts = Map.of();
   private Review lastReview;
 
@@ -44,6 +46,7 @@ public final class Fixer {
     this.files = original;
     this.review = session.review();
     this.lastReview = review;
+    this.planner = new EditPlanner(files, review, session.catalog());
   }
 
   /** The review of the files with all accepted edits. */
@@ -87,7 +90,10 @@ public final class Fixer {
           refusals.removeIf(it -> it.finding().component().equals(finding.component()));
         }
       }
-      review = files.equals(reviewed) ? review : reviewed(files);
+      if (!files.equals(reviewed)) {
+        review = reviewed(files);
+        planner = new EditPlanner(files, review, session.catalog());
+      }
     }
     return new Result(List.copyOf(accepted), List.copyOf(refusals));
   }
@@ -107,15 +113,21 @@ public final class Fixer {
 
   /** What the edit for a finding needs. It can be more than the finding says. */
   public Fix.Applicability applicability(Finding finding) {
-    return Precautions.of(finding, review, files).applicability();
+    return plan(finding).map(Plan::fix).orElse(finding.remedy()).applicability();
   }
 
   /** Whether an edit is known for a finding. It is not verified. */
   public boolean hasEdit(Finding finding) {
+    return plan(finding).isPresent();
+  }
+
+  private Optional<Plan> plan(Finding finding) {
     try {
-      return !finding.remedy().changes().isEmpty() && !planner().candidates(finding).isEmpty();
+      return finding.remedy().changes().isEmpty()
+          ? Optional.empty()
+          : Optional.of(planner.plan(finding));
     } catch (EditRefused refused) {
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -144,12 +156,8 @@ public final class Fixer {
     };
   }
 
-  private EditPlanner planner() {
-    return new EditPlanner(files, review, session.catalog());
-  }
-
   private Verifier verifier() {
-    return new Verifier(files, review, planner(), this::reviewed);
+    return new Verifier(files, review, planner, this::reviewed);
   }
 
   /** The state that was verified last is usually the one that is accepted. */

@@ -1,5 +1,10 @@
 package godmode.engine.fix;
 
+import godmode.formats.edit.Literals;
+import static godmode.formats.edit.YamlSource.path;
+import godmode.formats.edit.EditedSnapshot;
+import java.util.function.Function;
+import godmode.formats.edit.ResourceEditor;
 import godmode.core.catalog.DocumentedSetting;
 import godmode.core.catalog.SettingSyntax;
 import godmode.core.catalog.Technology;
@@ -8,7 +13,6 @@ import godmode.core.design.Cluster;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
-import godmode.engine.fix.EditPlanner.Addition;
 import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
 import godmode.formats.edit.SettingInserter;
@@ -32,14 +36,22 @@ final class MissingSettings {
   private static final Set<String> OF_CONTAINER =
       Set.of("FLOATING_IMAGE", "CONTAINER_MEMORY", "PROBE", "NETWORK_STORAGE");
 
+  private final EditedSnapshot files;
   private final TechnologyLookup catalog;
 
-  MissingSettings(TechnologyLookup catalog) {
+  MissingSettings(EditedSnapshot files, TechnologyLookup catalog) {
+    this.files = files;
     this.catalog = catalog;
   }
 
   /** The setting as the product names it, and its value. */
   private record Wanted(Technology technology, String key, String value) {}
+
+  /** Whether a value is the provider's default, which is reported at the resource. */
+  boolean isDefault(Site site) {
+    return files.text(site.at().file()).contains(site.at().file().endsWith(".tf") ? "" : "AWS::")
+        && ResourceEditor.isResource(files.text(site.at().file()), site.at());
+  }
 
   /** One addition for each server. */
   List<Addition> additions(Target target) {
@@ -47,6 +59,24 @@ final class MissingSettings {
         wanted(target)
             .orElseThrow(
                 () -> new EditRefused("no file sets " + target.attribute().label() + " directly"));
+    List<SourceLocation> resources =
+        target.sites().stream().filter(this::isDefault).map(Site::at).distinct().toList();
+    Optional<String> terraform = terraformName(wanted);
+    if (!resources.isEmpty() && terraform.isPresent()) {
+      List<String> names = List.of(wanted.key(), terraform.get());
+      return resources.stream()
+          .map(at -> new Addition(at, text -> ResourceEditor.add(text, at, names, wanted.value())))
+          .toList();
+    }
+    List<Addition> operated =
+        target.sites(Attributes.ORCHESTRATOR).stream()
+            .map(Site::at)
+            .distinct()
+            .flatMap(at -> inOperatorResource(wanted, at).stream())
+            .toList();
+    if (!operated.isEmpty()) {
+      return operated;
+    }
     String prefix = wanted.technology().id() + ":";
     List<Site> neighbors =
         target.owners().stream()
@@ -58,6 +88,7 @@ final class MissingSettings {
             .toList();
     List<SourceLocation> servers =
         target.sites(Attribute.setting(wanted.technology().id(), "configuration")).stream()
+            .filter(it -> !isDefault(it))
             .map(Site::at)
             .distinct()
             .toList();
@@ -65,6 +96,35 @@ final class MissingSettings {
       throw new EditRefused("no file holds the settings that " + wanted.key() + " belongs to");
     }
     return servers.stream().map(at -> addition(wanted, at, neighbors, target)).toList();
+  }
+
+  /** Starts the settings of an operator's resource, if it has none at the catalog's path. */
+  private Optional<Addition> inOperatorResource(Wanted wanted, SourceLocation at) {
+    if (!YamlSource.isYaml(at.file()) || wanted.key().startsWith("spec.") || wanted.technology().spelling().files().stream().anyMatch(it -> it.endsWith(".conf"))) {
+      return Optional.empty(); // the settings of such a product are a text, not a mapping
+    }
+    YamlSource resource = YamlSource.at(files.text(at.file()), at);
+    return catalog
+        .byResource(
+            resource.scalar(path("apiVersion")).orElse(""), resource.scalar(path("kind")).orElse(""))
+        .stream()
+        .flatMap(it -> Optional.ofNullable(it.resource().paths().get("config")).stream())
+        .map(it -> List.of(it.split("\\.", -1)))
+        .filter(it -> !resource.has(it))
+        .findFirst()
+        .map(
+            config ->
+                Addition.ofYaml(
+                    at,
+                    yaml -> yaml.set(path(config, wanted.key()), Literals.scalar(wanted.value(), false))));
+  }
+
+  /** A managed service has no files, and lists the argument of a setting as its other name. */
+  private static Optional<String> terraformName(Wanted wanted) {
+    return wanted.technology().setting(wanted.key()).stream()
+        .filter(unused -> wanted.technology().spelling().files().isEmpty())
+        .flatMap(it -> it.also().stream())
+        .findFirst();
   }
 
   private Optional<Wanted> wanted(Target target) {
@@ -97,37 +157,56 @@ final class MissingSettings {
   /**
    * @param at the first setting of a server, or the server itself if it has none
    */
-  private static Addition addition(
-      Wanted wanted, SourceLocation at, List<Site> neighbors, Target target) {
+  private Addition addition(Wanted wanted, SourceLocation at, List<Site> neighbors, Target target) {
     if (wanted.key().startsWith("spec.")) {
-      return new Addition(
-          at,
-          text ->
-              SettingInserter.nested(
-                      YamlSource.at(text, at), List.of(), wanted.key(), wanted.value())
-                  .text());
+      return Addition.ofYaml(
+          at, yaml -> SettingInserter.nested(yaml, List.of(), wanted.key(), wanted.value()));
     }
+    String text = files.text(at.file());
     List<Site> near = neighbors.stream().filter(it -> it.at().file().equals(at.file())).toList();
-    Optional<SourceLocation> image =
-        target.sites(Attributes.VERSION).stream()
-            .map(Site::at)
-            .filter(it -> it.file().equals(at.file()))
-            .min(Comparator.comparing(it -> Math.abs(it.line() - at.line())));
-    return new Addition(
-        at,
-        text -> {
-          Optional<String> written =
-              near.stream()
-                  .filter(site -> site.at().equals(at))
-                  .map(Site::key)
-                  .findFirst()
-                  .or(() -> SettingInserter.keyAt(text, at));
-          SourceLocation container = written.isPresent() ? at : image.orElse(at);
-          Setting setting = spelled(wanted, container, written.orElse(""), near, text);
-          return written.isPresent()
-              ? SettingInserter.beside(text, at, written.get(), setting)
-              : SettingInserter.toContainer(text, container, setting);
-        });
+    Optional<String> neighbor =
+        near.stream()
+            .filter(site -> site.at().equals(at))
+            .map(Site::key)
+            .findFirst()
+            .or(() -> SettingInserter.keyAt(text, at));
+    SourceLocation place =
+        neighbor.isPresent()
+            ? at
+            : target.sites(Attributes.VERSION).stream()
+                .map(Site::at)
+                .filter(it -> it.file().equals(at.file()))
+                .min(Comparator.comparing(it -> Math.abs(it.line() - at.line())))
+                .orElse(at);
+    Function<Setting, Addition> insert =
+        setting ->
+            new Addition(
+                place,
+                now ->
+                    neighbor.isPresent()
+                        ? SettingInserter.beside(now, place, neighbor.get(), setting)
+                        : SettingInserter.toContainer(now, place, setting));
+    Setting setting = spelled(wanted, place, neighbor.orElse(""), near, text);
+    Optional<String> guess = undocumentedVariable(wanted, neighbor.orElse(""), text);
+    if (setting.variable().isPresent() || guess.isEmpty()) {
+      return insert.apply(setting);
+    }
+    return insert
+        .apply(new Setting(setting.key(), setting.value(), guess, setting.option()))
+        .withDecision(
+            "Check that the image passes "
+                + guess.get()
+                + " on to the server; that variable is not documented. If it does not, set "
+                + wanted.key()
+                + " in the server's configuration file instead.");
+  }
+
+  /** For a server that has variables or nothing, and a setting for which no image documents one. */
+  private static Optional<String> undocumentedVariable(Wanted wanted, String neighbor, String text) {
+    return neighbor.matches("[A-Z0-9_]*") && documented(wanted).isEmpty()
+        ? byPattern(wanted, neighbor, text)
+            .or(() -> wanted.technology().spelling().environment().stream().findFirst().map(it -> variable(it, wanted)))
+        : Optional.empty();
   }
 
   private static Setting spelled(
@@ -168,20 +247,29 @@ final class MissingSettings {
   private static Optional<String> variable(
       Wanted wanted, SourceLocation at, String neighbor, String text) {
     Technology technology = wanted.technology();
-    Optional<String> documented =
-        technology.setting(wanted.key()).flatMap(DocumentedSetting::environment);
-    if (!ANY_VARIABLE.contains(technology.id())) {
-      return documented.filter(unused -> isOfficial(technology, SettingInserter.imageAt(text, at)));
-    }
-    List<String> patterns = technology.spelling().environment();
-    String upper = wanted.key().toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
+    return ANY_VARIABLE.contains(technology.id())
+        ? byPattern(wanted, neighbor, text).or(() -> documented(wanted))
+        : documented(wanted)
+            .filter(unused -> isOfficial(technology, SettingInserter.imageAt(text, at)));
+  }
+
+  private static Optional<String> documented(Wanted wanted) {
+    return wanted.technology().setting(wanted.key()).flatMap(DocumentedSetting::environment);
+  }
+
+  private static Optional<String> byPattern(Wanted wanted, String neighbor, String text) {
+    List<String> patterns = wanted.technology().spelling().environment();
     return patterns.stream()
         .filter(it -> neighbor.startsWith(start(it)))
         .findFirst()
         .or(() -> patterns.stream().filter(it -> text.contains(start(it))).findFirst())
         .or(() -> patterns.size() == 1 ? Optional.of(patterns.get(0)) : Optional.empty())
-        .map(it -> it.replace("{KEY}", upper).replace("{key}", wanted.key()))
-        .or(() -> documented);
+        .map(it -> variable(it, wanted));
+  }
+
+  private static String variable(String pattern, Wanted wanted) {
+    String upper = wanted.key().toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
+    return pattern.replace("{KEY}", upper).replace("{key}", wanted.key());
   }
 
   /** The catalog documents the variables of its first image; other images have their own. */

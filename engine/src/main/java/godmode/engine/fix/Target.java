@@ -1,5 +1,7 @@
 package godmode.engine.fix;
 
+import godmode.core.design.Cluster;
+import java.time.Duration;
 import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
@@ -62,6 +64,11 @@ record Target(Fix.Change change, List<RuleSubject> owners) {
     return change.value();
   }
 
+  /** Whether the owner runs a technology of the catalog. */
+  boolean runs(String technology) {
+    return owners.stream().anyMatch(it -> it instanceof Cluster store && store.runs(technology));
+  }
+
   /** Where the current value comes from. */
   List<Site> sites() {
     return sites(change.attribute());
@@ -81,7 +88,12 @@ record Target(Fix.Change change, List<RuleSubject> owners) {
                     .map(FactOrigin.Detected.class::cast)
                     .map(
                         it ->
-                            new Site(it.at(), it.key(), side.known().toString(), it.directness())));
+                            new Site(it.at(), it.key(), text(side.known()), it.directness())));
+  }
+
+  /** Files count durations in seconds. */
+  private static String text(Object value) {
+    return value instanceof Duration duration ? "" + duration.toSeconds() : value.toString();
   }
 
   /** One for a known fact, and several if files disagree. */

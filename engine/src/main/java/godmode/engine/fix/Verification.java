@@ -1,5 +1,7 @@
 package godmode.engine.fix;
 
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
 import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
@@ -47,7 +49,23 @@ final class Verification {
         .flatMap(change -> Target.of(change, finding, review).owners().stream())
         .flatMap(Verification::components)
         .forEach(components::add);
+    finding.remedy().changes().stream()
+        .filter(change -> change.attribute().equals(Attributes.SENTINELS))
+        .flatMap(change -> definedAt(change.places(), finding, review))
+        .forEach(components::add);
     return components;
+  }
+
+  /** Sentinels are a component of their own, but their number is a fact of the server. */
+  private static Stream<String> definedAt(
+      List<SourceLocation> places, Finding finding, Review review) {
+    return Target.subjects(finding, review)
+        .filter(
+            it ->
+                Stream.of(Attributes.MEMBERS, Attributes.ORCHESTRATOR)
+                    .flatMap(attribute -> Target.sites(it.fact(attribute)))
+                    .anyMatch(site -> places.contains(site.at())))
+        .map(RuleSubject::component);
   }
 
   private static Stream<String> components(RuleSubject subject) {

@@ -41,6 +41,7 @@ final class Verifier {
   /** A finding, and the candidates that are left for it. */
   private final class Job {
     final Finding finding;
+    final Plan plan;
     final Deque<SortedMap<String, String>> candidates;
     final Set<String> components;
     final Set<String> touched = new HashSet<>();
@@ -48,7 +49,8 @@ final class Verifier {
 
     Job(Finding finding) {
       this.finding = finding;
-      this.candidates = new ArrayDeque<>(planner.candidates(finding));
+      this.plan = planner.plan(finding);
+      this.candidates = new ArrayDeque<>(plan.candidates());
       this.components = Verification.scope(finding, review);
       candidates.forEach(it -> touched.addAll(it.keySet()));
       finding.places().forEach(it -> touched.add(it.file()));
@@ -164,7 +166,7 @@ final class Verifier {
     Patch patch =
         new Patch(
             job.finding,
-            withTradeOffs(Precautions.of(job.finding, review, files), effects),
+            withTradeOffs(job.plan.fix(), effects),
             diffs.stream().flatMap(diff -> diff.edits().stream()).toList(),
             effects,
             verification.resolved(job.components).stream()

@@ -6,7 +6,6 @@ import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
-import godmode.engine.fix.EditPlanner.Addition;
 import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
 import godmode.formats.edit.EditedSnapshot;
@@ -25,23 +24,30 @@ final class WorkloadEdits {
       Pattern.compile("apiVersion: *[\"']?(policy|apps|extensions)/v1beta");
   private static final String HOSTNAME = "kubernetes.io/hostname";
 
-  /** Each gets the document of a site, and the path of the site in it. */
-  private static final Map<Attribute<?>, BiFunction<YamlSource, List<String>, YamlSource>> EDITS =
+  /** A repository that names one of these runs on a single node. */
+  private static final Pattern ONE_NODE =
+      Pattern.compile("(?i)minikube|docker[- ]desktop|kind create cluster|microk8s|k3d");
+
+  private interface Editor {
+    /** Gets the document of a site, the path of the site in it, and the new value. */
+    YamlSource edit(YamlSource yaml, List<String> at, String value);
+  }
+
+  private static final Map<Attribute<?>, Editor> EDITS =
       Map.of(
-          Attributes.UPDATE_ORDER, (yaml, at) -> recreate(yaml),
-          Attributes.START_ORDER, (yaml, at) -> startInParallel(yaml),
-          Attributes.UNREADY_ADDRESSES, (yaml, at) -> publishAddresses(yaml),
-          Attributes.NODE_SPREAD, (yaml, at) -> antiAffinity(yaml),
-          Attributes.MAX_UNAVAILABLE, (yaml, at) -> budget(yaml),
+          Attributes.UPDATE_ORDER, (yaml, at, value) -> recreate(yaml),
+          Attributes.START_ORDER, (yaml, at, value) -> startInParallel(yaml),
+          Attributes.UNREADY_ADDRESSES, (yaml, at, value) -> publishAddresses(yaml),
+          Attributes.NODE_SPREAD, (yaml, at, value) -> antiAffinity(yaml, value),
+          Attributes.MAX_UNAVAILABLE, (yaml, at, value) -> budget(yaml),
+          Attributes.SHUTDOWN_GRACE, (yaml, at, value) -> gracePeriod(yaml, value),
+          Attributes.CLAIM_DELETION_POLICY, (yaml, at, value) -> retainClaims(yaml),
           Attributes.LIVENESS_DEADLINE, WorkloadEdits::startupProbe);
 
   private WorkloadEdits() {}
 
   /** The edits for a change; empty if it is a plain value. */
   static List<Addition> of(Target target, EditedSnapshot files) {
-    if (target.attribute().equals(Attributes.PERSISTENT)) {
-      return VolumeEdits.of(target, files);
-    }
     var edit = EDITS.get(target.attribute());
     if (edit == null) {
       return List.of();
@@ -71,8 +77,29 @@ final class WorkloadEdits {
     }
     return places.stream()
         .filter(at -> !selects || places.size() == 1 || !isSingle(document(files, at)))
-        .map(at -> new Addition(at, text -> apply(edit, text, at)))
+        .map(at -> Addition.ofYaml(at, yaml -> edit.edit(yaml, yaml.pathAt(at), target.value())))
+        .map(it -> isRequiredSpread(target) ? withSpareNodes(it, files) : it)
         .toList();
+  }
+
+  private static boolean isRequiredSpread(Target target) {
+    return target.attribute().equals(Attributes.NODE_SPREAD) && target.value().equals("required");
+  }
+
+  /** A required anti-affinity leaves pods pending where there are too few nodes. */
+  private static Addition withSpareNodes(Addition antiAffinity, EditedSnapshot files) {
+    for (var file : files.files()) {
+      String folder = file.path().replaceFirst("(?i)readme[^/]*$", "");
+      if (!folder.equals(file.path())
+          && antiAffinity.at().file().startsWith(folder)
+          && ONE_NODE.matcher(file.text().orElse("")).find()) {
+        throw new EditRefused(
+            file.path() + " describes a cluster with one node, where members would stay pending");
+      }
+    }
+    return is(document(files, antiAffinity.at()), "Deployment")
+        ? antiAffinity.withStep("Keep one more node free: a rolling update starts an extra pod.")
+        : antiAffinity;
   }
 
   /** A second budget blocks every eviction, and policy/v1 needs Kubernetes 1.21. */
@@ -99,7 +126,7 @@ final class WorkloadEdits {
   }
 
   /** A variant of the workload with one pod needs neither a budget nor an anti-affinity. */
-  private static boolean isSingle(YamlSource yaml) {
+  static boolean isSingle(YamlSource yaml) {
     return yaml.has(POD) && yaml.scalar(path("spec", "replicas")).orElse("1").equals("1");
   }
 
@@ -123,12 +150,6 @@ final class WorkloadEdits {
         .map(key -> key + "=" + yaml.scalar(path(labels, key)).orElse(""))
         .sorted()
         .toList();
-  }
-
-  private static String apply(
-      BiFunction<YamlSource, List<String>, YamlSource> edit, String text, SourceLocation at) {
-    YamlSource yaml = YamlSource.at(text, at);
-    return edit.apply(yaml, yaml.pathAt(at)).text();
   }
 
   static boolean is(YamlSource yaml, String... kinds) {
@@ -156,7 +177,7 @@ final class WorkloadEdits {
   }
 
   /** The explicit null removes the field that the API server has filled in. */
-  private static YamlSource recreate(YamlSource yaml) {
+  static YamlSource recreate(YamlSource yaml) {
     require(yaml, "Deployment");
     List<String> strategy = path("spec", "strategy");
     return fixed(yaml, path(strategy, "type"), "Recreate")
@@ -173,16 +194,34 @@ final class WorkloadEdits {
     return fixed(yaml, path("spec", "publishNotReadyAddresses"), "true");
   }
 
-  private static YamlSource antiAffinity(YamlSource yaml) {
+  private static YamlSource gracePeriod(YamlSource yaml, String seconds) {
+    require(yaml, "StatefulSet", "Deployment");
+    return fixed(yaml, path(POD, "terminationGracePeriodSeconds"), seconds);
+  }
+
+  private static YamlSource retainClaims(YamlSource yaml) {
+    require(yaml, "StatefulSet");
+    List<String> policy = path("spec", "persistentVolumeClaimRetentionPolicy");
+    YamlSource edited = yaml;
+    for (String event : yaml.keys(policy)) {
+      edited = fixed(edited, path(policy, event), "Retain");
+    }
+    return edited;
+  }
+
+  private static YamlSource antiAffinity(YamlSource yaml, String strength) {
     requireSelector(yaml, "an anti-affinity");
-    List<String> required =
-        path(POD, "affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution");
-    if (yaml.items(required).stream()
+    List<String> terms =
+        path(POD, "affinity", "podAntiAffinity", strength + "DuringSchedulingIgnoredDuringExecution");
+    if (yaml.items(terms).stream()
         .anyMatch(it -> yaml.scalar(path(it, "topologyKey")).orElse("").equals(HOSTNAME))) {
       return yaml; // a second term would only repeat it
     }
-    List<String> term = yaml.nextItem(required);
-    return yaml.copy(SELECTOR, yaml, path(term, "labelSelector"))
+    List<String> item = yaml.nextItem(terms);
+    boolean required = strength.equals("required");
+    List<String> term = required ? item : path(item, "podAffinityTerm");
+    YamlSource weighted = required ? yaml : yaml.set(path(item, "weight"), "100");
+    return yaml.copy(SELECTOR, weighted, path(term, "labelSelector"))
         .set(path(term, "topologyKey"), HOSTNAME);
   }
 
@@ -210,8 +249,8 @@ final class WorkloadEdits {
     return yaml.copy(SELECTOR, budget.set(limit, "1"), SELECTOR);
   }
 
-  /** Runs the check of the liveness probe for up to an hour before that probe starts. */
-  private static YamlSource startupProbe(YamlSource yaml, List<String> at) {
+  /** Runs the check of the liveness probe for that many seconds before that probe starts. */
+  private static YamlSource startupProbe(YamlSource yaml, List<String> at, String seconds) {
     requirePlain(yaml, "a startup probe");
     int index = at.indexOf("livenessProbe");
     List<String> probe = path(at.subList(0, Math.max(index, 0)), "startupProbe");
@@ -225,6 +264,6 @@ final class WorkloadEdits {
     }
     return edited
         .set(path(probe, "periodSeconds"), "10")
-        .set(path(probe, "failureThreshold"), "360");
+        .set(path(probe, "failureThreshold"), "" + Integer.parseInt(seconds) / 10);
   }
 }

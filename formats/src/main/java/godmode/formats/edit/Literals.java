@@ -40,6 +40,9 @@ public final class Literals {
   /** The text that replaces a value: a switch keeps its pair of words, and a string its type. */
   public static String replacing(String text, Span old, String value) {
     String word = old.in(text);
+    if (value.isEmpty()) {
+      return text.startsWith("\"", old.end()) || text.startsWith("'", old.end()) ? "" : "\"\"";
+    }
     String spelled = truth(value).flatMap(on -> switched(word, on)).orElse(value);
     String before = text.substring(Lines.start(text, old.start()), old.start());
     boolean wholeScalar = YamlSource.isYaml(old.file()) && before.matches(".*: +(&\\S+ +)?");
@@ -74,7 +77,7 @@ public final class Literals {
   }
 
   /** A YAML number, Boolean or string. */
-  static String scalar(String value, boolean json) {
+  public static String scalar(String value, boolean json) {
     boolean typed =
         value.equals("true") || value.equals("false") || NUMBER.matcher(value).matches();
     return typed ? value : json ? quoted(value) : string(value);

@@ -69,7 +69,7 @@ public final class ValueFinder {
         "(?i)(?:" + loosely(key) + "|(?<![\\w.-])" + loosely(last) + ")" + SEPARATOR);
   }
 
-  private static String loosely(String key) {
+  static String loosely(String key) {
     return Stream.of(key.split("[._-]", -1))
         .map(Pattern::quote)
         .collect(Collectors.joining("[._-]"));
@@ -110,7 +110,7 @@ public final class ValueFinder {
   }
 
   /** The end of a line together with the deeper or continued lines below it. */
-  private static int statementEnd(String text, int offset) {
+  static int statementEnd(String text, int offset) {
     int indent = Lines.indent(Lines.at(text, offset));
     int end = Lines.end(text, offset);
     for (int count = 0; count < LINES_MAX && Lines.next(text, end) < text.length(); count++) {

@@ -97,8 +97,27 @@ public final class YamlEditor {
     if (isFlow(parent)) {
       throw new EditRefused("an entry of a collection in braces cannot be removed");
     }
-    return spliced(
-        lineStart(index(keyOf(parent, node).getStartMark())), Lines.next(text, end(node) - 1), "");
+    int key = index(keyOf(parent, node).getStartMark());
+    int next = Lines.next(text, end(parent, node) - 1);
+    if (parent instanceof MappingNode && !startsLine(key)) { // the next key takes over the dash
+      return spliced(key, next + Lines.indent(Lines.at(text, next)), "");
+    }
+    return spliced(lineStart(key), next, "");
+  }
+
+  /** The lines of an entry, without the last line ending. */
+  Span lines(String file, List<String> names) {
+    Node parent = at(names.subList(0, names.size() - 1)).orElseThrow();
+    Node node = at(names).orElseThrow();
+    return new Span(
+        file,
+        lineStart(index(keyOf(parent, node).getStartMark())),
+        Lines.end(text, end(parent, node) - 1));
+  }
+
+  /** An alias has the marks of its anchor, so its key tells where it is. */
+  private int end(Node parent, Node node) {
+    return Math.max(end(node), index(keyOf(parent, node).getStartMark()) + 1);
   }
 
   /** The key of a value in a mapping; an item of a list stands for itself. */
@@ -303,7 +322,7 @@ public final class YamlEditor {
     return text.substring(lineStart(index), index).isBlank();
   }
 
-  private static boolean isFlow(Node node) {
+  static boolean isFlow(Node node) {
     return node instanceof CollectionNode<?> collection
         && collection.getFlowStyle() == FlowStyle.FLOW;
   }

@@ -126,6 +126,11 @@ public final class YamlSource {
     return above + text + below;
   }
 
+  /** The text of this document. */
+  public String document() {
+    return text;
+  }
+
   /** A path from its parts; a part that is a list stands for its items. */
   public static List<String> path(Object... parts) {
     List<String> path = new ArrayList<>();
@@ -199,6 +204,17 @@ public final class YamlSource {
         above.length() + YamlEditor.index(text, node.getEndMark()));
   }
 
+  /** The lines of the entry at a path, from its key to the end of its value. */
+  public Span lines(List<String> path) {
+    Span lines = editor().lines(file, path);
+    return new Span(file, above.length() + lines.start(), above.length() + lines.end());
+  }
+
+  /** Whether the path leads to a collection in brackets or braces. */
+  boolean isFlow(List<String> path) {
+    return node(path).filter(YamlEditor::isFlow).isPresent();
+  }
+
   /** The keys of the mapping at a path. */
   public List<String> keys(List<String> path) {
     return node(path).orElse(null) instanceof MappingNode mapping
@@ -270,6 +286,9 @@ public final class YamlSource {
       }
       return into.set(to, written);
     }
+    if (isFlow(from) && !items(from).isEmpty() && !span(from).in(text()).matches("(?s)&.*|.*\\n.*")) {
+      return into.set(to, span(from).in(text()));
+    }
     YamlSource copied = into;
     for (String key : keys(from)) {
       copied = copy(path(from, key), copied, path(to, key));
@@ -283,6 +302,13 @@ public final class YamlSource {
   /** Removes an entry or an item of a block collection, with its lines. */
   public YamlSource remove(List<String> path) {
     return with(editor().removed(path));
+  }
+
+  /** Removes an entry or an item, and the collection that it leaves empty. */
+  YamlSource prune(List<String> path) {
+    List<String> parent = path.subList(0, path.size() - 1);
+    boolean only = keys(parent).size() + items(parent).size() == 1;
+    return remove(only && !parent.isEmpty() ? parent : path);
   }
 
   /** Renames the last key of a path. */
@@ -317,6 +343,8 @@ public final class YamlSource {
             "strategy", "template",
             "podManagementPolicy", "template",
             "affinity", "containers",
+"securityContext", "containers",
+"terminationGracePeriodSeconds", "containers",
             "startupProbe", "livenessProbe",
             "publishNotReadyAddresses", "clusterIP");
 

@@ -51,10 +51,11 @@ public final class MembershipFixes {
     Fix fix = ManagedFixes.orElse(cluster, action, Fix.needsSteps(action, addStep(cluster)));
     Fact<Integer> voters = cluster.fact(Attributes.VOTERS);
     Fact<Integer> peers = cluster.fact(Attributes.PEERS);
-    // Without the configured size, new members may never join; an editor can change only a number.
-    return peers.isAbsent() || !voters.isAbsent()
-        ? fix
-        : fix.changing(cluster.fact(Attributes.MEMBERS), size).changing(peers, size);
+    if (!voters.isAbsent() || ProductLookup.runs(cluster, "kafka")) {
+      return fix; // more members are not more voters
+    }
+    Fix grown = fix.changing(cluster.fact(Attributes.MEMBERS), size);
+    return peers.isAbsent() ? grown : grown.changing(peers, size);
   }
 
   /** Makes a configured member list and the deployment agree. */

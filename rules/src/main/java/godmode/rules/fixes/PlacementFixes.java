@@ -51,6 +51,18 @@ public final class PlacementFixes {
     return antiAffinity ? fix.changing(store.fact(Attributes.NODE_SPREAD), "required") : fix;
   }
 
+  /** Spreads members where there are nodes for it. That never leaves a pod pending. */
+  public static Fix preferOtherNodes(StoreAnalysis store, int members) {
+    Fix required = spreadOverNodes(store.subject(), SpreadStrictness.NONE, members);
+    return required.changes().isEmpty()
+        ? required
+        : podChange(
+                store,
+                "Add a preferred podAntiAffinity on kubernetes.io/hostname that selects the members.")
+            .or("Or require it, if at least " + members + " nodes can run them.")
+            .changing(store.subject().fact(Attributes.NODE_SPREAD), "preferred");
+  }
+
   /** Keeps members in three zones. */
   public static Fix spreadOverZones(RuleSubject store) {
     Fix selfHosted =
@@ -90,7 +102,7 @@ public final class PlacementFixes {
   public static Fix recreate(RuleSubject workload) {
     return Fix.needsSteps(
             "Set strategy.type: Recreate for " + workload.id() + ".",
-            "Make sure that strategy.rollingUpdate is set to null; otherwise Kubernetes can reject the change.",
+            "Deploy it together with strategy.rollingUpdate: null; otherwise Kubernetes can reject the change.",
             "Plan for a short outage with every later update.")
         .changing(workload.fact(Attributes.UPDATE_ORDER), UpdateOrder.STOP_FIRST);
   }

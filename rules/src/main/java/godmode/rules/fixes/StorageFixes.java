@@ -22,7 +22,7 @@ public final class StorageFixes {
     steps.add("Back up the data first; the change replaces the container.");
     if (!subject.fact(Attributes.START_ORDER).isAbsent()) {
       steps.add(
-          "Choose the size of the claim, and recreate the StatefulSet (--cascade=orphan); its claim templates are immutable.");
+          "Recreate the StatefulSet (--cascade=orphan); its claim templates are immutable.");
     }
     steps.add(
         store.replication().copies().matches(copies -> copies > 1)

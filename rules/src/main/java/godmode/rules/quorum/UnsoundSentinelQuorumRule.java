@@ -61,12 +61,12 @@ public final class UnsoundSentinelQuorumRule implements Rule.OfCluster {
         .because(
             "A majority of all Sentinels must authorize a failover. With fewer than three, a host"
                 + " failure that stops the primary often breaks that majority as well.")
-        .fix(RedisFixes.threeSentinels());
+        .fix(RedisFixes.threeSentinels(redis));
   }
 
   private static RuleOutcome byQuorum(Cluster redis, int n, int quorum) {
     Fix fix =
-        n < 3 ? RedisFixes.threeSentinels() : RedisFixes.sentinelQuorum(redis, Majority.of(n));
+        n < 3 ? RedisFixes.threeSentinels(redis) : RedisFixes.sentinelQuorum(redis, Majority.of(n));
     if (quorum > n) {
       return violated(
               Severity.ERROR,

@@ -1,5 +1,7 @@
 package godmode.rules.workload;
 
+import godmode.rules.fixes.PoolFixes;
+import godmode.rules.fixes.PoolFixes.Demand;
 import static godmode.core.review.RuleOutcome.holds;
 import static godmode.core.review.RuleOutcome.notApplicable;
 import static godmode.core.review.RuleOutcome.violated;
@@ -39,13 +41,6 @@ import java.util.stream.Collectors;
 public final class ExhaustedConnectionsRule implements Rule.OfCluster {
   /** The default of superuser_reserved_connections, which max_connections includes. */
   private static final int POSTGRESQL_RESERVED = 3;
-
-  private record Demand(String service, int instances, int connections) {
-    @Override
-    public String toString() {
-      return service + " " + connections + " (" + Plural.of(instances, "instance") + ")";
-    }
-  }
 
   @Override
   public RuleOutcome judge(Cluster database, Design design) {
@@ -89,10 +84,7 @@ public final class ExhaustedConnectionsRule implements Rule.OfCluster {
                 + demands.stream().map(Demand::toString).collect(Collectors.joining(", "))
                 + ". The database then rejects new connections, including those of health checks.")
         .fix(
-            Fix.safe(
-                    "Reduce the pools until all instances together open at most "
-                        + usable
-                        + " connections, including the extra instances of a rolling update.")
+            PoolFixes.shrink(demands, usable)
                 .or("Or put PgBouncer or ProxySQL in front of " + database.id() + "."));
   }
 
@@ -101,6 +93,6 @@ public final class ExhaustedConnectionsRule implements Rule.OfCluster {
     Fact<Integer> members = service.fact(Attributes.MEMBERS);
     int instances = given.assume(members, 1, service.id() + " runs at least 1 instance");
     int processes = given.optional(service.fact(Attributes.PROCESSES)).orElse(1);
-    return new Demand(service.id(), instances, pool * instances * processes);
+    return new Demand(service.id(), service.fact(Attributes.POOL_SIZE), instances, pool * instances * processes);
   }
 }

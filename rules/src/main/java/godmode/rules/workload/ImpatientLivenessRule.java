@@ -66,6 +66,7 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
     if (deadline.compareTo(recovery.duration()) >= 0) {
       return holds("%s has %d s to recover", cluster.id(), deadline.toSeconds());
     }
+    long allowed = 5 * recovery.duration().toSeconds();
     boolean oftenEnough =
         recovery.duration().equals(REPLAY) && deadline.compareTo(SHORT_REPLAY) >= 0;
     return violated(
@@ -85,9 +86,10 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
                     FailureModel.of(design, cluster),
                     "Add a startupProbe to "
                         + cluster.id()
-                        + " that allows for the longest recovery, such as failureThreshold: 360"
+                        + " that allows for the longest recovery, such as failureThreshold: "
+                        + allowed / 10
                         + " with periodSeconds: 10.")
                 .or("Or remove the liveness probe.")
-                .changing(cluster.fact(Attributes.LIVENESS_DEADLINE), Duration.ofHours(1)));
+                .changing(cluster.fact(Attributes.LIVENESS_DEADLINE), allowed));
   }
 }

@@ -79,7 +79,7 @@ public final class SharedNodeRule implements FailureModelRule {
         .because(
             "The scheduler may place all members on the same node. A drain or a failure of that"
                 + " node then stops the store, and replication does not help.")
-        .fix(PlacementFixes.spreadOverNodes(store.subject(), spread, n));
+        .fix(PlacementFixes.preferOtherNodes(store, n));
   }
 
   private static Severity severity(StoreAnalysis store, Design design) {

@@ -60,13 +60,19 @@ public final class UnreachableAddressRule implements Rule.OfCluster {
                 + " another container, "
                 + address
                 + " is the client itself, so every request fails.")
-        .fix(
-            Fix.needsSteps(
-                "Advertise the name that the clients connect to"
-                    + advertised.key().map(" in "::concat).orElse("")
-                    + ".",
-                cluster.runs("mongodb")
-                    ? "Change the hosts with rs.reconfig(); a replica set stores its configuration."
-                    : "Keep localhost on a second listener if clients on the host use it."));
+        .fix(fix(cluster, advertised));
+  }
+
+  private static Fix fix(Cluster cluster, Fact<String> advertised) {
+    String action =
+        "Advertise the name that the clients connect to"
+            + advertised.key().map(" in "::concat).orElse("")
+            + ".";
+    return cluster.runs("mongodb")
+        ? Fix.needsSteps(
+            action, "Change the hosts with rs.reconfig(); a replica set stores its configuration.")
+        : Fix.needsSteps(
+                action, "Keep localhost on a second listener if clients on the host use it.")
+            .changing(advertised, cluster.id());
   }
 }

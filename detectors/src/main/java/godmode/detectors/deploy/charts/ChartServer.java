@@ -271,6 +271,16 @@ public final class ChartServer {
     return found;
   }
 
+  /** The path of the value that holds a setting of the server. */
+  Optional<String> pathOf(String setting) {
+    return candidates.stream()
+        .limit(1)
+        .flatMap(one -> one.facts().settings().entrySet().stream())
+        .filter(entry -> entry.getValue().equals(setting))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
   private Optional<RawSetting> written(Map.Entry<String, String> setting) {
     return chart
         .value(setting.getKey())

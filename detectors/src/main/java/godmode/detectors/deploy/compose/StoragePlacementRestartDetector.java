@@ -74,7 +74,7 @@ public final class StoragePlacementRestartDetector implements Detector {
     storage
         .flatMap(
             it ->
-                StorageKindResolver.unmounted(it, ComposeDataDirectoryDetector.ofImage(container)))
+                StorageKindResolver.unmounted(it, ComposeDataDirectoryDetector.ofImage(container).or(() -> StorageKindResolver.configured(container.settings()))))
         .ifPresent(facts::add);
     if (isSwarm && (storage.isPresent() || project.identity(container).isStateful())) {
       facts.addAll(placement(container, project));

@@ -109,6 +109,11 @@ public record DataDirectory(String path, String declared) {
     return path.equals(folder) || path.startsWith(folder.endsWith("/") ? folder : folder + "/");
   }
 
+  /** Where a volume belongs. One at the folder of a major version is lost with the next. */
+  public String mountPoint() {
+    return path.matches(Pattern.quote(declared) + "/\\d+/docker") ? declared : path;
+  }
+
   /** Whether a new container with another name begins in an empty folder. */
   public boolean isNamedAfterContainer() {
     return path.contains("$HOSTNAME");

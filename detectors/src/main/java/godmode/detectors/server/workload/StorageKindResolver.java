@@ -72,6 +72,15 @@ public final class StorageKindResolver {
                     && one.value().matches("s3|gcs|google|azure"));
   }
 
+  /** The directory that the settings name, for an image that is unknown; empty if several. */
+  public static Optional<DataDirectory> configured(List<RawSetting> settings) {
+    List<String> folders =
+        ConfiguredDataDirectories.in(settings).stream().distinct().toList();
+    return folders.size() == 1 && !folders.get(0).matches(".*(\\$|/log(s|/|$)).*")
+        ? Optional.of(new DataDirectory(folders.get(0), ""))
+        : Optional.empty();
+  }
+
   /** Where a volume would have to be mounted, for data that is on none. */
   public static Optional<ObservedValue<String>> unmounted(
       ObservedValue<Storage> storage, Optional<DataDirectory> directory) {
@@ -79,7 +88,7 @@ public final class StorageKindResolver {
         .filter(known -> !storage.value().survivesRestart() && !known.isNamedAfterContainer())
         .map(
             known ->
-                ObservedValue.byDefault(Attributes.DATA_DIRECTORY, known.path(), storage.at()));
+                ObservedValue.byDefault(Attributes.DATA_DIRECTORY, known.mountPoint(), storage.at()));
   }
 
   /** The fact that data is on this volume. */

@@ -1,0 +1,96 @@
+package godmode.detectors.deploy.charts;
+
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.formats.yaml.ConfigNode;
+import java.util.function.Function;
+import java.util.List;
+import java.util.Map;
+import godmode.core.catalog.PublicChart;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+/** The reverse of reading a chart: which values give its server a fact. */
+public final class ChartValueChanges {
+  private ChartValueChanges() {}
+
+  /** New values by path; empty if the chart has none for the fact, or its versions disagree. */
+  public static Map<String, String> of(ChartServer server, Attribute<?> attribute, String value) {
+    if (attribute.isSetting()) {
+      return server.pathOf(attribute.label()).map(it -> Map.of(it, value)).orElse(Map.of());
+    }
+    return server
+        .told(values -> values.servers().map(it -> changes(it, values, attribute, value)))
+        .value()
+        .orElse(Map.of());
+  }
+
+  private static Map<String, String> changes(
+      PublicChart.Servers servers, ChartValues values, Attribute<?> attribute, String value) {
+    if (attribute.equals(Attributes.MEMBERS) && servers.shards().isEmpty()) {
+      return size(servers.members(), values, Integer.parseInt(value));
+    } else if (attribute.equals(Attributes.SENTINELS)) {
+      return size(servers.sentinels().stream().toList(), values, Integer.parseInt(value));
+    } else if (attribute.equals(Attributes.PERSISTENT)) {
+      return switches(servers.persistent(), values);
+    } else if (attribute.equals(Attributes.NODE_SPREAD)) {
+      return spread(servers, values, value.equals("required"));
+    } else if (attribute.equals(Attributes.MAX_UNAVAILABLE)) {
+      return servers.budget().map(it -> budget(it, values, value)).orElse(Map.of());
+    }
+    return Map.of();
+  }
+
+  /** Changes the only term of a sum that is a path. */
+  private static Map<String, String> size(List<String> terms, ChartValues values, int size) {
+    List<String> paths = terms.stream().filter(it -> !it.matches("\\d+")).toList();
+    if (paths.size() != 1 || paths.get(0).contains("[]")) {
+      return Map.of();
+    }
+    int fixed = terms.stream().filter(it -> it.matches("\\d+")).mapToInt(Integer::parseInt).sum();
+    return values.sum(paths).map(it -> Map.of(paths.get(0), "" + (size - fixed))).orElse(Map.of());
+  }
+
+  private static Map<String, String> switches(List<String> conditions, ChartValues values) {
+    Map<String, String> changes = new TreeMap<>();
+    conditions.stream()
+        .filter(it -> !it.matches("true|false|.*=.*") && !values.holds(List.of(it)))
+        .forEach(it -> changes.put(it, "true"));
+    return changes;
+  }
+
+  /** Only presets are set; an affinity in pod syntax needs the labels of the chart. */
+  private static Map<String, String> spread(
+      PublicChart.Servers servers, ChartValues values, boolean required) {
+    for (String path : servers.spread()) {
+      String now = values.ifKnown(path).flatMap(ConfigNode::text).orElse("");
+      if (now.equals("soft") || path.endsWith("podAntiAffinityPreset")) {
+        return Map.of(path, required ? "hard" : "soft");
+      }
+    }
+    return Map.of();
+  }
+
+  /** A budget must not have both limits. Templates leave out an empty one. */
+  private static Map<String, String> budget(String at, ChartValues values, String limit) {
+    String start = at.equals(".") ? "" : at + ".";
+    Map<String, String> changes = new TreeMap<>();
+    boolean hasLimit = values.knows(start + "maxUnavailable");
+    if (!hasLimit && !values.knows(start + "create")) { // all of Bitnami's have both limits
+      return changes;
+    }
+    changes.putAll(
+        switches(
+            Stream.of(start + "create", start + "enabled")
+                .filter(it -> !start.isEmpty() && values.knows(it))
+                .toList(),
+            values));
+    Function<String, String> text = it -> values.ifKnown(it).flatMap(ConfigNode::text).orElse("");
+    if (!text.apply(start + "maxUnavailable").equals(limit)) {
+      changes.put(start + "maxUnavailable", limit);
+    }
+    if (!hasLimit || !text.apply(start + "minAvailable").isEmpty()) {
+      changes.put(start + "minAvailable", "");
+    }
+    return changes;
+  }
+}

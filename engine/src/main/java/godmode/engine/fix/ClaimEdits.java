@@ -1,0 +1,247 @@
+package godmode.engine.fix;
+
+import static godmode.formats.edit.YamlSource.path;
+import java.util.Comparator;
+import godmode.formats.edit.EditRefused;
+import godmode.formats.edit.EditedSnapshot;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.Set;
+import godmode.core.fact.SourceLocation;
+import java.util.stream.Stream;
+import godmode.formats.edit.YamlSource;
+import static godmode.engine.fix.WorkloadEdits.POD;
+
+/** Moves the data of a StatefulSet, or of a Deployment with one pod, to a volume claim. */
+final class ClaimEdits {
+  /** No file says how much data there will be, so the steps ask to check it. */
+  private static final String SIZE = "10Gi";
+
+  private static final List<String> TEMPLATES = path("spec", "volumeClaimTemplates");
+  private static final List<String> VOLUMES = path(POD, "volumes");
+  private static final List<String> GROUP = path(POD, "securityContext", "fsGroup");
+  private static final Pattern CLASS =
+      Pattern.compile("(?m)^ *storageClassName: *[\"']?([\\w.-]+)");
+
+  /** These servers refuse a data directory with the lost+found of a new file system. */
+  private static final Pattern MUST_BE_EMPTY =
+      Pattern.compile("/var/lib/(postgresql/data|mysql)|(?!/bitnami).*kafka.*");
+
+  /** Images that do not start as root, and so cannot take ownership of a new volume. */
+  private static final Map<Pattern, String> USERS =
+      Map.of(
+          Pattern.compile("(^|/)bitnami\\w*/"), "1001",
+          Pattern.compile("(^|/)mssql/"), "10001",
+          Pattern.compile("(^|/)(confluentinc/|apache/kafka|opensearchproject/|elasticsearch[:/])"),
+              "1000");
+
+  private ClaimEdits() {}
+
+  /** Mounts a claim at the data directory of the workload at a place. */
+  static Addition mount(
+      EditedSnapshot files, SourceLocation at, String directory, List<SourceLocation> images) {
+    YamlSource yaml = workload(files, at);
+    List<List<String>> containers = yaml.items(path(POD, "containers"));
+    List<String> container =
+        containers.stream()
+            .filter(it -> containers.size() == 1 || hasImage(yaml, it, images))
+            .findFirst()
+            .orElseThrow(() -> new EditRefused("the container of the server is unknown"));
+    return addition(files, at, yaml, container, directory);
+  }
+
+  /** Replaces the hostPath volume at a place. */
+  static Addition replaceHostPath(EditedSnapshot files, SourceLocation at) {
+    YamlSource yaml = workload(files, at);
+    Optional<String> name =
+        yaml.items(VOLUMES).stream()
+            .filter(it -> yaml.pathAt(at).equals(path(it, "hostPath", "path")))
+            .flatMap(it -> yaml.scalar(path(it, "name")).stream())
+            .findFirst();
+    List<String> mount =
+        name.stream()
+            .flatMap(it -> mountsOf(yaml, it).stream())
+            .findFirst()
+            .orElseThrow(() -> new EditRefused("the hostPath is not a volume of the pod itself"));
+    String directory = yaml.scalar(path(mount, "mountPath")).orElse("");
+    return addition(files, at, yaml, mount.subList(0, mount.size() - 2), directory);
+  }
+
+  private static YamlSource workload(EditedSnapshot files, SourceLocation at) {
+    YamlSource yaml = YamlSource.at(files.text(at.file()), at);
+    WorkloadEdits.requirePlain(yaml, "a volume");
+    if (!WorkloadEdits.is(yaml, "StatefulSet")
+        && !(WorkloadEdits.is(yaml, "Deployment") && WorkloadEdits.isSingle(yaml))) {
+      throw new EditRefused("only a StatefulSet can give each pod a claim of its own");
+    }
+    return yaml;
+  }
+
+  private static boolean hasImage(
+      YamlSource yaml, List<String> container, List<SourceLocation> images) {
+    return images.stream()
+        .filter(at -> at.file().equals(yaml.file()))
+        .anyMatch(at -> yaml.pathAt(at).equals(path(container, "image")));
+  }
+
+  private static Addition addition(
+      EditedSnapshot files,
+      SourceLocation at,
+      YamlSource workload,
+      List<String> container,
+      String directory) {
+    Optional<String> storageClass = storageClass(files);
+    Addition addition =
+        Addition.ofYaml(at, it -> claim(writable(it, container), container, directory, storageClass));
+    if (!workload.items(TEMPLATES).isEmpty()) {
+      return addition.withStep("Check that the existing claim is meant for this data.");
+    }
+    addition =
+        addition.withStep(
+            "Before you deploy, check that "
+                + SIZE
+                + " is enough and that "
+                + storageClass.map("the storage class "::concat).orElse("a default storage class")
+                + " provisions volumes; otherwise the pod stays pending.");
+    return WorkloadEdits.is(workload, "Deployment")
+        ? addition.withStep("Expect a short outage with every update: two pods must not share the claim.")
+        : addition;
+  }
+
+  /** The class that all claims of the repository name, unless it creates its volumes by hand. */
+  private static Optional<String> storageClass(EditedSnapshot files) {
+    Set<String> names = new HashSet<>();
+    for (var file : files.files()) {
+      String text = YamlSource.isYaml(file.path()) ? file.text().orElse("") : "";
+      if (text.lines().anyMatch(it -> it.strip().equals("kind: PersistentVolume"))) {
+        return Optional.empty();
+      }
+      CLASS.matcher(text).results().forEach(it -> names.add(it.group(1)));
+    }
+    return names.size() == 1 ? names.stream().findFirst() : Optional.empty();
+  }
+
+  /** A new volume belongs to root; fsGroup lets another user write to it. */
+  private static YamlSource writable(YamlSource yaml, List<String> container) {
+    String image = yaml.scalar(path(container, "image")).orElse("");
+    Optional<String> user =
+        yaml.scalar(path(container, "securityContext", "runAsUser"))
+            .or(() -> yaml.scalar(path(POD, "securityContext", "runAsUser")))
+            .or(
+                () ->
+                    USERS.entrySet().stream()
+                        .filter(it -> it.getKey().matcher(image).find())
+                        .map(Map.Entry::getValue)
+                        .max(Comparator.naturalOrder()))
+            .filter(it -> !it.equals("0"));
+    return user.isEmpty() || yaml.has(GROUP) ? yaml : yaml.set(GROUP, user.get());
+  }
+
+  private static YamlSource claim(
+      YamlSource yaml, List<String> container, String directory, Optional<String> storageClass) {
+    List<String> mounts = path(container, "volumeMounts");
+    Optional<String> mounted =
+        yaml.items(mounts).stream()
+            .filter(
+                it ->
+                    yaml.scalar(path(it, "mountPath"))
+                        .filter(at -> (directory + "/").startsWith(at.replaceFirst("/?$", "/")))
+                        .isPresent())
+            .flatMap(it -> yaml.scalar(path(it, "name")).stream())
+            .findFirst();
+    boolean hasTemplate = !yaml.items(TEMPLATES).isEmpty();
+    String name = hasTemplate ? unusedTemplate(yaml, mounts, mounted) : mounted.orElse(freeName(yaml));
+    YamlSource edited = yaml;
+    if (mounted.isEmpty()) {
+      List<String> mount = yaml.nextItem(mounts);
+      edited = yaml.set(path(mount, "name"), name).set(path(mount, "mountPath"), directory);
+    }
+    edited = inSubdirectory(edited, name);
+    return hasTemplate ? edited : declare(edited, name, storageClass);
+  }
+
+  /** The only claim template, if the server does not mount it and nothing else is in its way. */
+  private static String unusedTemplate(
+      YamlSource yaml, List<String> mounts, Optional<String> mounted) {
+    return yaml.scalar(path(TEMPLATES, 0, "metadata", "name"))
+        .filter(it -> yaml.items(TEMPLATES).size() == 1 && mounted.isEmpty())
+        .filter(it -> named(yaml, mounts, it).isEmpty())
+        .orElseThrow(
+            () ->
+                new EditRefused(
+                    "the StatefulSet has a claim template that may be meant for the data"));
+  }
+
+  private static String freeName(YamlSource yaml) {
+    return named(yaml, VOLUMES, "data").isEmpty() ? "data" : "server-data";
+  }
+
+  private static List<List<String>> named(YamlSource yaml, List<String> list, String name) {
+    return yaml.items(list).stream()
+        .filter(it -> yaml.scalar(path(it, "name")).equals(Optional.of(name)))
+        .toList();
+  }
+
+  private static List<List<String>> mountsOf(YamlSource yaml, String volume) {
+    return Stream.of("containers", "initContainers")
+        .flatMap(it -> yaml.items(path(POD, it)).stream())
+        .flatMap(it -> named(yaml, path(it, "volumeMounts"), volume).stream())
+        .toList();
+  }
+
+  /** All containers get the same subPath, so that they still see the same files. */
+  private static YamlSource inSubdirectory(YamlSource yaml, String volume) {
+    List<List<String>> mounts = mountsOf(yaml, volume);
+    YamlSource edited = yaml;
+    if (MUST_BE_EMPTY.matcher(yaml.scalar(path(mounts.get(0), "mountPath")).orElse("")).matches()
+        && mounts.stream().noneMatch(it -> yaml.has(path(it, "subPath")))) {
+      for (List<String> mount : mounts) {
+        edited = edited.set(path(mount, "subPath"), "data");
+      }
+    }
+    return edited;
+  }
+
+  /** Replaces the emptyDir or hostPath of that name, if there is one. */
+  private static YamlSource declare(YamlSource yaml, String name, Optional<String> storageClass) {
+    Optional<List<String>> old = named(yaml, VOLUMES, name).stream().findFirst();
+    Optional<String> source =
+        old.map(
+            volume ->
+                Stream.of("emptyDir", "hostPath")
+                    .filter(it -> yaml.has(path(volume, it)))
+                    .findFirst()
+                    .orElseThrow(() -> new EditRefused("the volume " + name + " is in use")));
+    if (WorkloadEdits.is(yaml, "StatefulSet")) {
+      YamlSource without =
+          old.map(it -> yaml.remove(yaml.items(VOLUMES).size() == 1 ? VOLUMES : it)).orElse(yaml);
+      List<String> template = path(TEMPLATES, 0);
+      return request(without.set(path(template, "metadata", "name"), name), template, storageClass);
+    }
+    String claim = yaml.scalar(path("metadata", "name")).orElse("server") + "-data";
+    List<String> volume = old.orElse(yaml.nextItem(VOLUMES));
+    YamlSource edited =
+        (old.isPresent() ? yaml : yaml.set(path(volume, "name"), name))
+            .set(path(volume, "persistentVolumeClaim", "claimName"), claim);
+    edited = source.isPresent() ? edited.remove(path(volume, source.get())) : edited;
+    YamlSource added =
+        WorkloadEdits.recreate(edited)
+            .addDocument("apiVersion", "v1")
+            .set(path("kind"), "PersistentVolumeClaim")
+            .set(path("metadata", "name"), claim);
+    List<String> namespace = path("metadata", "namespace");
+    return request(yaml.copy(namespace, added, namespace), path(), storageClass);
+  }
+
+  private static YamlSource request(
+      YamlSource yaml, List<String> claim, Optional<String> storageClass) {
+    YamlSource edited = yaml.set(path(claim, "spec", "accessModes", 0), "ReadWriteOnce");
+    return storageClass
+        .map(it -> edited.set(path(claim, "spec", "storageClassName"), it))
+        .orElse(edited)
+        .set(path(claim, "spec", "resources", "requests", "storage"), SIZE);
+  }
+}

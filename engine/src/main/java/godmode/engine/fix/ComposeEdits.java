@@ -1,0 +1,147 @@
+package godmode.engine.fix;
+
+import static godmode.formats.edit.YamlSource.path;
+import godmode.formats.edit.EditRefused;
+import godmode.formats.edit.EditedSnapshot;
+import godmode.formats.edit.Lines;
+import java.util.List;
+import godmode.formats.edit.Literals;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import godmode.engine.fix.Target.Site;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.edit.Span;
+import java.util.stream.Stream;
+import godmode.formats.edit.YamlSource;
+/** Edits of Compose services that are more than a new value for a setting. */
+final class ComposeEdits {
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
+  private ComposeEdits() {}
+
+  static boolean isService(List<String> path) {
+    return path.size() > 1 && path.get(0).equals("services");
+  }
+
+  /** Mounts a named volume in the file that has the mounts of the project, and declares it. */
+  static List<Addition> namedVolume(EditedSnapshot files, SourceLocation at, String directory) {
+    YamlSource yaml = YamlSource.at(files.text(at.file()), at);
+    List<String> service = yaml.pathAt(at).subList(0, 2);
+    if (yaml.has(path(service, "tmpfs"))) {
+      throw new EditRefused(service.get(1) + " has a tmpfs, so its data may be meant to disappear");
+    }
+    if (!yaml.scalar(path(service, "deploy", "replicas")).orElse("1").equals("1")) {
+      throw new EditRefused("the replicas of " + service.get(1) + " would share one volume");
+    }
+    List<String> declared = yaml.keys(path("volumes"));
+    boolean underscores =
+        service.get(1).contains("_") || declared.stream().anyMatch(it -> it.contains("_"));
+    String name = service.get(1) + (underscores ? "_data" : "-data");
+    if (declared.contains(name) && yaml.text().contains(name + ":/")) {
+      throw new EditRefused("the volume " + name + " is already in use");
+    }
+    SourceLocation override =
+        SourceLocation.startOf(at.file().replaceFirst("(\\.\\w+)$", ".override$1"));
+    boolean mountsInOverride =
+        !hasMounts(yaml)
+            && files.file(override.file()).isPresent()
+            && Stream.of(YamlSource.at(files.text(override.file()), override))
+                .anyMatch(it -> it.has(service) && hasMounts(it));
+    SourceLocation mounts = mountsInOverride ? override : at;
+    return List.of(
+        Addition.ofYaml(mounts, it -> mount(it, service, name, directory)),
+        Addition.ofYaml(declared.isEmpty() ? mounts : at, it -> declare(it, name)));
+  }
+
+  private static boolean hasMounts(YamlSource yaml) {
+    return yaml.keys(path("services")).stream()
+        .anyMatch(it -> yaml.has(path("services", it, "volumes")));
+  }
+
+  private static YamlSource mount(
+      YamlSource yaml, List<String> service, String name, String directory) {
+    List<String> mounts = path(service, "volumes");
+    Optional<List<String>> anonymous =
+        yaml.items(mounts).stream()
+            .filter(it -> yaml.scalar(it).equals(Optional.of(directory)))
+            .findFirst();
+    return yaml.set(
+        anonymous.orElse(yaml.nextItem(mounts)), Literals.string(name + ":" + directory));
+  }
+
+  private static YamlSource declare(YamlSource yaml, String name) {
+    List<String> declared = yaml.keys(path("volumes"));
+    boolean bare =
+        declared.stream().anyMatch(it -> yaml.scalar(path("volumes", it)).equals(Optional.of("")));
+    return declared.contains(name) ? yaml : yaml.set(path("volumes", name), bare ? "" : "{}");
+  }
+
+  /** Replaces a loopback address by the name of the service, unless the host may depend on it. */
+  static Addition advertiseService(Site site) {
+    return new Addition(
+        site.at(),
+        text -> {
+          YamlSource yaml = YamlSource.at(text, site.at());
+          List<String> at = yaml.pathAt(site.at());
+          if (!isService(at) || yaml.scalar(at).isEmpty()) {
+            throw new EditRefused("the name that clients connect to is unknown");
+          }
+          if (yaml.has(path(at.subList(0, 2), "ports"))) {
+            throw new EditRefused(
+                at.get(1) + " publishes a port, so clients on the host need a second listener");
+          }
+          String address = site.value().replaceFirst("localhost|127\\.0\\.0\\.1", at.get(1));
+          Span span = yaml.span(at);
+          return span.replace(text, span.in(text).replace(site.value(), address));
+        });
+  }
+
+  /** Adds a third service to two that differ only in numbers, such as their names and ports. */
+  static Addition thirdService(SourceLocation first) {
+    return new Addition(
+        first,
+        text -> {
+          YamlSource yaml = YamlSource.at(text, first);
+          String name = yaml.pathAt(first).get(1);
+          List<Span> pair =
+              yaml.keys(path("services")).stream()
+                  .filter(it -> withoutNumbers(it).equals(withoutNumbers(name)))
+                  .map(it -> yaml.lines(path("services", it)))
+                  .toList();
+          if (pair.size() != 2) {
+            throw new EditRefused("there are no two numbered services to continue");
+          }
+          Span second = pair.get(1);
+          String gap = text.substring(pair.get(0).end(), second.start());
+          String third = continued(pair.get(0).in(text), second.in(text));
+          return second.replace(
+              text, second.in(text) + Lines.ending(text) + blankLines(gap) + third);
+        });
+  }
+
+  private static String blankLines(String gap) {
+    return gap.isBlank() ? gap.substring(gap.indexOf('\n') + 1) : "";
+  }
+
+  private static String withoutNumbers(String text) {
+    return NUMBER.matcher(text).replaceAll("0");
+  }
+
+  /** A file or a volume with the next number would not exist. */
+  private static String continued(String first, String second) {
+    List<String> firstLines = first.lines().toList();
+    if (!withoutNumbers(first).equals(withoutNumbers(second))
+        || second.lines().anyMatch(it -> it.contains("/") && !firstLines.contains(it))) {
+      throw new EditRefused("each of the services has its own settings or files");
+    }
+    var before = NUMBER.matcher(first).results().iterator();
+    return NUMBER
+        .matcher(second)
+        .replaceAll(
+            it -> {
+              long next = 2 * Long.parseLong(it.group()) - Long.parseLong(before.next().group());
+              return String.format(Locale.ROOT, "%0" + it.group().length() + "d", next);
+            });
+  }
+}

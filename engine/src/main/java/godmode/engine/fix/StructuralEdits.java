@@ -1,0 +1,76 @@
+package godmode.engine.fix;
+
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Attributes;
+import godmode.formats.edit.EditRefused;
+import godmode.formats.edit.EditedSnapshot;
+import godmode.core.review.Finding;
+import java.util.function.Function;
+import java.util.List;
+import java.util.Map;
+import godmode.formats.edit.SettingRemover;
+import godmode.engine.fix.Target.Site;
+import godmode.core.fact.SourceLocation;
+import java.util.TreeMap;
+import godmode.formats.edit.YamlSource;
+/** Chooses the edit for a change that is more than a new value at the place of the old one. */
+final class StructuralEdits {
+  private StructuralEdits() {}
+
+  /**
+   * The edits; empty if the change is a plain value.
+   *
+   * @throws EditRefused if the change must not be made in these files
+   */
+  static List<Addition> of(Target target, Finding finding, EditedSnapshot files) {
+    Attribute<?> attribute = target.attribute();
+    if (attribute.equals(Attributes.PERSISTENT)) {
+      return VolumeEdits.add(target, files);
+    } else if (attribute.equals(Attributes.HOST_PATH)) {
+      return each(target, it -> ClaimEdits.replaceHostPath(files, it.at()));
+    } else if (attribute.equals(Attributes.PROXY_RETRIES)) {
+      return each(target, it -> RouteEdits.retryOnlyUnsent(it.at()));
+    } else if (attribute.equals(Attributes.ADVERTISED_ADDRESS)) {
+      return each(target, ComposeEdits::advertiseService);
+    } else if (attribute.equals(Attributes.SENTINELS) && isInCompose(target, files)) {
+      return each(target, it -> ComposeEdits.thirdService(it.at()));
+    } else if (target.value().isEmpty()) {
+      return each(
+          target, it -> new Addition(it.at(), text -> SettingRemover.remove(text, it.at(), key(it))));
+    } else if (attribute.equals(Attributes.MISPLACED_VOLUME)) {
+      VolumeEdits.requireOwnDirectory(target.value());
+    } else if (attribute.equals(Attributes.MEMBERS)) {
+      requireJoiningMembers(target, finding, files);
+    }
+    return WorkloadEdits.of(target, files);
+  }
+
+  private static List<Addition> each(Target target, Function<Site, Addition> edit) {
+    Map<SourceLocation, Addition> byPlace = new TreeMap<>();
+    target.sites().forEach(site -> byPlace.computeIfAbsent(site.at(), at -> edit.apply(site)));
+    return List.copyOf(byPlace.values());
+  }
+
+  /** A fact such as bootstrap-setting has the name of the setting as its value. */
+  private static String key(Site site) {
+    return site.key().isEmpty() ? site.value() : site.key();
+  }
+
+  private static boolean isInCompose(Target target, EditedSnapshot files) {
+    return target.sites().stream()
+        .map(Site::at)
+        .filter(at -> YamlSource.isYaml(at.file()))
+        .anyMatch(at -> ComposeEdits.isService(YamlSource.at(files.text(at.file()), at).pathAt(at)));
+  }
+
+  /** A chart, an operator or a provider lets a new member join. One more replica alone does not. */
+  private static void requireJoiningMembers(Target target, Finding finding, EditedSnapshot files) {
+    boolean setsSize =
+        finding.remedy().changes().stream().anyMatch(it -> it.attribute().equals(Attributes.PEERS));
+    if (!setsSize
+        && !target.value().equals("1")
+        && target.sites().stream().anyMatch(it -> VolumeEdits.isWorkload(files, it.at()))) {
+      throw new EditRefused("a new member needs its own configuration to join the others");
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package godmode.formats.edit;
+
+import static godmode.formats.edit.YamlSource.path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import godmode.core.fact.SourceLocation;
+/** Adds an argument to a Terraform resource or module, or to a CloudFormation resource. */
+public final class ResourceEditor {
+  private static final Pattern BLOCK = Pattern.compile("(resource|module) +\"[^{}]*\\{\\s*");
+
+  private ResourceEditor() {}
+
+  /** Whether a resource starts at a place. */
+  public static boolean isResource(String text, SourceLocation at) {
+    if (YamlSource.isYaml(at.file())) {
+      List<String> path = YamlSource.at(text, at).pathAt(at);
+      return path.size() > 1 && path.size() < 4 && path.get(0).equals("Resources");
+    }
+    return at.file().endsWith(".tf")
+        && BLOCK.matcher(Lines.at(text, Lines.offset(text, at))).matches();
+  }
+
+  /**
+   * The text in which the resource at a place has one more argument.
+   *
+   * @param names of the argument: that of CloudFormation first, that of Terraform last
+   */
+  public static String add(String text, SourceLocation at, List<String> names, String value) {
+    if (YamlSource.isYaml(at.file())) {
+      YamlSource yaml = YamlSource.at(text, at);
+      List<String> property = path(yaml.pathAt(at).subList(0, 2), "Properties", names.get(0));
+      return yaml.set(property, Literals.scalar(value, yaml.isJson())).text();
+    }
+    String name = names.get(names.size() - 1);
+    int body = Lines.next(text, Lines.offset(text, at));
+    Matcher end = Pattern.compile("(?m)^}").matcher(text);
+    if (!end.find(body) || text.substring(body, end.start()).matches("(?s).*\\b" + Pattern.quote(name) + " *=.*")) {
+      throw new EditRefused(name + " at " + at + " is computed");
+    }
+    // In a paragraph of its own, the line leaves the alignment of 'terraform fmt' intact.
+    String first = Lines.at(text, body);
+    String margin = Lines.indent(first) == 0 ? "  " : first.substring(0, Lines.indent(first));
+    String gap = Lines.at(text, end.start() - 1).isBlank() || end.start() == body ? "" : Lines.ending(text);
+    return new Span(at.file(), end.start(), end.start())
+        .replace(text, gap + margin + name + " = " + Literals.scalar(value, true) + Lines.ending(text));
+  }
+}
