@@ -19,9 +19,16 @@ record Launcher(String program) {
 
   /** The JSON report of {@code godmode distributed}; a missing node if the folder is refused. */
   JsonNode review(Path folder, String... options) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(program, "distributed", folder.toString()));
+    List<String> command = new ArrayList<>(List.of("distributed", folder.toString()));
     command.addAll(List.of(options));
     command.addAll(List.of("--no-input", "--format=json"));
+    return Json.read(output(command.toArray(String[]::new)));
+  }
+
+  /** What a command prints to standard output. */
+  String output(String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(program));
+    command.addAll(List.of(arguments));
     Path report = Files.createTempFile("godmode", ".json");
     try {
       Process run =
@@ -31,9 +38,9 @@ record Launcher(String program) {
               .start();
       if (!run.waitFor(MINUTES_MAX, TimeUnit.MINUTES)) {
         run.destroy();
-        throw new IOException("the review of " + folder + " did not end");
+        throw new IOException(String.join(" ", command) + " did not end");
       }
-      return Json.read(Files.readString(report));
+      return Files.readString(report);
     } finally {
       Files.delete(report);
     }

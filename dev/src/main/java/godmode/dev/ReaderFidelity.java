@@ -1,5 +1,7 @@
 package godmode.dev;
 
+import static godmode.dev.RealTools.run;
+
 import godmode.core.evidence.Environment;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.DirectorySnapshot;
@@ -387,31 +389,6 @@ public final class ReaderFidelity {
               }
               return facts;
             });
-  }
-
-  /** What a program prints; empty if it fails. It has no network. */
-  private static Optional<String> run(Path folder, String... command) throws Exception {
-    List<String> words = new ArrayList<>(List.of("unshare", "--map-root-user", "--net"));
-    words.addAll(List.of(command));
-    Path out = Files.createTempFile("out", ".txt");
-    try {
-      ProcessBuilder builder =
-          new ProcessBuilder(words)
-              .directory(folder.toFile())
-              .redirectOutput(out.toFile())
-              .redirectError(ProcessBuilder.Redirect.DISCARD);
-      builder.environment().put("PWD", folder.toString());
-      Process process = builder.start();
-      if (!process.waitFor(60, TimeUnit.SECONDS)) {
-        process.destroyForcibly().waitFor();
-        return Optional.empty();
-      }
-      return process.exitValue() == 0
-          ? Optional.of(Files.readString(out, StandardCharsets.UTF_8))
-          : Optional.empty();
-    } finally {
-      Files.delete(out);
-    }
   }
 
   private static List<ConfigNode> roots(String text) {

@@ -59,7 +59,7 @@ class HazardSpellingsTest {
     assertThat(first.code()).as(first.err()).isZero();
     assertThat(fixable).hasSizeGreaterThan(50);
     assertThat(found())
-        .as(first.out().replaceFirst("(?s).*?No edit", "No edit"))
+        .as("%s", first.out().substring(Math.max(0, first.out().indexOf("No edit"))))
         .doesNotContainAnyElementsOf(fixable.keySet());
     assertThat(Run.of("fix", folder.toString(), "--diff", "--unsafe", rules).out()).isEmpty();
   }

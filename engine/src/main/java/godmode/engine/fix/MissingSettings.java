@@ -123,7 +123,7 @@ final class MissingSettings {
   private static Optional<String> terraformName(Wanted wanted) {
     return wanted.technology().setting(wanted.key()).stream()
         .filter(unused -> wanted.technology().spelling().files().isEmpty())
-        .flatMap(it -> it.also().stream())
+        .flatMap(it -> it.aliases().stream())
         .findFirst();
   }
 

@@ -19,7 +19,7 @@ public final class ChartValueChanges {
       return server.pathOf(attribute.label()).map(it -> Map.of(it, value)).orElse(Map.of());
     }
     return server
-        .told(values -> values.servers().map(it -> changes(it, values, attribute, value)))
+        .resolve(values -> values.servers().map(it -> changes(it, values, attribute, value)))
         .value()
         .orElse(Map.of());
   }

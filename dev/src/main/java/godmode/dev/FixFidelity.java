@@ -1,0 +1,201 @@
+package godmode.dev;
+
+import java.util.ArrayList;
+import godmode.formats.yaml.ConfigNode;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.Set;
+import godmode.core.fact.SourceLocation;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import godmode.formats.yaml.YamlReader;
+import static godmode.dev.RealTools.run;
+
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Applies every edit of {@code godmode fix} to a copy of each checkout, and compares what {@code
+ * docker-compose config}, {@code kustomize build} and {@code helm template} print before and after:
+ * {@code dev/run FixFidelity CHECKOUT…}.
+ *
+ * <p>A plain manifest is built as the only resource of a kustomization. A difference is intended if
+ * its value stands on a changed line of the files. A file is unchecked if no tool accepted it
+ * before the edit. A second run must change nothing.
+ */
+public final class FixFidelity {
+  private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
+  private static final Pattern MANIFEST = Pattern.compile("(?m)^kind:");
+
+  private enum Result {
+    AS_INTENDED,
+    UNCHECKED,
+    REJECTED,
+    UNINTENDED
+  }
+
+  /** Renders a file of a checkout; empty if the tool refuses it. */
+  private interface Renderer {
+    Optional<String> render(Path checkout) throws Exception;
+  }
+
+  private FixFidelity() {}
+
+  public static void main(String[] args) throws Exception {
+    Map<Result, Integer> files = new TreeMap<>();
+    int checked = 0;
+    for (String name : args) {
+      Path checkout = Path.of(name).toAbsolutePath();
+      Path scratch = Files.createTempDirectory("fix");
+      try {
+        run(scratch, "cp", "-r", checkout.toString(), ".");
+        List<Result> results = check(checkout, scratch.resolve(checkout.getFileName()));
+        results.forEach(it -> files.merge(it, 1, Integer::sum));
+        checked += results.stream().anyMatch(it -> it != Result.UNCHECKED) ? 1 : 0;
+      } finally {
+        run(scratch, "rm", "-rf", scratch.toString());
+      }
+    }
+    System.out.println(checked + " checkouts with a checked file; changed files: " + files);
+  }
+
+  private static List<Result> check(Path before, Path after) throws Exception {
+    Launcher launcher = Launcher.fromEnvironment();
+    Set<String> rules = new TreeSet<>();
+    launcher.validate(after).path("findings").forEach(it -> rules.add(it.path("rule").asText()));
+    if (rules.isEmpty()) {
+      return List.of();
+    }
+    String selected = "--rule=" + String.join(",", rules);
+    launcher.output("fix", after.toString(), "--apply", "--unsafe", selected);
+    List<Result> results = new ArrayList<>();
+    try (Stream<Path> all = Files.walk(after)) {
+      for (Path file : all.filter(Files::isRegularFile).map(after::relativize).sorted().toList()) {
+        if (Files.mismatch(before.resolve(file), after.resolve(file)) >= 0) {
+          results.add(compare(before, after, file));
+        }
+      }
+    }
+    if (!launcher.output("fix", after.toString(), "--diff", "--unsafe", selected).isEmpty()) {
+      System.out.println("SECOND RUN EDITS " + before.getFileName());
+    }
+    return results;
+  }
+
+  private static Result compare(Path before, Path after, Path file) throws Exception {
+    Result result = Result.UNCHECKED;
+    List<String> differences = new ArrayList<>();
+    for (Renderer renderer : renderers(before, file)) {
+      Optional<String> old = renderer.render(before);
+      Optional<String> now = old.isEmpty() ? old : renderer.render(after);
+      if (old.isPresent() && now.isEmpty()) {
+        result = Result.REJECTED;
+        break;
+      }
+      if (old.isPresent()) {
+        Set<String> was = leaves(old.get(), before);
+        Set<String> is = leaves(now.get(), after);
+        // Charts generate passwords, and hash their files into annotations.
+        Set<String> stable = leaves(renderer.render(before).orElse(""), before);
+        Set<String> random = new TreeSet<>();
+        was.stream().filter(it -> !stable.contains(it)).forEach(it -> random.add(key(it)));
+        was.stream().filter(it -> !is.contains(it)).forEach(it -> differences.add("-" + it));
+        is.stream().filter(it -> !was.contains(it)).forEach(it -> differences.add("+" + it));
+        differences.removeIf(it -> random.contains(key(it.substring(1))) || it.contains("checksum"));
+        if (!differences.isEmpty()) {
+          result = Result.AS_INTENDED;
+          break;
+        }
+      }
+    }
+    String changed = changedLines(before, after);
+    differences.replaceAll(it -> (changed.contains(value(it)) ? "    " : "  ? ") + it);
+    if (differences.stream().anyMatch(it -> it.startsWith("  ?"))) {
+      result = Result.UNINTENDED;
+    }
+    System.out.println(result + " " + before.getFileName() + "/" + file);
+    differences.forEach(System.out::println);
+    return result;
+  }
+
+  private static String key(String leaf) {
+    return leaf.substring(0, leaf.indexOf(" = "));
+  }
+
+  private static String value(String leaf) {
+    return leaf.substring(leaf.indexOf(" = ") + 3);
+  }
+
+  private static String changedLines(Path before, Path after) throws Exception {
+    return run(before, "sh", "-c", "diff -r \"$0\" \"$1\"; true", before.toString(), after.toString())
+        .orElse("");
+  }
+
+  /** The ways to render a file, the most faithful first. */
+  private static List<Renderer> renderers(Path checkout, Path file) throws IOException {
+    List<Renderer> renderers = new ArrayList<>();
+    String name = file.getFileName().toString();
+    String text = new String(Files.readAllBytes(checkout.resolve(file)), StandardCharsets.UTF_8);
+    Path folder = file.resolveSibling("");
+    if (COMPOSE.matcher(text).find() || name.endsWith(".env")) {
+      renderers.add(root -> run(root.resolve(folder), "docker-compose", "-p", "x", "--profile", "*", "-f", name, "config"));
+      renderers.add(root -> run(root.resolve(folder), "docker-compose", "-p", "x", "config"));
+      renderers.add(root -> run(root.resolve(folder), "docker-compose", "-p", "x", "-f", name, "config", "--no-interpolate", "--no-env-resolution"));
+    }
+    for (Path up = checkout.resolve(folder); up.startsWith(checkout); up = up.getParent()) {
+      Path unit = checkout.relativize(up);
+      if (Files.exists(up.resolve("Chart.yaml"))) {
+        renderers.add(
+            root ->
+                file.toString().contains("templates/")
+                    ? run(root.resolve(unit), "helm", "template", "x", ".")
+                    : run(root.resolve(unit), "helm", "template", "x", ".", "-f", root.resolve(file).toString()));
+      }
+      if (Files.exists(up.resolve("kustomization.yaml")) || Files.exists(up.resolve("kustomization.yml"))) {
+        renderers.add(root -> kustomize(root.resolve(unit)));
+      }
+    }
+    if (MANIFEST.matcher(text).find()) {
+      renderers.add(root -> alone(root.resolve(file)));
+    }
+    return renderers;
+  }
+
+  private static Optional<String> kustomize(Path folder) throws Exception {
+    return run(folder, "kustomize", "build", "--load-restrictor", "LoadRestrictionsNone", ".");
+  }
+
+  private static Optional<String> alone(Path manifest) throws Exception {
+    Path folder = Files.createTempDirectory("manifest");
+    try {
+      Files.copy(manifest, folder.resolve("manifest.yaml"));
+      Files.writeString(folder.resolve("kustomization.yaml"), "resources: [manifest.yaml]\n");
+      return kustomize(folder);
+    } finally {
+      run(folder, "rm", "-rf", folder.toString());
+    }
+  }
+
+  /** Each line of each scalar with its path. Items are named, so an inserted one moves no other. */
+  private static Set<String> leaves(String output, Path checkout) {
+    Set<String> leaves = new TreeSet<>();
+    String text = output.replace(checkout.toString(), "");
+    for (ConfigNode root : YamlReader.read(SourceLocation.startOf("output"), text).roots()) {
+      add(root.text("kind").orElse("") + "/" + root.text("metadata.name").orElse(""), root, leaves);
+    }
+    return leaves;
+  }
+
+  private static void add(String path, ConfigNode node, Set<String> leaves) {
+    node.entries().forEach(it -> add(path + "." + it.key(), it.value(), leaves));
+    node.items().forEach(it -> add(path + "[" + it.text("name").orElse("") + "]", it, leaves));
+    if (node.isScalar()) {
+      node.written().lines().forEach(it -> leaves.add(path + " = " + it.strip()));
+    }
+  }
+}
