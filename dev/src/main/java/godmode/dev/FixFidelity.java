@@ -1,23 +1,23 @@
 package godmode.dev;
 
-import java.util.ArrayList;
+import static godmode.dev.RealTools.run;
+
+import godmode.core.fact.SourceLocation;
 import godmode.formats.yaml.ConfigNode;
-import java.nio.file.Files;
+import godmode.formats.yaml.YamlReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.Set;
-import godmode.core.fact.SourceLocation;
-import java.util.stream.Stream;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import godmode.formats.yaml.YamlReader;
-import static godmode.dev.RealTools.run;
-
-import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Applies every edit of {@code godmode fix} to a copy of each checkout, and compares what {@code
@@ -106,7 +106,8 @@ public final class FixFidelity {
         was.stream().filter(it -> !stable.contains(it)).forEach(it -> random.add(key(it)));
         was.stream().filter(it -> !is.contains(it)).forEach(it -> differences.add("-" + it));
         is.stream().filter(it -> !was.contains(it)).forEach(it -> differences.add("+" + it));
-        differences.removeIf(it -> random.contains(key(it.substring(1))) || it.contains("checksum"));
+        differences.removeIf(
+            it -> random.contains(key(it.substring(1))) || it.contains("checksum"));
         if (!differences.isEmpty()) {
           result = Result.AS_INTENDED;
           break;
@@ -132,7 +133,8 @@ public final class FixFidelity {
   }
 
   private static String changedLines(Path before, Path after) throws Exception {
-    return run(before, "sh", "-c", "diff -r \"$0\" \"$1\"; true", before.toString(), after.toString())
+    return run(
+            before, "sh", "-c", "diff -r \"$0\" \"$1\"; true", before.toString(), after.toString())
         .orElse("");
   }
 
@@ -143,20 +145,52 @@ public final class FixFidelity {
     String text = new String(Files.readAllBytes(checkout.resolve(file)), StandardCharsets.UTF_8);
     Path folder = file.resolveSibling("");
     if (COMPOSE.matcher(text).find() || name.endsWith(".env")) {
-      renderers.add(root -> run(root.resolve(folder), "docker-compose", "-p", "x", "--profile", "*", "-f", name, "config"));
+      renderers.add(
+          root ->
+              run(
+                  root.resolve(folder),
+                  "docker-compose",
+                  "-p",
+                  "x",
+                  "--profile",
+                  "*",
+                  "-f",
+                  name,
+                  "config"));
       renderers.add(root -> run(root.resolve(folder), "docker-compose", "-p", "x", "config"));
-      renderers.add(root -> run(root.resolve(folder), "docker-compose", "-p", "x", "-f", name, "config", "--no-interpolate", "--no-env-resolution"));
+      renderers.add(
+          root ->
+              run(
+                  root.resolve(folder),
+                  "docker-compose",
+                  "-p",
+                  "x",
+                  "-f",
+                  name,
+                  "config",
+                  "--no-interpolate",
+                  "--no-env-resolution"));
     }
-    for (Path up = checkout.resolve(folder); up.startsWith(checkout); up = up.getParent()) {
+    for (Path up = checkout.resolve(folder);
+        up != null && up.startsWith(checkout);
+        up = up.getParent()) {
       Path unit = checkout.relativize(up);
       if (Files.exists(up.resolve("Chart.yaml"))) {
         renderers.add(
             root ->
                 file.toString().contains("templates/")
                     ? run(root.resolve(unit), "helm", "template", "x", ".")
-                    : run(root.resolve(unit), "helm", "template", "x", ".", "-f", root.resolve(file).toString()));
+                    : run(
+                        root.resolve(unit),
+                        "helm",
+                        "template",
+                        "x",
+                        ".",
+                        "-f",
+                        root.resolve(file).toString()));
       }
-      if (Files.exists(up.resolve("kustomization.yaml")) || Files.exists(up.resolve("kustomization.yml"))) {
+      if (Files.exists(up.resolve("kustomization.yaml"))
+          || Files.exists(up.resolve("kustomization.yml"))) {
         renderers.add(root -> kustomize(root.resolve(unit)));
       }
     }

@@ -1,11 +1,11 @@
 package godmode.samples;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,14 +86,20 @@ class StructuralFixesTest {
 
     assertThat(fixed("unpinned-store", "db.yaml", workload))
         .contains(
-            "      volumes:\n        - name: files\n          persistentVolumeClaim:\n"
-                + "            claimName: db-data\n---\n");
+            """
+                  volumes:
+                    - name: files
+                      persistentVolumeClaim:
+                        claimName: db-data
+            ---
+            """);
   }
 
   @Test
   void a_grace_period_is_replaced() throws IOException {
     String workload =
-        WORKLOAD.formatted("StatefulSet", 1, "mongo:7") + "      terminationGracePeriodSeconds: %d\n";
+        WORKLOAD.formatted("StatefulSet", 1, "mongo:7")
+            + "      terminationGracePeriodSeconds: %d\n";
 
     assertThat(fixed("short-shutdown", "db.yaml", workload.formatted(0)))
         .isEqualTo(workload.formatted(30));
@@ -186,7 +192,9 @@ class StructuralFixesTest {
         """;
 
     assertThat(fixed("disruption-below-quorum", "release.yaml", release))
-        .isEqualTo(release + "    pdb:\n      create: true\n      maxUnavailable: 1\n      minAvailable: \"\"\n");
+        .isEqualTo(
+            release
+                + "    pdb:\n      create: true\n      maxUnavailable: 1\n      minAvailable: \"\"\n");
   }
 
   @Test
@@ -205,7 +213,8 @@ class StructuralFixesTest {
 
     assertThat(fixed("unreplicated-new-topics", "kafka.yaml", kafka))
         .isEqualTo(
-            kafka + "    config:\n      default.replication.factor: 3\n      min.insync.replicas: 2\n");
+            kafka
+                + "    config:\n      default.replication.factor: 3\n      min.insync.replicas: 2\n");
   }
 
   @Test

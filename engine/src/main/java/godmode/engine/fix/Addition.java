@@ -1,10 +1,11 @@
 package godmode.engine.fix;
 
-import java.util.List;
 import godmode.core.fact.SourceLocation;
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
 import godmode.formats.edit.YamlSource;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
 /**
  * An edit that adds, moves or removes lines of one file.
  *

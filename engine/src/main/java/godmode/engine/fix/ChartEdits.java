@@ -1,27 +1,28 @@
 package godmode.engine.fix;
 
 import static godmode.formats.edit.YamlSource.path;
-import java.util.ArrayList;
+
+import godmode.core.catalog.TechnologyLookup;
 import godmode.core.fact.Attributes;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
+import godmode.core.review.Finding;
 import godmode.detectors.deploy.charts.ChartServer;
-import godmode.formats.yaml.ConfigNode;
+import godmode.detectors.deploy.charts.ChartValueChanges;
+import godmode.engine.fix.Target.Site;
+import godmode.formats.ParsedRepository;
 import godmode.formats.edit.EditRefused;
 import godmode.formats.edit.EditedSnapshot;
-import godmode.formats.helm.ExternalChart;
-import godmode.core.review.Finding;
-import godmode.core.fact.InferenceLevel;
-import godmode.formats.kubernetes.KubernetesObjects;
-import java.util.List;
 import godmode.formats.edit.Literals;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import godmode.formats.ParsedRepository;
-import godmode.engine.fix.Target.Site;
-import godmode.core.fact.SourceLocation;
-import java.util.stream.Stream;
-import godmode.core.catalog.TechnologyLookup;
 import godmode.formats.edit.YamlSource;
-import godmode.detectors.deploy.charts.ChartValueChanges;
+import godmode.formats.helm.ExternalChart;
+import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.yaml.ConfigNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sets the values of a third-party chart, also those that the repository leaves out. */
 final class ChartEdits {

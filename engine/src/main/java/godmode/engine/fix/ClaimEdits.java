@@ -1,19 +1,20 @@
 package godmode.engine.fix;
 
+import static godmode.engine.fix.WorkloadEdits.POD;
 import static godmode.formats.edit.YamlSource.path;
-import java.util.Comparator;
+
+import godmode.core.fact.SourceLocation;
 import godmode.formats.edit.EditRefused;
 import godmode.formats.edit.EditedSnapshot;
+import godmode.formats.edit.YamlSource;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.Set;
-import godmode.core.fact.SourceLocation;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import godmode.formats.edit.YamlSource;
-import static godmode.engine.fix.WorkloadEdits.POD;
 
 /** Moves the data of a StatefulSet, or of a Deployment with one pod, to a volume claim. */
 final class ClaimEdits {
@@ -95,7 +96,8 @@ final class ClaimEdits {
       String directory) {
     Optional<String> storageClass = storageClass(files);
     Addition addition =
-        Addition.ofYaml(at, it -> claim(writable(it, container), container, directory, storageClass));
+        Addition.ofYaml(
+            at, it -> claim(writable(it, container), container, directory, storageClass));
     if (!workload.items(TEMPLATES).isEmpty()) {
       return addition.withStep("Check that the existing claim is meant for this data.");
     }
@@ -107,7 +109,8 @@ final class ClaimEdits {
                 + storageClass.map("the storage class "::concat).orElse("a default storage class")
                 + " provisions volumes; otherwise the pod stays pending.");
     return WorkloadEdits.is(workload, "Deployment")
-        ? addition.withStep("Expect a short outage with every update: two pods must not share the claim.")
+        ? addition.withStep(
+            "Expect a short outage with every update: two pods must not share the claim.")
         : addition;
   }
 
@@ -153,7 +156,8 @@ final class ClaimEdits {
             .flatMap(it -> yaml.scalar(path(it, "name")).stream())
             .findFirst();
     boolean hasTemplate = !yaml.items(TEMPLATES).isEmpty();
-    String name = hasTemplate ? unusedTemplate(yaml, mounts, mounted) : mounted.orElse(freeName(yaml));
+    String name =
+        hasTemplate ? unusedTemplate(yaml, mounts, mounted) : mounted.orElse(freeName(yaml));
     YamlSource edited = yaml;
     if (mounted.isEmpty()) {
       List<String> mount = yaml.nextItem(mounts);

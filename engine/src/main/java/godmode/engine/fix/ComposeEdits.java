@@ -1,19 +1,21 @@
 package godmode.engine.fix;
 
 import static godmode.formats.edit.YamlSource.path;
+
+import godmode.core.fact.SourceLocation;
+import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
 import godmode.formats.edit.EditedSnapshot;
 import godmode.formats.edit.Lines;
-import java.util.List;
 import godmode.formats.edit.Literals;
+import godmode.formats.edit.Span;
+import godmode.formats.edit.YamlSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import godmode.engine.fix.Target.Site;
-import godmode.core.fact.SourceLocation;
-import godmode.formats.edit.Span;
 import java.util.stream.Stream;
-import godmode.formats.edit.YamlSource;
+
 /** Edits of Compose services that are more than a new value for a setting. */
 final class ComposeEdits {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
 /** Proposes edits for the changes of a fix. Whether they work is for {@link Verification}. */
 final class EditPlanner {
@@ -74,9 +73,10 @@ final class EditPlanner {
     draft.additions.forEach(it -> cautions.addAll(it.cautions()));
     targets.stream()
         .filter(it -> it.attribute().equals(Attributes.PERSISTENT))
-        .filter(it -> it.sites().stream().noneMatch(site -> VolumeEdits.isWorkload(files, site.at())))
+        .filter(
+            it -> it.sites().stream().noneMatch(site -> VolumeEdits.isWorkload(files, site.at())))
         .forEach(it -> cautions.add(new Addition.Caution(IMMUTABLE_CLAIMS, false)));
-    return new Plan(candidates(draft), Precautions.of(finding.remedy(), targets, cautions));
+    return new Plan(candidates(draft), Precautions.of(finding.remedy(), targets, cautions, review));
   }
 
   private List<SortedMap<String, String>> candidates(Draft draft) {

@@ -1,6 +1,5 @@
 package godmode.engine.fix;
 
-import java.util.Optional;
 import godmode.core.report.AutomaticFixes;
 import godmode.core.review.Finding;
 import godmode.core.review.Fix;
@@ -14,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,8 @@ public final class Fixer {
 
   /**
    * Offers one verified edit after the other, each on top of those that were accepted. A refused
-   * finding is tried again after another fix of its component, so a second run finds nothing new.
+   * finding is tried again after another fix of its component or rule, so a second run finds
+   * nothing new.
    *
    * @param wanted the findings to fix
    * @param accepts is asked once for each edit
@@ -87,7 +88,10 @@ public final class Fixer {
         if (accepts.test(proposal)) {
           accepted.add(proposal);
           files = files.with(proposal.texts());
-          refusals.removeIf(it -> it.finding().component().equals(finding.component()));
+          refusals.removeIf(
+              it ->
+                  it.finding().component().equals(finding.component())
+                      || it.finding().rule().equals(finding.rule()));
         }
       }
       if (!files.equals(reviewed)) {

@@ -1,10 +1,7 @@
 package godmode.engine.fix;
 
-import godmode.formats.edit.Literals;
 import static godmode.formats.edit.YamlSource.path;
-import godmode.formats.edit.EditedSnapshot;
-import java.util.function.Function;
-import godmode.formats.edit.ResourceEditor;
+
 import godmode.core.catalog.DocumentedSetting;
 import godmode.core.catalog.SettingSyntax;
 import godmode.core.catalog.Technology;
@@ -15,6 +12,9 @@ import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
 import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
+import godmode.formats.edit.EditedSnapshot;
+import godmode.formats.edit.Literals;
+import godmode.formats.edit.ResourceEditor;
 import godmode.formats.edit.SettingInserter;
 import godmode.formats.edit.SettingInserter.Setting;
 import godmode.formats.edit.YamlSource;
@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Finds the place and the spelling for a setting that no file has yet. */
 final class MissingSettings {
@@ -100,13 +101,16 @@ final class MissingSettings {
 
   /** Starts the settings of an operator's resource, if it has none at the catalog's path. */
   private Optional<Addition> inOperatorResource(Wanted wanted, SourceLocation at) {
-    if (!YamlSource.isYaml(at.file()) || wanted.key().startsWith("spec.") || wanted.technology().spelling().files().stream().anyMatch(it -> it.endsWith(".conf"))) {
+    if (!YamlSource.isYaml(at.file())
+        || wanted.key().startsWith("spec.")
+        || wanted.technology().spelling().files().stream().anyMatch(it -> it.endsWith(".conf"))) {
       return Optional.empty(); // the settings of such a product are a text, not a mapping
     }
     YamlSource resource = YamlSource.at(files.text(at.file()), at);
     return catalog
         .byResource(
-            resource.scalar(path("apiVersion")).orElse(""), resource.scalar(path("kind")).orElse(""))
+            resource.scalar(path("apiVersion")).orElse(""),
+            resource.scalar(path("kind")).orElse(""))
         .stream()
         .flatMap(it -> Optional.ofNullable(it.resource().paths().get("config")).stream())
         .map(it -> List.of(it.split("\\.", -1)))
@@ -116,7 +120,9 @@ final class MissingSettings {
             config ->
                 Addition.ofYaml(
                     at,
-                    yaml -> yaml.set(path(config, wanted.key()), Literals.scalar(wanted.value(), false))));
+                    yaml ->
+                        yaml.set(
+                            path(config, wanted.key()), Literals.scalar(wanted.value(), false))));
   }
 
   /** A managed service has no files, and lists the argument of a setting as its other name. */
@@ -202,10 +208,15 @@ final class MissingSettings {
   }
 
   /** For a server that has variables or nothing, and a setting for which no image documents one. */
-  private static Optional<String> undocumentedVariable(Wanted wanted, String neighbor, String text) {
+  private static Optional<String> undocumentedVariable(
+      Wanted wanted, String neighbor, String text) {
     return neighbor.matches("[A-Z0-9_]*") && documented(wanted).isEmpty()
         ? byPattern(wanted, neighbor, text)
-            .or(() -> wanted.technology().spelling().environment().stream().findFirst().map(it -> variable(it, wanted)))
+            .or(
+                () ->
+                    wanted.technology().spelling().environment().stream()
+                        .findFirst()
+                        .map(it -> variable(it, wanted)))
         : Optional.empty();
   }
 

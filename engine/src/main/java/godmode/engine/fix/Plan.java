@@ -3,6 +3,7 @@ package godmode.engine.fix;
 import godmode.core.review.Fix;
 import java.util.List;
 import java.util.SortedMap;
+
 /**
  * The unverified edits for one finding.
  *

@@ -1,18 +1,22 @@
 package godmode.engine.fix;
 
-import java.util.ArrayList;
+import godmode.core.design.Cluster;
+import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
-import godmode.core.design.Cluster;
+import godmode.core.failure.FailureModel;
 import godmode.core.review.Fix;
+import godmode.core.review.Fix.Applicability;
+import godmode.core.review.Review;
+import godmode.core.vocabulary.Orchestrator;
+import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.Storage;
+import godmode.engine.fix.Addition.Caution;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import godmode.core.vocabulary.Orchestrator;
 import java.util.Set;
-import godmode.core.vocabulary.Storage;
-import godmode.core.review.Fix.Applicability;
-import godmode.engine.fix.Addition.Caution;
 
 /** Adds to a fix what deploying its edit does to a store: it restarts, and may lose its data. */
 final class Precautions {
@@ -39,21 +43,21 @@ final class Precautions {
   private Precautions() {}
 
   /** The fix, with the steps and the applicability that its edit has. */
-  static Fix of(Fix fix, List<Target> targets, List<Caution> cautions) {
+  static Fix of(Fix fix, List<Target> targets, List<Caution> cautions, Review review) {
     Precautions precautions = new Precautions();
     cautions.forEach(it -> precautions.last.add(it.step()));
     boolean mounts = targets.stream().anyMatch(it -> VOLUMES.contains(it.attribute()));
     for (Target target : targets) {
       for (var owner : target.owners()) {
         if (owner instanceof Cluster store && !WITHOUT_RESTART.contains(target.attribute())) {
-          precautions.restart(store, mounts);
+          precautions.restart(store, mounts, review);
         }
       }
     }
     return precautions.addTo(fix, cautions.stream().anyMatch(Caution::needsDecision));
   }
 
-  private void restart(Cluster store, boolean mounts) {
+  private void restart(Cluster store, boolean mounts, Review review) {
     Orchestrator runner = store.fact(Attributes.ORCHESTRATOR).value().orElse(null);
     if (runner == Orchestrator.MANAGED) {
       return;
@@ -76,7 +80,21 @@ final class Precautions {
       last.add(
           "Deploy to one member at a time with 'docker compose up -d --no-deps SERVICE'; without a"
               + " name, all members restart at once.");
+    } else if (hasPrimary(store, review)) {
+      last.add("Expect writes to pause while the primary of " + store.id() + " restarts.");
     }
+  }
+
+  /** Members that elect a leader, or have none, take over from each other within seconds. */
+  private static boolean hasPrimary(Cluster store, Review review) {
+    return review.designs().stream()
+        .filter(design -> design.clusters().contains(store))
+        .map(design -> FailureModel.of(design, store).replication().family())
+        .anyMatch(
+            it ->
+                it.is(ReplicationFamily.PRIMARY_REPLICA)
+                    || it.is(ReplicationFamily.SINGLE_NODE)
+                    || (!it.isKnown() && store.type() == ComponentType.DATABASE));
   }
 
   private Fix addTo(Fix fix, boolean needsDecision) {

@@ -1,9 +1,10 @@
 package godmode.engine.fix;
 
-import godmode.formats.edit.EditRefused;
-import java.util.List;
-import godmode.formats.edit.Literals;
 import godmode.core.fact.SourceLocation;
+import godmode.formats.edit.EditRefused;
+import godmode.formats.edit.Literals;
+import java.util.List;
+
 /** Stops Istio, Linkerd and ingress-nginx from retrying requests that may have been processed. */
 final class RouteEdits {
   /** The request has not reached the application in these cases. */
@@ -27,7 +28,8 @@ final class RouteEdits {
             case "retryOn" -> yaml.set(path, Literals.like(old, BEFORE_PROCESSING));
             default ->
                 yaml.set(
-                    path, Literals.like(old, conditions.replaceAll(" *non_idempotent", "").strip()));
+                    path,
+                    Literals.like(old, conditions.replaceAll(" *non_idempotent", "").strip()));
           };
         });
   }

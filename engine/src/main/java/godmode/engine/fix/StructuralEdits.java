@@ -2,17 +2,18 @@ package godmode.engine.fix;
 
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.core.review.Finding;
+import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
 import godmode.formats.edit.EditedSnapshot;
-import godmode.core.review.Finding;
-import java.util.function.Function;
+import godmode.formats.edit.SettingRemover;
+import godmode.formats.edit.YamlSource;
 import java.util.List;
 import java.util.Map;
-import godmode.formats.edit.SettingRemover;
-import godmode.engine.fix.Target.Site;
-import godmode.core.fact.SourceLocation;
 import java.util.TreeMap;
-import godmode.formats.edit.YamlSource;
+import java.util.function.Function;
+
 /** Chooses the edit for a change that is more than a new value at the place of the old one. */
 final class StructuralEdits {
   private StructuralEdits() {}
@@ -36,7 +37,8 @@ final class StructuralEdits {
       return each(target, it -> ComposeEdits.thirdService(it.at()));
     } else if (target.value().isEmpty()) {
       return each(
-          target, it -> new Addition(it.at(), text -> SettingRemover.remove(text, it.at(), key(it))));
+          target,
+          it -> new Addition(it.at(), text -> SettingRemover.remove(text, it.at(), key(it))));
     } else if (attribute.equals(Attributes.MISPLACED_VOLUME)) {
       VolumeEdits.requireOwnDirectory(target.value());
     } else if (attribute.equals(Attributes.MEMBERS)) {
@@ -60,7 +62,8 @@ final class StructuralEdits {
     return target.sites().stream()
         .map(Site::at)
         .filter(at -> YamlSource.isYaml(at.file()))
-        .anyMatch(at -> ComposeEdits.isService(YamlSource.at(files.text(at.file()), at).pathAt(at)));
+        .anyMatch(
+            at -> ComposeEdits.isService(YamlSource.at(files.text(at.file()), at).pathAt(at)));
   }
 
   /** A chart, an operator or a provider lets a new member join. One more replica alone does not. */

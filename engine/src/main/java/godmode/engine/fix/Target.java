@@ -1,7 +1,6 @@
 package godmode.engine.fix;
 
 import godmode.core.design.Cluster;
-import java.time.Duration;
 import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attribute;
@@ -12,6 +11,7 @@ import godmode.core.fact.SourceLocation;
 import godmode.core.review.Finding;
 import godmode.core.review.Fix;
 import godmode.core.review.Review;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -86,9 +86,7 @@ record Target(Fix.Change change, List<RuleSubject> owners) {
                 side.reasons().stream()
                     .filter(FactOrigin.Detected.class::isInstance)
                     .map(FactOrigin.Detected.class::cast)
-                    .map(
-                        it ->
-                            new Site(it.at(), it.key(), text(side.known()), it.directness())));
+                    .map(it -> new Site(it.at(), it.key(), text(side.known()), it.directness())));
   }
 
   /** Files count durations in seconds. */

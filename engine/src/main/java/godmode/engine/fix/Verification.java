@@ -1,12 +1,12 @@
 package godmode.engine.fix;
 
-import godmode.core.fact.Attributes;
-import godmode.core.fact.SourceLocation;
 import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
 import godmode.core.evidence.Environment;
+import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Change;
 import godmode.core.failure.ChangeDirection;
 import godmode.core.failure.FailureModel;
@@ -133,7 +133,12 @@ final class Verification {
       return Optional.of("the edited files do not show the new value");
     }
     List<Change> effects = effects(scope);
-    boolean gains = effects.stream().anyMatch(it -> it.direction() == ChangeDirection.BETTER);
+    // A volume trades nothing, unless a store that this one depends on still lacks its own.
+    boolean mounts =
+        finding.remedy().changes().stream()
+            .anyMatch(it -> it.attribute().equals(Attributes.PERSISTENT));
+    boolean gains =
+        !mounts && effects.stream().anyMatch(it -> it.direction() == ChangeDirection.BETTER);
     return added.stream()
         .filter(it -> scope.contains(it.component()))
         .findFirst()

@@ -1,14 +1,15 @@
 package godmode.engine.fix;
 
-import java.util.ArrayList;
 import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
 import godmode.formats.edit.EditedSnapshot;
+import godmode.formats.edit.YamlSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import godmode.engine.fix.Target.Site;
-import godmode.core.fact.SourceLocation;
-import godmode.formats.edit.YamlSource;
+
 /** Gives a store a volume: a named one in Compose, a claim in Kubernetes. */
 final class VolumeEdits {
   /** A member that copies its data from another one at every start needs an empty directory. */

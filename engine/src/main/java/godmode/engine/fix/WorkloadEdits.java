@@ -13,7 +13,6 @@ import godmode.formats.edit.Literals;
 import godmode.formats.edit.YamlSource;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /** Edits of Kubernetes objects that are more than a new value for a setting. */
@@ -212,7 +211,11 @@ final class WorkloadEdits {
   private static YamlSource antiAffinity(YamlSource yaml, String strength) {
     requireSelector(yaml, "an anti-affinity");
     List<String> terms =
-        path(POD, "affinity", "podAntiAffinity", strength + "DuringSchedulingIgnoredDuringExecution");
+        path(
+            POD,
+            "affinity",
+            "podAntiAffinity",
+            strength + "DuringSchedulingIgnoredDuringExecution");
     if (yaml.items(terms).stream()
         .anyMatch(it -> yaml.scalar(path(it, "topologyKey")).orElse("").equals(HOSTNAME))) {
       return yaml; // a second term would only repeat it

@@ -1,10 +1,12 @@
 package godmode.formats.edit;
 
 import static godmode.formats.edit.YamlSource.path;
+
+import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import godmode.core.fact.SourceLocation;
+
 /** Adds an argument to a Terraform resource or module, or to a CloudFormation resource. */
 public final class ResourceEditor {
   private static final Pattern BLOCK = Pattern.compile("(resource|module) +\"[^{}]*\\{\\s*");
@@ -35,14 +37,17 @@ public final class ResourceEditor {
     String name = names.get(names.size() - 1);
     int body = Lines.next(text, Lines.offset(text, at));
     Matcher end = Pattern.compile("(?m)^}").matcher(text);
-    if (!end.find(body) || text.substring(body, end.start()).matches("(?s).*\\b" + Pattern.quote(name) + " *=.*")) {
+    if (!end.find(body)
+        || text.substring(body, end.start()).matches("(?s).*\\b" + Pattern.quote(name) + " *=.*")) {
       throw new EditRefused(name + " at " + at + " is computed");
     }
     // In a paragraph of its own, the line leaves the alignment of 'terraform fmt' intact.
     String first = Lines.at(text, body);
     String margin = Lines.indent(first) == 0 ? "  " : first.substring(0, Lines.indent(first));
-    String gap = Lines.at(text, end.start() - 1).isBlank() || end.start() == body ? "" : Lines.ending(text);
+    String gap =
+        Lines.at(text, end.start() - 1).isBlank() || end.start() == body ? "" : Lines.ending(text);
     return new Span(at.file(), end.start(), end.start())
-        .replace(text, gap + margin + name + " = " + Literals.scalar(value, true) + Lines.ending(text));
+        .replace(
+            text, gap + margin + name + " = " + Literals.scalar(value, true) + Lines.ending(text));
   }
 }

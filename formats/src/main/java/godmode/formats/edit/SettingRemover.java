@@ -1,13 +1,15 @@
 package godmode.formats.edit;
 
 import static godmode.formats.edit.YamlSource.path;
+
+import godmode.core.fact.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import godmode.core.fact.SourceLocation;
 import java.util.stream.Stream;
+
 /** Removes a switch that is on: its line, its variable, or its option in a command. */
 public final class SettingRemover {
   private static final String ON = "(?:true|yes|on|1)";

@@ -286,7 +286,9 @@ public final class YamlSource {
       }
       return into.set(to, written);
     }
-    if (isFlow(from) && !items(from).isEmpty() && !span(from).in(text()).matches("(?s)&.*|.*\\n.*")) {
+    if (isFlow(from)
+        && !items(from).isEmpty()
+        && !span(from).in(text()).matches("(?s)&.*|.*\\n.*")) {
       return into.set(to, span(from).in(text()));
     }
     YamlSource copied = into;
@@ -340,13 +342,20 @@ public final class YamlSource {
   private static final class AnyShape implements YamlShape {
     private static final Map<String, String> ABOVE =
         Map.of(
-            "strategy", "template",
-            "podManagementPolicy", "template",
-            "affinity", "containers",
-"securityContext", "containers",
-"terminationGracePeriodSeconds", "containers",
-            "startupProbe", "livenessProbe",
-            "publishNotReadyAddresses", "clusterIP");
+            "strategy",
+            "template",
+            "podManagementPolicy",
+            "template",
+            "affinity",
+            "containers",
+            "securityContext",
+            "containers",
+            "terminationGracePeriodSeconds",
+            "containers",
+            "startupProbe",
+            "livenessProbe",
+            "publishNotReadyAddresses",
+            "clusterIP");
 
     @Override
     public boolean isItem(String name) {

@@ -2,8 +2,9 @@ package godmode.rules.fixes;
 
 import godmode.core.fact.Fact;
 import godmode.core.review.Fix;
-import java.util.List;
 import godmode.rules.Plural;
+import java.util.List;
+
 /** Changes to the connection pools of a database's clients. */
 public final class PoolFixes {
   private PoolFixes() {}
@@ -16,7 +17,6 @@ public final class PoolFixes {
     }
   }
 
-
   /** Shrinks all pools by one factor, with room for one more instance of each service. */
   public static Fix shrink(List<Demand> demands, int usable) {
     Fix fix =
@@ -26,7 +26,10 @@ public final class PoolFixes {
                 + " connections, including the extra instances of a rolling update.",
             "Check how many connections each instance uses at its peak; beyond the size of the"
                 + " pool, requests wait.");
-    long peak = demands.stream().mapToLong(it -> it.connections() + it.connections() / Math.max(1, it.instances())).sum();
+    long peak =
+        demands.stream()
+            .mapToLong(it -> it.connections() + it.connections() / Math.max(1, it.instances()))
+            .sum();
     Fix edited = fix;
     for (Demand demand : demands) {
       long size = (long) demand.pool().value().orElse(0) * usable / peak;

@@ -37,12 +37,13 @@ public final class RedisFixes {
 
   /** Adds Sentinels. */
   public static Fix threeSentinels(Cluster redis) {
-    Fix fix = Fix.needsSteps(
-        "Run 3 Sentinels on 3 hosts that fail independently, with a quorum of 2.",
-        "Start one Sentinel at a time, pointed at the current primary, and wait until the others"
-            + " list it.",
-        "Run 'SENTINEL SET <name> quorum 2' on every Sentinel.")
-        .changing(redis.fact(Attributes.SENTINELS), 3);
+    Fix fix =
+        Fix.needsSteps(
+                "Run 3 Sentinels on 3 hosts that fail independently, with a quorum of 2.",
+                "Start one Sentinel at a time, pointed at the current primary, and wait until the others"
+                    + " list it.",
+                "Run 'SENTINEL SET <name> quorum 2' on every Sentinel.")
+            .changing(redis.fact(Attributes.SENTINELS), 3);
     Fact<Integer> quorum = redis.fact(Attributes.SENTINEL_QUORUM);
     return quorum.value().orElse(2) == 2 ? fix : fix.changing(quorum, 2);
   }

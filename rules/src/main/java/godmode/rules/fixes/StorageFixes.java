@@ -21,8 +21,7 @@ public final class StorageFixes {
     List<String> steps = new ArrayList<>();
     steps.add("Back up the data first; the change replaces the container.");
     if (!subject.fact(Attributes.START_ORDER).isAbsent()) {
-      steps.add(
-          "Recreate the StatefulSet (--cascade=orphan); its claim templates are immutable.");
+      steps.add("Recreate the StatefulSet (--cascade=orphan); its claim templates are immutable.");
     }
     steps.add(
         store.replication().copies().matches(copies -> copies > 1)

@@ -1,7 +1,5 @@
 package godmode.rules.workload;
 
-import godmode.rules.fixes.PoolFixes;
-import godmode.rules.fixes.PoolFixes.Demand;
 import static godmode.core.review.RuleOutcome.holds;
 import static godmode.core.review.RuleOutcome.notApplicable;
 import static godmode.core.review.RuleOutcome.violated;
@@ -15,13 +13,13 @@ import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.ConsultedFacts;
-import godmode.core.review.Fix;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
 import godmode.rules.FactOriginChecks;
-import godmode.rules.Plural;
+import godmode.rules.fixes.PoolFixes;
+import godmode.rules.fixes.PoolFixes.Demand;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -93,6 +91,7 @@ public final class ExhaustedConnectionsRule implements Rule.OfCluster {
     Fact<Integer> members = service.fact(Attributes.MEMBERS);
     int instances = given.assume(members, 1, service.id() + " runs at least 1 instance");
     int processes = given.optional(service.fact(Attributes.PROCESSES)).orElse(1);
-    return new Demand(service.id(), service.fact(Attributes.POOL_SIZE), instances, pool * instances * processes);
+    return new Demand(
+        service.id(), service.fact(Attributes.POOL_SIZE), instances, pool * instances * processes);
   }
 }

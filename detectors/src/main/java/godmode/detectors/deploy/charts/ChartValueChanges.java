@@ -1,14 +1,15 @@
 package godmode.detectors.deploy.charts;
 
+import godmode.core.catalog.PublicChart;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.formats.yaml.ConfigNode;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Map;
-import godmode.core.catalog.PublicChart;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /** The reverse of reading a chart: which values give its server a fact. */
 public final class ChartValueChanges {
   private ChartValueChanges() {}

@@ -74,7 +74,10 @@ public final class StoragePlacementRestartDetector implements Detector {
     storage
         .flatMap(
             it ->
-                StorageKindResolver.unmounted(it, ComposeDataDirectoryDetector.ofImage(container).or(() -> StorageKindResolver.configured(container.settings()))))
+                StorageKindResolver.unmounted(
+                    it,
+                    ComposeDataDirectoryDetector.ofImage(container)
+                        .or(() -> StorageKindResolver.configured(container.settings()))))
         .ifPresent(facts::add);
     if (isSwarm && (storage.isPresent() || project.identity(container).isStateful())) {
       facts.addAll(placement(container, project));

@@ -34,7 +34,12 @@ public final class StorageAndUpdateStrategyDetector implements Detector {
               .ifPresent(
                   storage -> {
                     out.attribute(workload.name(), storage);
-                    StorageKindResolver.unmounted(storage, DataDirectoryDetector.ofImage(workload).or(() -> StorageKindResolver.configured(cluster.settings(workload))))
+                    StorageKindResolver.unmounted(
+                            storage,
+                            DataDirectoryDetector.ofImage(workload)
+                                .or(
+                                    () ->
+                                        StorageKindResolver.configured(cluster.settings(workload))))
                         .ifPresent(path -> out.attribute(workload.name(), path));
                   });
           SharedVolumeClaimDetector.takes(workload)

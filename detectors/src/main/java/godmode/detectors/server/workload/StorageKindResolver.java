@@ -74,8 +74,7 @@ public final class StorageKindResolver {
 
   /** The directory that the settings name, for an image that is unknown; empty if several. */
   public static Optional<DataDirectory> configured(List<RawSetting> settings) {
-    List<String> folders =
-        ConfiguredDataDirectories.in(settings).stream().distinct().toList();
+    List<String> folders = ConfiguredDataDirectories.in(settings).stream().distinct().toList();
     return folders.size() == 1 && !folders.get(0).matches(".*(\\$|/log(s|/|$)).*")
         ? Optional.of(new DataDirectory(folders.get(0), ""))
         : Optional.empty();
@@ -88,7 +87,8 @@ public final class StorageKindResolver {
         .filter(known -> !storage.value().survivesRestart() && !known.isNamedAfterContainer())
         .map(
             known ->
-                ObservedValue.byDefault(Attributes.DATA_DIRECTORY, known.mountPoint(), storage.at()));
+                ObservedValue.byDefault(
+                    Attributes.DATA_DIRECTORY, known.mountPoint(), storage.at()));
   }
 
   /** The fact that data is on this volume. */
