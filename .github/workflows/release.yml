@@ -24,13 +24,20 @@ jobs:
       - name: Test the sources
         run: JAVA_HOME=$JAVA_HOME_17_X64 mvn -B -ntp verify
       - name: Build the packages twice, and compare them
+        env:
+          BASE_IMAGE: debian:12-slim
         run: |
-          packaging/package "${GITHUB_REF_NAME#v}"
+          packaging/package "${GITHUB_REF_NAME#v}" "$BASE_IMAGE"
           cp target/packages/SHA256SUMS "$RUNNER_TEMP/first"
-          packaging/package "${GITHUB_REF_NAME#v}"
+          packaging/package "${GITHUB_REF_NAME#v}" "$BASE_IMAGE"
           diff "$RUNNER_TEMP/first" target/packages/SHA256SUMS
       - name: Install and run them
         run: JAVA_HOME=$JAVA_HOME_17_X64 packaging/test-install "${GITHUB_REF_NAME#v}"
+      - name: Run the image
+        run: |
+          docker load --input target/packages/godmode-image.tar
+          docker run --rm --read-only --network none --volume "$PWD/samples/shop:/repository:ro" \
+            "godmode:${GITHUB_REF_NAME#v}" distributed --validate --fail-on never
       - uses: actions/upload-artifact@v6
         with:
           name: packages
@@ -41,10 +48,15 @@ jobs:
     runs-on: ubuntu-latest
     permissions:
       contents: write
+      packages: write
+    env:
+      GH_TOKEN: ${{ github.token }}
     steps:
       - uses: actions/download-artifact@v7
         with:
           name: packages
-      - env:
-          GH_TOKEN: ${{ github.token }}
-        run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes ./*
+      - name: Push the image
+        run: |
+          echo "$GH_TOKEN" | skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
+          skopeo copy docker-archive:godmode-image.tar "docker://ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}"
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes ./*
