@@ -1,13 +1,15 @@
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -15,8 +17,9 @@ import javax.tools.ToolProvider;
  * Compares godmode with a hello-world JVM, with {@code trivy config} and, for {@code --since}, with
  * itself. The two commands of a pair take turns, so that other load affects both alike.
  *
- * <p>{@code java bench/Speed.java LAUNCHER ROUNDS [DIR...]}, from the root of the checkout. Needs
- * GNU time, Git and Trivy.
+ * <p>{@code java bench/Speed.java LAUNCHER ROUNDS [DIR...] [-- DIR...]}, from the root of the
+ * checkout. Trivy does not run on the folders after {@code --}. Needs Bash, GNU time, Git and
+ * Trivy.
  */
 public final class Speed {
   private static final String JAVA_HOME = System.getProperty("java.home");
@@ -24,6 +27,12 @@ public final class Speed {
 
   /** With these exit codes a review was completed. */
   private static final Set<Integer> DONE = Set.of(0, 1);
+
+  /** A pair that has taken this long starts no further round. */
+  private static final double SECONDS_MAX = 40;
+
+  private static final Pattern REPLICAS =
+      Pattern.compile("(?im)^[ \\t]*\\w*(?:replicas|replicaCount): (\\d)$");
 
   private final String launcher;
   private final int rounds;
@@ -50,17 +59,19 @@ public final class Speed {
     List<String> version = List.of(launcher, "--version");
     run(version); // writes the class archive
     List<String> hello = helloWorld();
-    System.out.println("| what | against | CPU s | CPU ratio | wall ratio | MB | MB of the other |");
-    System.out.println("|---|---|---|---|---|---|---|");
+    System.out.println(
+        "| what | against | rounds | wall s | wall ratio | CPU s | CPU ratio | MB | MB of the other |");
+    System.out.println("|---|---|---|---|---|---|---|---|---|");
     row("`--version`", "hello world", version, hello);
-    row(SHOP, "hello world", review(SHOP), hello);
-    row(SHOP, "Trivy", review(SHOP), trivy(SHOP));
-    for (String repository : repositories) {
-      row(name(repository), "Trivy", review(repository), trivy(repository));
+    row("shop", "hello world", review(SHOP), hello);
+    List<String> folders = Stream.concat(Stream.of(SHOP), repositories.stream()).toList();
+    for (String folder : folders.stream().takeWhile(it -> !it.equals("--")).toList()) {
+      row(name(folder), "Trivy", review(folder), trivy(folder));
     }
-    String first = repositories.isEmpty() ? SHOP : repositories.get(0);
-    String changed = withOneChange(first);
-    row("`--since`, " + name(first), "one review", review(changed, "--since=HEAD"), review(changed));
+    for (String folder : folders.stream().filter(it -> !it.equals("--")).toList()) {
+      String copy = withOneChange(folder);
+      row("`--since`, " + name(folder), "one review", review(copy, "--since=HEAD"), review(copy));
+    }
   }
 
   private static String name(String folder) {
@@ -95,49 +106,67 @@ public final class Speed {
     return List.of(JAVA_HOME + "/bin/java", "-cp", scratch.toString(), "Hello");
   }
 
-  /** A copy of a folder as a Git repository in which one YAML file differs from HEAD. */
+  /** A copy of a folder as a Git repository in which one replica count differs from HEAD. */
   private String withOneChange(String folder) throws Exception {
-    Path copy = scratch.resolve("changed");
+    Path copy = Files.createTempDirectory(scratch, "changed");
     String commit =
         "cp -R \"$0/.\" \"$1\" && cd \"$1\" && rm -rf .git && git init -q && git add -A"
             + " && git -c user.name=bench -c user.email=bench@example.com commit -qm base"
             + " && git repack -adq";
     run(List.of("sh", "-c", commit, folder, copy.toString()));
     try (Stream<Path> files = Files.walk(copy)) {
-      Path file = files.filter(it -> it.toString().endsWith(".yaml")).sorted().findFirst().get();
-      Files.writeString(file, "\n# changed\n", StandardOpenOption.APPEND);
+      for (Path file : files.filter(Speed::isDeployedYaml).sorted().toList()) {
+        StringBuilder text = new StringBuilder(Files.readString(file, StandardCharsets.ISO_8859_1));
+        Matcher count = REPLICAS.matcher(text);
+        if (count.find()) {
+          text.replace(count.start(1), count.end(1), "" + (Integer.parseInt(count.group(1)) + 1));
+          Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+          return copy.toString();
+        }
+      }
     }
-    return copy.toString();
+    throw new IllegalArgumentException(folder + " has no replica count to change");
+  }
+
+  private static boolean isDeployedYaml(Path file) {
+    return Files.isRegularFile(file) && file.toString().matches("(?!.*/(\\.|docs/|ci/)).*\\.ya?ml");
   }
 
   private void row(String what, String against, List<String> ours, List<String> other)
       throws Exception {
     List<Cost> first = new ArrayList<>();
     List<Cost> second = new ArrayList<>();
-    for (int round = 0; round < rounds; round++) {
+    double seconds = 0;
+    for (int round = 0; round < rounds && seconds < SECONDS_MAX; round++) {
       first.add(run(ours));
       second.add(run(other));
+      seconds += first.get(round).wall() + second.get(round).wall();
     }
     System.out.printf(
         Locale.ROOT,
-        "| %s | %s | %.2f | %.2f | %.2f | %.0f | %.0f |%n",
+        "| %s | %s | %d | %.2f | %.2f | %.2f | %.2f | %.0f | %.0f |%n",
         what,
         against,
+        first.size(),
+        median(first, Cost::wall),
+        median(first, Cost::wall) / median(second, Cost::wall),
         median(first, Cost::cpu),
         median(first, Cost::cpu) / median(second, Cost::cpu),
-        median(first, Cost::wall) / median(second, Cost::wall),
         median(first, Cost::megabytes),
         median(second, Cost::megabytes));
   }
 
   private static double median(List<Cost> costs, ToDoubleFunction<Cost> part) {
-    return costs.stream().mapToDouble(part).sorted().toArray()[costs.size() / 2];
+    double[] sorted = costs.stream().mapToDouble(part).sorted().toArray();
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 
   private Cost run(List<String> command) throws Exception {
     Path usage = scratch.resolve("usage");
     Path errors = scratch.resolve("errors");
-    List<String> timed = new ArrayList<>(List.of("time", "-q", "-f", "%U %S %M", "-o", "" + usage));
+    // Bash measures milliseconds; GNU time would round a hello-world JVM by a quarter.
+    String script = "{ time command time -q -f %M -o \"$0\" \"$@\" 2>&3; } 3>&2 2>\"$0.times\"";
+    List<String> timed = new ArrayList<>(List.of("bash", "-c", script, usage.toString()));
     timed.addAll(command);
     ProcessBuilder builder =
         new ProcessBuilder(timed)
@@ -146,16 +175,16 @@ public final class Speed {
             .redirectError(errors.toFile());
     builder.environment().put("GODMODE_JAVA_HOME", JAVA_HOME);
     builder.environment().put("GODMODE_CLASS_ARCHIVE", "wait");
-    long start = System.nanoTime();
+    builder.environment().put("TIMEFORMAT", "%3R %3U %3S");
     int code = builder.start().waitFor();
-    double wall = (System.nanoTime() - start) / 1e9;
     if (command.get(0).equals(launcher) ? !DONE.contains(code) : code != 0) {
       throw new IllegalStateException(command + " failed: " + Files.readString(errors));
     }
-    double[] used =
-        Stream.of(Files.readString(usage).strip().split(" "))
+    double[] times =
+        Stream.of(Files.readString(Path.of(usage + ".times")).strip().replace(',', '.').split(" "))
             .mapToDouble(Double::parseDouble)
             .toArray();
-    return new Cost(wall, used[0] + used[1], used[2] / 1024);
+    double kilobytes = Double.parseDouble(Files.readString(usage).strip());
+    return new Cost(times[0], times[1] + times[2], kilobytes / 1024);
   }
 }

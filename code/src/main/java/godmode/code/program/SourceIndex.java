@@ -24,14 +24,23 @@ final class SourceIndex {
   private final Map<String, Optional<JavaFile>> parsed = new ConcurrentHashMap<>();
   private final Map<String, List<NameBindings>> constants = new ConcurrentHashMap<>();
 
+  private record Parsed(Optional<JavaFile> tree) {}
+
   SourceIndex(List<KeywordScanResult> sources) {
     byType = sources.stream().collect(Collectors.groupingBy(KeywordScanResult::type));
   }
 
-  /** The tree of a file, cached only if other files needed it; empty if it is not valid Java. */
+  /** The tree of a file; empty if it is not valid Java. */
   Optional<JavaFile> parse(KeywordScanResult source) {
     Optional<JavaFile> known = parsed.get(source.file().path());
-    return known != null ? known : JavaFile.parse(source.file().path(), source.text());
+    if (known != null) {
+      return known;
+    }
+    return source
+        .file()
+        .parse(
+            Parsed.class, unused -> new Parsed(JavaFile.parse(source.file().path(), source.text())))
+        .tree();
   }
 
   /** The types of a file. */

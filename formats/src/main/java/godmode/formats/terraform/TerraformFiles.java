@@ -4,6 +4,7 @@ import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
+import godmode.formats.ReadProblem;
 import godmode.formats.hcl.Body;
 import godmode.formats.hcl.Expression;
 import godmode.formats.hcl.HclParser;
@@ -91,10 +92,20 @@ final class TerraformFiles {
     return bodies.computeIfAbsent(file.path(), unused -> parse(file));
   }
 
+  private record Parsed(Body body, List<ReadProblem> problems) {
+    static Parsed of(String path, String text) {
+      List<ReadProblem> problems = new ArrayList<>();
+      return new Parsed(
+          HclParser.parse(SourceLocation.startOf(path), text, problems::add), problems);
+    }
+  }
+
   private Body parse(SourceFile file) {
     file.markRead();
     if (!file.name().toLowerCase(Locale.ROOT).endsWith(".json")) {
-      return HclParser.parse(SourceLocation.startOf(file.path()), file.text().orElse(""), problems);
+      Parsed parsed = file.parse(Parsed.class, text -> Parsed.of(file.path(), text));
+      problems.acceptAll(parsed.problems());
+      return parsed.body();
     }
     return baseName(file).endsWith(".tfvars")
         ? JsonSyntax.variables(file)

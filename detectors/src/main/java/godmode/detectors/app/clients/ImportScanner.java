@@ -84,6 +84,8 @@ final class ImportScanner {
   private static final Map<String, String> CLIENTS =
       Map.of("KAFKA", "kafkajs", "NATS", "nats", "REDIS", "ioredis", "RMQ", "amqplib");
 
+  private static final Pattern COMMA = Pattern.compile("\\s*,\\s*");
+
   private ImportScanner() {}
 
   /**
@@ -108,25 +110,43 @@ final class ImportScanner {
     if (language == null || file.size() > SIZE_MAX) {
       return List.of();
     }
-    String text = file.text().orElse("");
+    List<Import> found = new ArrayList<>();
+    for (Import written :
+        file.parse(Written.class, text -> new Written(scan(language, text))).imports()) {
+      for (String name : names(written.ecosystem(), written.name(), declared)) {
+        found.add(new Import(written.ecosystem(), name, written.line()));
+      }
+    }
+    return found;
+  }
+
+  /** The imports of a file under the names that it uses. */
+  private record Written(List<Import> imports) {}
+
+  private static List<Import> scan(Language language, String text) {
     if (!text.contains(language.hint())) {
       return List.of();
     }
+    boolean hasTransport = language.equals(SCRIPT) && text.contains("Transport.");
     List<Import> found = new ArrayList<>();
     int number = 0;
     for (String line : text.lines().toList()) {
       number++;
-      Matcher transport = TRANSPORT.matcher(line);
-      if (language.equals(SCRIPT) && line.length() <= LINE_MAX && transport.find()) {
-        found.add(
-            new Import(PackageEcosystem.NPM, CLIENTS.getOrDefault(transport.group(1), ""), number));
+      if (line.length() > LINE_MAX) {
+        continue;
+      }
+      if (hasTransport) {
+        Matcher transport = TRANSPORT.matcher(line);
+        if (transport.find()) {
+          found.add(
+              new Import(
+                  PackageEcosystem.NPM, CLIENTS.getOrDefault(transport.group(1), ""), number));
+        }
       }
       Matcher written = language.pattern().matcher(line);
-      if (line.length() <= LINE_MAX && written.matches()) {
-        for (String module : written.group(1).split("\\s*,\\s*", -1)) {
-          for (String name : names(language.ecosystem(), module, declared)) {
-            found.add(new Import(language.ecosystem(), name, number));
-          }
+      if (written.matches()) {
+        for (String module : COMMA.split(written.group(1), -1)) {
+          found.add(new Import(language.ecosystem(), module, number));
         }
       }
     }
