@@ -68,7 +68,7 @@ class CatalogTest {
 
   @Test
   void the_keys_of_every_file_are_in_the_order_of_the_readme() throws IOException {
-    List<String> order = keysInReadme("## A file");
+    List<String> order = keysInReadme("## The keys of a product, in order");
     List<String> fingerprints = keysInReadme("## Fingerprints");
     assertThat(order).hasSizeGreaterThan(15);
     assertThat(fingerprints).hasSizeGreaterThan(15);
@@ -305,7 +305,7 @@ class CatalogTest {
     String section = readme.substring(readme.indexOf(heading) + heading.length());
     section = section.substring(0, section.indexOf("\n## "));
     List<String> keys = new ArrayList<>();
-    Matcher row = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|").matcher(section);
+    Matcher row = Pattern.compile("(?m)(?:^\\| |\\G, )`([a-z-]+)`").matcher(section);
     while (row.find()) {
       keys.add(row.group(1));
     }
