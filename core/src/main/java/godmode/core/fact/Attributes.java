@@ -830,6 +830,10 @@ public final class Attributes {
   public static final Attribute<Integer> SIMILAR_CLIENTS =
       Attribute.observable("made-alike", Integer.class);
 
+  /** Whether a client is handed to other code, and no call that waits for it was traced. */
+  public static final Attribute<Boolean> CALLS_UNTRACED =
+      Attribute.observable("calls-untraced", Boolean.class);
+
   /** The mechanism that runs a fallback when a call fails, or {@code nothing}. */
   public static final Attribute<String> FALLBACK_RUN_BY =
       Attribute.observable("run-by", String.class);

@@ -38,7 +38,8 @@ public final class ConsultedFacts {
           Attributes.VOLATILE_MEMBERS,
           Attributes.HEALTH_PATH,
           Attributes.THIRD_PARTY_IMAGE,
-          Attributes.SIMILAR_CLIENTS,
+          Attributes.CALLS_UNTRACED,
+Attributes.SIMILAR_CLIENTS,
           Attributes.PROCESSES);
 
   private final List<SupportingFact> required = new ArrayList<>();

@@ -87,10 +87,13 @@ public final class RemoteClientDetector extends JavaCodeDetector {
     CodeFlowMatch flow = flow(client.type(), client.in().name());
     flow.step("{} creates a client with " + library, client.code());
     facts(flow, library, timeout, client.code().at());
-    Set<Method> told = new HashSet<>();
+    if (calls.isEmpty() && !timeout.isSet()) {
+      flow.fact(Attributes.CALLS_UNTRACED, true);
+    }
+    Set<Method> listed = new HashSet<>();
     return flow.steps(
         calls.stream()
-            .filter(call -> !timeout.isSet() && !call.isLimited() && told.add(call.in().method()))
+            .filter(call -> !timeout.isSet() && !call.isLimited() && listed.add(call.in().method()))
             .limit(CALLS_MAX)
             .map(call -> call.step("waits for it"))
             .toList());

@@ -41,7 +41,7 @@ class RemoteClientDetectorTest {
                 Object ask(HttpRequest request) { return b.send(request, null); }
                 """))
         .containsExactly(
-            "Clients.a: client=RestTemplate, answer-timeout=none | Clients:5",
+            "Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5",
             "Clients.b: client=HttpClient, answer-timeout=none | Clients:6, Clients:7");
     assertThat(
             of(
@@ -255,20 +255,20 @@ class RemoteClientDetectorTest {
         @Bean RestTemplate spare() { return new RestTemplate(); }
         """;
     assertThat(of(beans + "@Autowired RestTemplate http;\n"))
-        .containsExactly("Clients.http: client=RestTemplate, answer-timeout=none | Clients:5");
+        .containsExactly("Clients.http: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5");
     assertThat(of(beans + "@Autowired @Qualifier(\"spare\") RestTemplate http;\n"))
-        .containsExactly("Clients.spare: client=RestTemplate, answer-timeout=none | Clients:6");
+        .containsExactly("Clients.spare: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
     assertThat(
             of(
                 beans.replace("spare()", "spare() ").replaceFirst("@Bean", "@Primary @Bean")
                     + "@Autowired RestTemplate spare;\n"))
-        .containsExactly("Clients.http: client=RestTemplate, answer-timeout=none | Clients:5");
+        .containsExactly("Clients.http: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5");
     assertThat(
             of(
                 beans
                     + "RestTemplate http;\n"
                     + "Clients(@Qualifier(\"spare\") RestTemplate http) { this.http = http; }\n"))
-        .containsExactly("Clients.spare: client=RestTemplate, answer-timeout=none | Clients:6");
+        .containsExactly("Clients.spare: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
   }
 
   @Test
@@ -483,7 +483,7 @@ class RemoteClientDetectorTest {
         Clients(RestTemplateBuilder builder) { http = builder%s.build(); }
         """;
     assertThat(of(client.formatted("")))
-        .containsExactly("Clients.new: client=RestTemplate, answer-timeout=none | Clients:6");
+        .containsExactly("Clients.new: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
     assertThat(of(client.formatted(".setReadTimeout(LIMIT)")))
         .containsExactly("Clients.new: client=RestTemplate, answer-timeout=set | Clients:6");
     assertThat(
@@ -530,7 +530,7 @@ class RemoteClientDetectorTest {
         """;
     assertThat(of(stubs))
         .containsExactly(
-            "Clients.flights: client=gRPC, answer-timeout=none | Clients:6",
+            "Clients.flights: client=gRPC, answer-timeout=none, calls-untraced=true | Clients:6",
             "Clients.seats: client=gRPC, answer-timeout=none | Clients:5");
     assertThat(of(stubs + "Object a() { return seats.withDeadlineAfter(1, SECONDS).free(ALL); }\n"))
         .containsExactly(
@@ -601,7 +601,7 @@ class RemoteClientDetectorTest {
 
   @Test
   void knows_that_the_fifth_client_of_apache_waits_three_minutes() {
-    String own = "Clients.%s, answer-timeout=3 min | Clients:7";
+    String own = "Clients.%s, answer-timeout=3 min, calls-untraced=true | Clients:7";
 
     assertThat(withApache("Object a = HttpClients.createDefault();\n"))
         .containsExactly(own.formatted("a: client=HttpClients"));
@@ -614,7 +614,7 @@ class RemoteClientDetectorTest {
                 "Object a = new RestTemplate(new HttpComponentsClientHttpRequestFactory());\n"))
         .containsExactly(own.formatted("a: client=RestTemplate"));
     assertThat(withApache("RestTemplate a = new RestTemplate();\n"))
-        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=none | Clients:7");
+        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:7");
     assertThat(of("Object a = HttpClients.createDefault();\n")).isEmpty();
   }
 
@@ -686,8 +686,8 @@ class RemoteClientDetectorTest {
                     """)
                 .by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.rest: client=ClientBuilder, answer-timeout=none | Clients:5",
-            "Clients.http: client=HttpClients, answer-timeout=none | Clients:6");
+            "Clients.rest: client=ClientBuilder, answer-timeout=none, calls-untraced=true | Clients:5",
+            "Clients.http: client=HttpClients, answer-timeout=none, calls-untraced=true | Clients:6");
   }
 
   @Test
@@ -736,7 +736,7 @@ class RemoteClientDetectorTest {
 
   @Test
   void sees_templates_that_are_given_no_limit_with_what_else_they_are_given() {
-    String none = ": client=RestTemplate, answer-timeout=none | Clients:%d";
+    String none = ": client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:%d";
     assertThat(
             of(
                 """
@@ -823,7 +823,7 @@ class RemoteClientDetectorTest {
         }
         """;
     assertThat(of(set.formatted("new SimpleClientHttpRequestFactory()")))
-        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=none | Clients:6");
+        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
     assertThat(of(set.formatted("factory"))).isEmpty();
     assertThat(of("List<?> all = new RestTemplate().getMessageConverters();\n")).isEmpty();
   }
@@ -964,8 +964,8 @@ class RemoteClientDetectorTest {
         """;
     assertThat(new Traced().with("Clients", clients.formatted("")).by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.other: client=ClientBuilder, answer-timeout=none | Clients:11",
-            "Clients.make: client=ClientBuilder, answer-timeout=none | Clients:6");
+            "Clients.other: client=ClientBuilder, answer-timeout=none, calls-untraced=true | Clients:11",
+            "Clients.make: client=ClientBuilder, answer-timeout=none, calls-untraced=true | Clients:6");
     assertThat(
             new Traced()
                 .with("Clients", clients.formatted("builder.readTimeout(1, SECONDS);"))
@@ -1003,7 +1003,7 @@ class RemoteClientDetectorTest {
         </dependency></dependencies></project>
         """;
     assertThat(new Traced().with("Clients", clients).by(new RemoteClientDetector()))
-        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=none | Clients:3");
+        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:3");
     assertThat(
             new Traced()
                 .file("orders/pom.xml", pom)

@@ -50,8 +50,10 @@ public final class UnboundedWaitRule implements Rule.OfFlow {
     }
     // Clients that one setting would limit are reported together.
     int others = given.optional(flow.fact(Attributes.SIMILAR_CLIENTS)).orElse(1) - 1;
+    // A wrapper or an SDK that receives the client may set its own timeout.
+    boolean untraced = given.optional(flow.fact(Attributes.CALLS_UNTRACED)).orElse(false);
     return violated(
-            hasUsableDefault(client, limit) ? Severity.INFO : Severity.WARNING,
+            untraced || hasUsableDefault(client, limit) ? Severity.INFO : Severity.WARNING,
             "no read timeout in %s: %s waits %s",
             flow.id() + (others > 0 ? " and " + others + " more" : ""),
             client,
