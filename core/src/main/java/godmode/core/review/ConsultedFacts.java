@@ -39,7 +39,7 @@ public final class ConsultedFacts {
           Attributes.HEALTH_PATH,
           Attributes.THIRD_PARTY_IMAGE,
           Attributes.CALLS_UNTRACED,
-Attributes.SIMILAR_CLIENTS,
+          Attributes.SIMILAR_CLIENTS,
           Attributes.PROCESSES);
 
   private final List<SupportingFact> required = new ArrayList<>();

@@ -255,20 +255,24 @@ class RemoteClientDetectorTest {
         @Bean RestTemplate spare() { return new RestTemplate(); }
         """;
     assertThat(of(beans + "@Autowired RestTemplate http;\n"))
-        .containsExactly("Clients.http: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5");
+        .containsExactly(
+            "Clients.http: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5");
     assertThat(of(beans + "@Autowired @Qualifier(\"spare\") RestTemplate http;\n"))
-        .containsExactly("Clients.spare: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
+        .containsExactly(
+            "Clients.spare: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
     assertThat(
             of(
                 beans.replace("spare()", "spare() ").replaceFirst("@Bean", "@Primary @Bean")
                     + "@Autowired RestTemplate spare;\n"))
-        .containsExactly("Clients.http: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5");
+        .containsExactly(
+            "Clients.http: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5");
     assertThat(
             of(
                 beans
                     + "RestTemplate http;\n"
                     + "Clients(@Qualifier(\"spare\") RestTemplate http) { this.http = http; }\n"))
-        .containsExactly("Clients.spare: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
+        .containsExactly(
+            "Clients.spare: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
   }
 
   @Test
@@ -483,7 +487,8 @@ class RemoteClientDetectorTest {
         Clients(RestTemplateBuilder builder) { http = builder%s.build(); }
         """;
     assertThat(of(client.formatted("")))
-        .containsExactly("Clients.new: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
+        .containsExactly(
+            "Clients.new: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
     assertThat(of(client.formatted(".setReadTimeout(LIMIT)")))
         .containsExactly("Clients.new: client=RestTemplate, answer-timeout=set | Clients:6");
     assertThat(
@@ -614,7 +619,8 @@ class RemoteClientDetectorTest {
                 "Object a = new RestTemplate(new HttpComponentsClientHttpRequestFactory());\n"))
         .containsExactly(own.formatted("a: client=RestTemplate"));
     assertThat(withApache("RestTemplate a = new RestTemplate();\n"))
-        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:7");
+        .containsExactly(
+            "Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:7");
     assertThat(of("Object a = HttpClients.createDefault();\n")).isEmpty();
   }
 
@@ -823,7 +829,8 @@ class RemoteClientDetectorTest {
         }
         """;
     assertThat(of(set.formatted("new SimpleClientHttpRequestFactory()")))
-        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
+        .containsExactly(
+            "Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
     assertThat(of(set.formatted("factory"))).isEmpty();
     assertThat(of("List<?> all = new RestTemplate().getMessageConverters();\n")).isEmpty();
   }
@@ -1003,7 +1010,8 @@ class RemoteClientDetectorTest {
         </dependency></dependencies></project>
         """;
     assertThat(new Traced().with("Clients", clients).by(new RemoteClientDetector()))
-        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:3");
+        .containsExactly(
+            "Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:3");
     assertThat(
             new Traced()
                 .file("orders/pom.xml", pom)
