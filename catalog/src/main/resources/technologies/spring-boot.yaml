@@ -30,12 +30,12 @@ hazards:
     severity: error
     problem: each of the {members} instances of {component} drops all tables when it starts (ddl-auto={spring.jpa.hibernate.ddl-auto})
     consequence: Restarting one instance deletes the data of all instances.
-    fix: {spring.jpa.hibernate.ddl-auto: validate}
-    remedy: Create and change the schema with Flyway or Liquibase.
+    fix: {spring.jpa.hibernate.ddl-auto: update}
+    remedy: Or set it to validate, and create and change the schema with Flyway or Liquibase.
     safety: needs-steps
     steps:
       - 'Back up the database: with create-drop, the old instances drop the tables once more when they stop.'
-      - 'Write a migration that creates the current schema: validate does not start on an empty database.'
+      - Check that scripts such as data.sql can run on tables that already have rows.
       - Stop all old instances, restore the backup if the tables are gone, and start the new ones.
     accept-when: Each instance has its own in-memory database.
     checked: repo:hibernate/hibernate-orm:hibernate-core/src/main/java/org/hibernate/tool/schema/Action.java

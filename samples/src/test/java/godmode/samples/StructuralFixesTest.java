@@ -96,6 +96,22 @@ class StructuralFixesTest {
   }
 
   @Test
+  void a_finding_that_an_edit_would_cause_is_fixed_with_it() throws IOException {
+    String compose =
+        """
+        services:
+          zookeeper:
+            image: confluentinc/cp-zookeeper:7.6.0
+          kafka:
+            image: confluentinc/cp-kafka:7.6.0
+            environment: {KAFKA_ZOOKEEPER_CONNECT: "zookeeper:2181"}
+        """;
+
+    assertThat(fixed("volatile-store", "compose.prod.yaml", compose))
+        .contains("- kafka-data:/var/lib/kafka/data", "- zookeeper-data:/var/lib/zookeeper/data");
+  }
+
+  @Test
   void a_grace_period_is_replaced() throws IOException {
     String workload =
         WORKLOAD.formatted("StatefulSet", 1, "mongo:7")

@@ -29,7 +29,7 @@ final class ClaimEdits {
 
   /** These servers refuse a data directory with the lost+found of a new file system. */
   private static final Pattern MUST_BE_EMPTY =
-      Pattern.compile("/var/lib/(postgresql/data|mysql)|(?!/bitnami).*kafka.*");
+      Pattern.compile("/var/lib/(postgresql/data|mysql)(/.*)?|(?!/bitnami).*kafka.*");
 
   /** Images that do not start as root, and so cannot take ownership of a new volume. */
   private static final Map<Pattern, String> USERS =
@@ -69,6 +69,25 @@ final class ClaimEdits {
             .orElseThrow(() -> new EditRefused("the hostPath is not a volume of the pod itself"));
     String directory = yaml.scalar(path(mount, "mountPath")).orElse("");
     return addition(files, at, yaml, mount.subList(0, mount.size() - 2), directory);
+  }
+
+  /** Moves the mount at a place; empty if that is no mount of a plain workload. */
+  static Optional<Addition> remount(EditedSnapshot files, SourceLocation at, String directory) {
+    YamlSource workload = YamlSource.at(files.text(at.file()), at);
+    List<String> path = workload.pathAt(at);
+    int index = path.indexOf("volumeMounts");
+    if (workload.isTemplate() || index != POD.size() + 2 || path.size() < index + 2) {
+      return Optional.empty();
+    }
+    List<String> mount = path.subList(0, index + 2);
+    String name = workload.scalar(path(mount, "name")).orElse("");
+    return Optional.of(
+        Addition.ofYaml(
+            at,
+            yaml ->
+                writable(
+                    inSubdirectory(yaml.set(path(mount, "mountPath"), directory), name),
+                    path.subList(0, index))));
   }
 
   private static YamlSource workload(EditedSnapshot files, SourceLocation at) {

@@ -1,5 +1,7 @@
 package godmode.engine.fix;
 
+import godmode.core.review.Fix;
+import godmode.formats.edit.YamlSource;
 import godmode.core.catalog.TechnologyLookup;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.InferenceLevel;
@@ -38,6 +40,7 @@ final class EditPlanner {
 
   private final EditedSnapshot files;
   private final Review review;
+  private final TechnologyLookup catalog;
   private final References references;
   private final MissingSettings missing;
   private final ChartEdits charts;
@@ -54,21 +57,27 @@ final class EditPlanner {
   EditPlanner(EditedSnapshot files, Review review, TechnologyLookup catalog) {
     this.files = files;
     this.review = review;
+    this.catalog = catalog;
     this.references = new References(files);
     this.missing = new MissingSettings(files, catalog);
     this.charts = new ChartEdits(files, catalog);
   }
 
   /**
-   * The edits for a finding.
+   * Ways to fix a finding, the most likely first.
    *
-   * @throws EditRefused if there are none
+   * @throws EditRefused if there is none
    */
-  Plan plan(Finding finding) {
+  List<Candidate> plan(Finding finding) {
     Draft draft = new Draft();
     List<Target> targets =
         finding.remedy().changes().stream().map(it -> Target.of(it, finding, review)).toList();
-    targets.forEach(target -> plan(target, finding, draft));
+    try {
+      targets.forEach(target -> plan(target, finding, draft));
+    } catch (EditRefused refused) {
+      targets.forEach(it -> it.sites().forEach(site -> requireOwn(site.at().file())));
+      throw refused;
+    }
     List<Addition.Caution> cautions = new ArrayList<>();
     draft.additions.forEach(it -> cautions.addAll(it.cautions()));
     targets.stream()
@@ -76,10 +85,17 @@ final class EditPlanner {
         .filter(
             it -> it.sites().stream().noneMatch(site -> VolumeEdits.isWorkload(files, site.at())))
         .forEach(it -> cautions.add(new Addition.Caution(IMMUTABLE_CLAIMS, false)));
-    return new Plan(candidates(draft), Precautions.of(finding.remedy(), targets, cautions, review));
+    Fix fix = Precautions.of(finding.remedy(), targets, cautions, review);
+    Set<String> scope = Verification.scope(finding, review);
+    return texts(draft).stream().map(it -> new Candidate(it, fix, scope, 0)).toList();
   }
 
-  private List<SortedMap<String, String>> candidates(Draft draft) {
+  /** A planner for another state of the files. */
+  EditPlanner on(EditedSnapshot edited, Review reviewed) {
+    return new EditPlanner(edited, reviewed, catalog);
+  }
+
+  private List<SortedMap<String, String>> texts(Draft draft) {
     List<Replacement> replacements = draft.replacements;
     replacements.forEach(it -> requireUnshared(it, draft.judged, replacements));
     int ways = replacements.stream().mapToInt(it -> it.definitions().size()).max().orElse(1);
@@ -93,15 +109,18 @@ final class EditPlanner {
     if (candidates.get(0).isEmpty()) {
       throw new EditRefused("no edit is known for it");
     }
-    for (String file : candidates.get(0).keySet()) {
-      if (file.endsWith(".java")) {
-        throw new EditRefused("the value is set in Java code");
-      }
-      if (review.topology().chartValueOrigins().isThirdParty(SourceLocation.startOf(file))) {
-        throw new EditRefused(file + " belongs to a chart that others maintain");
-      }
-    }
+    candidates.get(0).keySet().forEach(this::requireOwn);
     return candidates;
+  }
+
+  private void requireOwn(String file) {
+    if (file.endsWith(".java")) {
+      throw new EditRefused("the value is set in Java code");
+    }
+    if (file.contains(".tgz/")
+        || review.topology().chartValueOrigins().isThirdParty(SourceLocation.startOf(file))) {
+      throw new EditRefused(file + " belongs to a chart that others maintain; set its values");
+    }
   }
 
   private void plan(Target target, Finding finding, Draft draft) {
@@ -151,6 +170,10 @@ final class EditPlanner {
     Optional<Span> token = ValueFinder.find(text, site.at(), key, site.value(), exact);
     if (token.isEmpty() && target.attribute().equals(Attributes.ACKNOWLEDGED_BY)) {
       token = ValueFinder.find(text, site.at(), "acks", site.value(), false);
+    }
+    if (token.isEmpty() && YamlSource.isYaml(site.at().file())) { // a command on several lines
+      YamlSource yaml = YamlSource.at(text, site.at());
+      token = ValueFinder.within(text, yaml.span(yaml.pathAt(site.at())), key, site.value());
     }
     return token
         .filter(it -> type != Duration.class || it.in(text).matches("\\d+"))

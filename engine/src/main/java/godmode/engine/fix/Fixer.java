@@ -1,5 +1,6 @@
 package godmode.engine.fix;
 
+import java.util.Collections;
 import godmode.core.report.AutomaticFixes;
 import godmode.core.review.Finding;
 import godmode.core.review.Fix;
@@ -84,6 +85,9 @@ public final class Fixer {
       EditedSnapshot reviewed = files;
       for (Proposal proposal : verifier.proposals()) {
         Finding finding = proposal.patch().finding();
+        if (!Collections.disjoint(files.changedSince(reviewed).keySet(), proposal.texts().keySet())) {
+          continue; // a follow-up edit has reached its file, so the next round plans it again
+        }
         offered.add(finding);
         if (accepts.test(proposal)) {
           accepted.add(proposal);
@@ -96,7 +100,7 @@ public final class Fixer {
       }
       if (!files.equals(reviewed)) {
         review = reviewed(files);
-        planner = new EditPlanner(files, review, session.catalog());
+        planner = planner.on(files, review);
       }
     }
     return new Result(List.copyOf(accepted), List.copyOf(refusals));
@@ -117,7 +121,7 @@ public final class Fixer {
 
   /** What the edit for a finding needs. It can be more than the finding says. */
   public Fix.Applicability applicability(Finding finding) {
-    return plan(finding).map(Plan::fix).orElse(finding.remedy()).applicability();
+    return plan(finding).map(Candidate::fix).orElse(finding.remedy()).applicability();
   }
 
   /** Whether an edit is known for a finding. It is not verified. */
@@ -125,11 +129,11 @@ public final class Fixer {
     return plan(finding).isPresent();
   }
 
-  private Optional<Plan> plan(Finding finding) {
+  private Optional<Candidate> plan(Finding finding) {
     try {
       return finding.remedy().changes().isEmpty()
           ? Optional.empty()
-          : Optional.of(planner.plan(finding));
+          : Optional.of(planner.plan(finding).get(0));
     } catch (EditRefused refused) {
       return Optional.empty();
     }

@@ -99,7 +99,7 @@ final class MissingSettings {
     return servers.stream().map(at -> addition(wanted, at, neighbors, target)).toList();
   }
 
-  /** Starts the settings of an operator's resource, if it has none at the catalog's path. */
+  /** Adds to the settings of an operator's resource, at the path that the catalog has. */
   private Optional<Addition> inOperatorResource(Wanted wanted, SourceLocation at) {
     if (!YamlSource.isYaml(at.file())
         || wanted.key().startsWith("spec.")
@@ -114,7 +114,6 @@ final class MissingSettings {
         .stream()
         .flatMap(it -> Optional.ofNullable(it.resource().paths().get("config")).stream())
         .map(it -> List.of(it.split("\\.", -1)))
-        .filter(it -> !resource.has(it))
         .findFirst()
         .map(
             config ->

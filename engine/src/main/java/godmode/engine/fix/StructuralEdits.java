@@ -41,6 +41,11 @@ final class StructuralEdits {
           it -> new Addition(it.at(), text -> SettingRemover.remove(text, it.at(), key(it))));
     } else if (attribute.equals(Attributes.MISPLACED_VOLUME)) {
       VolumeEdits.requireOwnDirectory(target.value());
+      return target.sites().stream()
+          .map(Site::at)
+          .distinct()
+          .flatMap(at -> ClaimEdits.remount(files, at, target.value()).stream())
+          .toList();
     } else if (attribute.equals(Attributes.MEMBERS)) {
       requireJoiningMembers(target, finding, files);
     }

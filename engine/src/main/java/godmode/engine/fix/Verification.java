@@ -42,6 +42,10 @@ final class Verification {
             .toList();
   }
 
+  List<Finding> added() {
+    return added;
+  }
+
   /** The components that the fix of a finding may change. */
   static Set<String> scope(Finding finding, Review review) {
     Set<String> components = new HashSet<>(List.of(finding.component()));

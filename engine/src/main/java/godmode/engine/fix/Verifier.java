@@ -29,6 +29,8 @@ import java.util.stream.Collectors;
  * reviewed together, so that a large repository needs few reviews.
  */
 final class Verifier {
+  private static final int FOLLOW_UPS_MAX = 8;
+
   private final EditedSnapshot files;
   private final Review review;
   private final EditPlanner planner;
@@ -41,18 +43,16 @@ final class Verifier {
   /** A finding, and the candidates that are left for it. */
   private final class Job {
     final Finding finding;
-    final Plan plan;
-    final Deque<SortedMap<String, String>> candidates;
+    final Deque<Candidate> candidates;
     final Set<String> components;
     final Set<String> touched = new HashSet<>();
     String firstProblem = "";
 
     Job(Finding finding) {
       this.finding = finding;
-      this.plan = planner.plan(finding);
-      this.candidates = new ArrayDeque<>(plan.candidates());
-      this.components = Verification.scope(finding, review);
-      candidates.forEach(it -> touched.addAll(it.keySet()));
+      this.candidates = new ArrayDeque<>(planner.plan(finding));
+      this.components = candidates.element().components();
+      candidates.forEach(it -> touched.addAll(it.texts().keySet()));
       finding.places().forEach(it -> touched.add(it.file()));
       components.stream()
           .flatMap(it -> review.topology().component(it).stream())
@@ -122,24 +122,32 @@ final class Verifier {
       return;
     }
     Map<String, String> texts = new HashMap<>();
-    batch.forEach(job -> texts.putAll(job.candidates.element()));
-    Verification verification = new Verification(review, reviewer.apply(files.with(texts)));
-    Optional<String> outside =
-        verification.problemOutside(
-            batch.stream().flatMap(job -> job.components.stream()).collect(Collectors.toSet()));
-    if (outside.isPresent() && batch.size() > 1) {
+    Set<String> scope = new HashSet<>();
+    for (Job job : batch) {
+      texts.putAll(job.candidates.element().texts());
+      scope.addAll(job.candidates.element().components());
+    }
+    EditedSnapshot edited = files.with(texts);
+    Review after = reviewer.apply(edited);
+    Verification verification = new Verification(review, after);
+    Optional<String> outside = verification.problemOutside(scope);
+    if (batch.size() > 1 && (outside.isPresent() || !verification.added().isEmpty())) {
       verify(batch.subList(0, batch.size() / 2), reviewsMax);
       verify(batch.subList(batch.size() / 2, batch.size()), reviewsMax);
       return;
     }
     for (Job job : batch) {
-      SortedMap<String, String> candidate = job.candidates.remove();
+      Candidate candidate = job.candidates.remove();
       Optional<String> problem =
-          outside.or(() -> verification.problem(job.finding, job.components));
+          outside.or(() -> verification.problem(job.finding, candidate.components()));
       if (problem.isEmpty()) {
         proposals.add(proposal(job, candidate, verification));
         waiting.remove(job);
         continue;
+      }
+      if (candidate.followUps() < FOLLOW_UPS_MAX) {
+        followUp(verification, planner.on(edited, after))
+            .ifPresent(it -> job.candidates.addFirst(candidate.then(it)));
       }
       job.firstProblem = job.firstProblem.isEmpty() ? problem.get() : job.firstProblem;
       if (job.candidates.isEmpty()) {
@@ -149,11 +157,22 @@ final class Verifier {
     }
   }
 
+  /** The edit for a finding that an edit has caused, if each of them has one. */
+  private static Optional<Candidate> followUp(Verification verification, EditPlanner planner) {
+    try {
+      return verification.added().stream().map(it -> planner.plan(it).get(0)).toList().stream()
+          .findFirst();
+    } catch (EditRefused refused) {
+      return Optional.empty();
+    }
+  }
+
   private void refuse(Finding finding, String reason) {
     refusals.add(new Refusal(finding, Secrets.redact(reason)));
   }
 
-  private Proposal proposal(Job job, SortedMap<String, String> texts, Verification verification) {
+  private Proposal proposal(Job job, Candidate candidate, Verification verification) {
+    SortedMap<String, String> texts = candidate.texts();
     List<FileDiff> diffs = new ArrayList<>();
     StringBuilder shown = new StringBuilder();
     texts.forEach(
@@ -162,14 +181,14 @@ final class Verifier {
           diffs.add(diff);
           shown.append("--- ").append(file).append('\n').append(diff.hunks());
         });
-    List<Change> effects = verification.effects(job.components);
+    List<Change> effects = verification.effects(candidate.components());
     Patch patch =
         new Patch(
             job.finding,
-            withTradeOffs(job.plan.fix(), effects),
+            withTradeOffs(candidate.fix(), effects),
             diffs.stream().flatMap(diff -> diff.edits().stream()).toList(),
             effects,
-            verification.resolved(job.components).stream()
+            verification.resolved(candidate.components()).stream()
                 .filter(it -> !Verification.isSame(it, job.finding))
                 .toList(),
             diffs.stream().anyMatch(FileDiff::addsSecret));

@@ -45,21 +45,31 @@ public final class ValueFinder {
     int end = statementEnd(text, offset);
     Predicate<Span> spellsIt = it -> Literals.same(it.in(text), value);
     Predicate<Span> fits = spellsIt.or(it -> References.isReference(it.in(text)));
-    List<Span> keyed =
-        key.isEmpty()
-            ? List.of()
-            : keyPattern(key)
-                .matcher(text)
-                .region(start, end)
-                .results()
-                .flatMap(it -> token(text, at.file(), it.end(), value).stream())
-                .toList();
+    List<Span> keyed = keyed(text, new Span(at.file(), start, end), key, value);
     return keyed.stream()
         .filter(fits)
         .reduce((first, last) -> last)
         .or(() -> token(text, at.file(), afterProperties(text, offset), value).filter(fits))
         .or(() -> exact ? Optional.empty() : keyed.stream().findFirst())
         .or(() -> only(text, at.file(), start, end, value));
+  }
+
+  /** The last place in a range where a key is followed by that value. */
+  public static Optional<Span> within(String text, Span range, String key, String value) {
+    return keyed(text, range, key, value).stream()
+        .filter(it -> Literals.same(it.in(text), value))
+        .reduce((first, last) -> last);
+  }
+
+  private static List<Span> keyed(String text, Span range, String key, String value) {
+    return key.isEmpty()
+        ? List.of()
+        : keyPattern(key)
+            .matcher(text)
+            .region(range.start(), range.end())
+            .results()
+            .flatMap(it -> token(text, range.file(), it.end(), value).stream())
+            .toList();
   }
 
   /** The last segment of a key is enough, because nested files write the others above it. */

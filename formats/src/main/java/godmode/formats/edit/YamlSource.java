@@ -91,7 +91,7 @@ public final class YamlSource {
       root = null;
     }
     if (root == null) {
-      throw new EditRefused(file + " cannot be edited as YAML");
+      throw new EditRefused(file + " is not plain YAML that can be edited");
     }
     return root;
   }

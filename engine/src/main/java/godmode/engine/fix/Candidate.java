@@ -1,0 +1,38 @@
+package godmode.engine.fix;
+
+import java.util.Collections;
+import godmode.core.review.Fix;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+/**
+ * One unverified way to fix a finding.
+ *
+ * @param texts the new texts, by path
+ * @param fix the fix of the finding, with the steps and the applicability that this edit has
+ * @param components those that it may change
+ * @param followUps how many edits it includes for findings that it would cause otherwise
+ */
+record Candidate(SortedMap<String, String> texts, Fix fix, Set<String> components, int followUps) {
+
+  /** This edit together with one that was planned on top of it. */
+  Candidate then(Candidate next) {
+    SortedMap<String, String> all = new TreeMap<>(texts);
+    all.putAll(next.texts);
+    Fix both =
+        new Fix(
+            fix.action().contains(next.fix.action())
+                ? fix.action()
+                : fix.action() + " " + next.fix.action(),
+            Collections.max(List.of(fix.applicability(), next.fix.applicability())),
+            Stream.concat(fix.steps().stream(), next.fix.steps().stream()).distinct().toList(),
+            fix.alternatives(),
+            fix.changes());
+    Set<String> scope = new HashSet<>(components);
+    scope.addAll(next.components);
+    return new Candidate(all, both, scope, followUps + 1);
+  }
+}
