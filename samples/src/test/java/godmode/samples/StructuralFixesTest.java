@@ -112,6 +112,18 @@ class StructuralFixesTest {
   }
 
   @Test
+  void zookeeper_keeps_its_transaction_log_too() throws IOException {
+    String workload = WORKLOAD.formatted("StatefulSet", 1, "zookeeper:3.9");
+    String compose = "services:\n  zk:\n    image: zookeeper:3.9\n";
+
+    assertThat(fixed("volatile-store", "compose.prod.yaml", compose))
+        .contains("- zk-data:/data\n", "- zk-log:/datalog\n");
+    assertThat(fixed("volatile-store", "production/zk.yaml", workload))
+        .containsIgnoringWhitespaces(
+            "mountPath: /data subPath: data - name: data mountPath: /datalog subPath: log");
+  }
+
+  @Test
   void a_grace_period_is_replaced() throws IOException {
     String workload =
         WORKLOAD.formatted("StatefulSet", 1, "mongo:7")

@@ -26,6 +26,11 @@ record Addition(SourceLocation at, UnaryOperator<String> edit, List<Caution> cau
     return new Addition(at, text -> edit.apply(YamlSource.at(text, at)).text());
   }
 
+  /** This edit, and then one of the same document. */
+  Addition then(UnaryOperator<YamlSource> next) {
+    return new Addition(at, text -> ofYaml(at, next).edit.apply(edit.apply(text)), cautions);
+  }
+
   Addition withStep(String step) {
     return with(new Caution(step, false));
   }

@@ -1,13 +1,14 @@
 package godmode.engine.fix;
 
-import java.util.Collections;
 import godmode.core.review.Fix;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /**
  * One unverified way to fix a finding.
  *

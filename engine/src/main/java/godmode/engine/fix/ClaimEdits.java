@@ -41,9 +41,17 @@ final class ClaimEdits {
 
   private ClaimEdits() {}
 
-  /** Mounts a claim at the data directory of the workload at a place. */
+  /**
+   * Mounts a claim at the data directory of the workload at a place.
+   *
+   * @param log a second directory that belongs on the same claim
+   */
   static Addition mount(
-      EditedSnapshot files, SourceLocation at, String directory, List<SourceLocation> images) {
+      EditedSnapshot files,
+      SourceLocation at,
+      String directory,
+      Optional<String> log,
+      List<SourceLocation> images) {
     YamlSource yaml = workload(files, at);
     List<List<String>> containers = yaml.items(path(POD, "containers"));
     List<String> container =
@@ -51,7 +59,38 @@ final class ClaimEdits {
             .filter(it -> containers.size() == 1 || hasImage(yaml, it, images))
             .findFirst()
             .orElseThrow(() -> new EditRefused("the container of the server is unknown"));
-    return addition(files, at, yaml, container, directory);
+    Addition data = addition(files, at, yaml, container, directory);
+    return log.map(it -> data.then(edited -> mountLog(edited, container, directory, it)))
+        .orElse(data);
+  }
+
+  private static YamlSource mountLog(
+      YamlSource yaml, List<String> container, String directory, String log) {
+    List<String> mounts = path(container, "volumeMounts");
+    List<String> data = mountAt(yaml, mounts, directory).orElseThrow();
+    if (mountAt(yaml, mounts, log).equals(Optional.of(data))) {
+      return yaml;
+    }
+    if (mountAt(yaml, mounts, log).isPresent()) {
+      throw new EditRefused("the transaction log has a volume of its own");
+    }
+    List<String> added = yaml.nextItem(mounts);
+    return yaml.copy(
+            path(data, "name"), yaml.set(path(data, "subPath"), "data"), path(added, "name"))
+        .set(path(added, "mountPath"), log)
+        .set(path(added, "subPath"), "log");
+  }
+
+  /** The mount that holds a directory. */
+  private static Optional<List<String>> mountAt(
+      YamlSource yaml, List<String> mounts, String directory) {
+    return yaml.items(mounts).stream()
+        .filter(
+            it ->
+                yaml.scalar(path(it, "mountPath"))
+                    .filter(at -> (directory + "/").startsWith(at.replaceFirst("/?$", "/")))
+                    .isPresent())
+        .findFirst();
   }
 
   /** Replaces the hostPath volume at a place. */
@@ -122,15 +161,19 @@ final class ClaimEdits {
     }
     addition =
         addition.withStep(
-            "Before you deploy, check that "
+            "Check that "
                 + SIZE
                 + " is enough and that "
                 + storageClass.map("the storage class "::concat).orElse("a default storage class")
                 + " provisions volumes; otherwise the pod stays pending.");
-    return WorkloadEdits.is(workload, "Deployment")
+    return WorkloadEdits.is(workload, "Deployment") && !recreates(workload)
         ? addition.withStep(
             "Expect a short outage with every update: two pods must not share the claim.")
         : addition;
+  }
+
+  private static boolean recreates(YamlSource yaml) {
+    return yaml.scalar(path("spec", "strategy", "type")).orElse("").equals("Recreate");
   }
 
   /** The class that all claims of the repository name, unless it creates its volumes by hand. */
@@ -166,14 +209,7 @@ final class ClaimEdits {
       YamlSource yaml, List<String> container, String directory, Optional<String> storageClass) {
     List<String> mounts = path(container, "volumeMounts");
     Optional<String> mounted =
-        yaml.items(mounts).stream()
-            .filter(
-                it ->
-                    yaml.scalar(path(it, "mountPath"))
-                        .filter(at -> (directory + "/").startsWith(at.replaceFirst("/?$", "/")))
-                        .isPresent())
-            .flatMap(it -> yaml.scalar(path(it, "name")).stream())
-            .findFirst();
+        mountAt(yaml, mounts, directory).flatMap(it -> yaml.scalar(path(it, "name")));
     boolean hasTemplate = !yaml.items(TEMPLATES).isEmpty();
     String name =
         hasTemplate ? unusedTemplate(yaml, mounts, mounted) : mounted.orElse(freeName(yaml));
@@ -251,7 +287,7 @@ final class ClaimEdits {
             .set(path(volume, "persistentVolumeClaim", "claimName"), claim);
     edited = source.isPresent() ? edited.remove(path(volume, source.get())) : edited;
     YamlSource added =
-        WorkloadEdits.recreate(edited)
+        (recreates(yaml) ? edited : WorkloadEdits.recreate(edited))
             .addDocument("apiVersion", "v1")
             .set(path("kind"), "PersistentVolumeClaim")
             .set(path("metadata", "name"), claim);

@@ -27,7 +27,8 @@ final class ComposeEdits {
   }
 
   /** Mounts a named volume in the file that has the mounts of the project, and declares it. */
-  static List<Addition> namedVolume(EditedSnapshot files, SourceLocation at, String directory) {
+  static List<Addition> namedVolume(
+      EditedSnapshot files, SourceLocation at, String content, String directory) {
     YamlSource yaml = YamlSource.at(files.text(at.file()), at);
     List<String> service = yaml.pathAt(at).subList(0, 2);
     if (yaml.has(path(service, "tmpfs"))) {
@@ -39,7 +40,7 @@ final class ComposeEdits {
     List<String> declared = yaml.keys(path("volumes"));
     boolean underscores =
         service.get(1).contains("_") || declared.stream().anyMatch(it -> it.contains("_"));
-    String name = service.get(1) + (underscores ? "_data" : "-data");
+    String name = service.get(1) + (underscores ? "_" : "-") + content;
     if (declared.contains(name) && yaml.text().contains(name + ":/")) {
       throw new EditRefused("the volume " + name + " is already in use");
     }
@@ -64,6 +65,10 @@ final class ComposeEdits {
   private static YamlSource mount(
       YamlSource yaml, List<String> service, String name, String directory) {
     List<String> mounts = path(service, "volumes");
+    if (yaml.items(mounts).stream()
+        .anyMatch(it -> yaml.scalar(it).orElse("").endsWith(":" + directory))) {
+      throw new EditRefused(service.get(1) + " mounts something else at " + directory);
+    }
     Optional<List<String>> anonymous =
         yaml.items(mounts).stream()
             .filter(it -> yaml.scalar(it).equals(Optional.of(directory)))

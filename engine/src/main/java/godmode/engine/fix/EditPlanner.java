@@ -1,12 +1,11 @@
 package godmode.engine.fix;
 
-import godmode.core.review.Fix;
-import godmode.formats.edit.YamlSource;
 import godmode.core.catalog.TechnologyLookup;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
 import godmode.core.review.Finding;
+import godmode.core.review.Fix;
 import godmode.core.review.Review;
 import godmode.engine.fix.Target.Site;
 import godmode.formats.edit.EditRefused;
@@ -16,6 +15,7 @@ import godmode.formats.edit.References;
 import godmode.formats.edit.References.Definition;
 import godmode.formats.edit.Span;
 import godmode.formats.edit.ValueFinder;
+import godmode.formats.edit.YamlSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package godmode.engine.fix;
 
-import java.util.Collections;
 import godmode.core.report.AutomaticFixes;
 import godmode.core.review.Finding;
 import godmode.core.review.Fix;
@@ -12,6 +11,7 @@ import godmode.formats.edit.EditedSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,7 +85,8 @@ public final class Fixer {
       EditedSnapshot reviewed = files;
       for (Proposal proposal : verifier.proposals()) {
         Finding finding = proposal.patch().finding();
-        if (!Collections.disjoint(files.changedSince(reviewed).keySet(), proposal.texts().keySet())) {
+        if (!Collections.disjoint(
+            files.changedSince(reviewed).keySet(), proposal.texts().keySet())) {
           continue; // a follow-up edit has reached its file, so the next round plans it again
         }
         offered.add(finding);

@@ -45,7 +45,7 @@ final class Precautions {
   /** The fix, with the steps and the applicability that its edit has. */
   static Fix of(Fix fix, List<Target> targets, List<Caution> cautions, Review review) {
     Precautions precautions = new Precautions();
-    cautions.forEach(it -> precautions.last.add(it.step()));
+    cautions.forEach(it -> precautions.first.add(it.step()));
     boolean mounts = targets.stream().anyMatch(it -> VOLUMES.contains(it.attribute()));
     for (Target target : targets) {
       for (var owner : target.owners()) {

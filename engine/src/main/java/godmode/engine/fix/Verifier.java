@@ -22,14 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Verifies edits against one state of the files. Edits that share no component and no file are
  * reviewed together, so that a large repository needs few reviews.
  */
 final class Verifier {
-  private static final int FOLLOW_UPS_MAX = 8;
+  private static final int FOLLOW_UPS_MAX = 3;
 
   private final EditedSnapshot files;
   private final Review review;

@@ -8,6 +8,8 @@ import godmode.formats.edit.EditedSnapshot;
 import godmode.formats.edit.YamlSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Gives a store a volume: a named one in Compose, a claim in Kubernetes. */
@@ -15,6 +17,10 @@ final class VolumeEdits {
   /** A member that copies its data from another one at every start needs an empty directory. */
   private static final Pattern CLONES =
       Pattern.compile("pg_basebackup|xtrabackup|mariabackup|standby clone");
+
+  /** ZooKeeper's images keep the transaction log apart. Without it, a snapshot is out of date. */
+  private static final Map<String, String> ZOOKEEPER_LOGS =
+      Map.of("/data", "/datalog", "/var/lib/zookeeper/data", "/var/lib/zookeeper/log");
 
   private VolumeEdits() {}
 
@@ -43,10 +49,14 @@ final class VolumeEdits {
       if (CLONES.matcher(yaml.document()).find()) {
         throw new EditRefused("a script in " + at.file() + " may need an empty data directory");
       }
-      additions.addAll(
-          ComposeEdits.isService(yaml.pathAt(at))
-              ? ComposeEdits.namedVolume(files, at, directory)
-              : List.of(ClaimEdits.mount(files, at, directory, images)));
+      Optional<String> log =
+          Optional.ofNullable(ZOOKEEPER_LOGS.get(directory)).filter(it -> target.runs("zookeeper"));
+      if (ComposeEdits.isService(yaml.pathAt(at))) {
+        additions.addAll(ComposeEdits.namedVolume(files, at, "data", directory));
+        log.ifPresent(it -> additions.addAll(ComposeEdits.namedVolume(files, at, "log", it)));
+      } else {
+        additions.add(ClaimEdits.mount(files, at, directory, log, images));
+      }
     }
     return additions;
   }

@@ -157,7 +157,12 @@ final class WorkloadEdits {
 
   private static void require(YamlSource yaml, String... kinds) {
     if (!is(yaml, kinds)) {
-      throw new EditRefused("the " + kinds[0] + " is generated from " + yaml.file() + ", which has no known field for this");
+      throw new EditRefused(
+          "the "
+              + kinds[0]
+              + " is generated from "
+              + yaml.file()
+              + ", which has no known field for this");
     }
   }
 
