@@ -49,8 +49,8 @@ class GenerateRunTest {
             Next:
               cd %1$s && mvn test -Dtest=RetryTest
 
-            retry: a request whose answer was lost may have been carried out: try again only
-            what may happen twice, or add idempotency-key.
+            retry: a request whose response was lost may have been executed: retry only
+            idempotent requests, or add idempotency-key.
             """
                 .formatted(folder, MAIN, TEST));
     assertThat(run.code()).isZero();
@@ -199,7 +199,9 @@ class GenerateRunTest {
             "wrote " + deployed + "/etcd.yaml\n\nNext:\n  kubectl apply -f " + deployed + "\n");
     assertThat(Files.readString(folder.resolve("deploy/etcd-kubernetes/etcd.yaml")))
         .contains(
-            "goes on without 2 of them", "  replicas: 5\n", ",etcd-4=http://etcd-4.etcd:2380\n");
+            "tolerates the loss of 2 of them",
+            "  replicas: 5\n",
+            ",etcd-4=http://etcd-4.etcd:2380\n");
   }
 
   @Test
@@ -227,8 +229,9 @@ class GenerateRunTest {
     assertThat(list)
         .startsWith(Theme.RESILIENCE.title() + "\n  bulkhead  ")
         .matches(text -> text.lines().allMatch(line -> line.length() <= 80))
-        .containsPattern("bulkhead  +keeps one slow callee from")
-        .containsPattern("\n\nCopies that converge\n  or-set  +adds and removes on [^(]+\\(java,");
+        .containsPattern("bulkhead  +keeps one slow dependency from")
+        .containsPattern(
+            "\n\nConflict-free replicated data types \\(CRDTs\\)\n  or-set  +a replicated set in [^(]+\\(java,");
     assertThat(Repository.run("generate", "--list", "xyzzyx").code()).isEqualTo(2);
   }
 

@@ -13,7 +13,7 @@ public final class HybridClockRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.CLOCK,
             "hybrid-clock",
-            "stamps events by cause and effect, close to the time of day")
+            "causally ordered timestamps that stay close to wall-clock time")
         .called("hlc")
         .in(Flavour.JAVA, "HybridClock.java", "HybridClockTest.java")
         .in(Flavour.PYTHON, "hybrid_clock.py", "test_hybrid_clock.py")

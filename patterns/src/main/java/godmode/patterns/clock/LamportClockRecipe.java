@@ -11,7 +11,9 @@ public final class LamportClockRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.CLOCK, "lamport-clock", "numbers events so that effects come after their causes")
+            Theme.CLOCK,
+            "lamport-clock",
+            "a logical clock that orders every event after its causes")
         .in(Flavour.JAVA, "LamportClock.java", "LamportClockTest.java")
         .in(Flavour.PYTHON, "lamport_clock.py", "test_lamport_clock.py")
         .in(Flavour.GO, "lamport_clock.go", "lamport_clock_test.go")

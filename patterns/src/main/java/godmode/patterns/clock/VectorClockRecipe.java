@@ -11,7 +11,9 @@ public final class VectorClockRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.CLOCK, "vector-clock", "tells cause and effect from events that are concurrent")
+            Theme.CLOCK,
+            "vector-clock",
+            "detects whether events are causally related or concurrent")
         .in(Flavour.JAVA, "VectorClock.java", "VectorClockTest.java")
         .in(Flavour.PYTHON, "vector_clock.py", "test_vector_clock.py")
         .in(Flavour.GO, "vector_clock.go", "vector_clock_test.go")

@@ -11,7 +11,7 @@ public final class VersionVectorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.CLOCK, "version-vector", "keeps what clients write at the same time side by side")
+            Theme.CLOCK, "version-vector", "detects concurrent writes and keeps them as siblings")
         .called("version-vectors")
         .in(Flavour.JAVA, "VersionedValue.java", "VersionedValueTest.java")
         .in(Flavour.PYTHON, "version_vector.py", "test_version_vector.py")

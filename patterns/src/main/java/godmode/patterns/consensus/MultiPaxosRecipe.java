@@ -11,7 +11,9 @@ public final class MultiPaxosRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.CONSENSUS, "multi-paxos", "a replicated log: ballots, slots, a leader, snapshots")
+            Theme.CONSENSUS,
+            "multi-paxos",
+            "a replicated log with a stable leader, ballots and snapshots")
         .called("paxos")
         .in(
             Flavour.JAVA,

@@ -11,7 +11,7 @@ public final class RaftRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.CONSENSUS, "raft", "a replicated log: election, durable log, snapshots, reads")
+            Theme.CONSENSUS, "raft", "a durable replicated log with elections, snapshots and reads")
         .in(
             Flavour.JAVA,
             "Raft.java",

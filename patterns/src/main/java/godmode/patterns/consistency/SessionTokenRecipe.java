@@ -13,7 +13,7 @@ public final class SessionTokenRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.CONSISTENCY,
             "session-token",
-            "lets clients read their own writes from replicas that lag")
+            "lets clients read their own writes from lagging replicas")
         .in(Flavour.JAVA, "SessionToken.java", "SessionTokenTest.java")
         .in(Flavour.PYTHON, "session_token.py", "test_session_token.py")
         .in(

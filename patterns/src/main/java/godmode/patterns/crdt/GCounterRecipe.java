@@ -10,8 +10,7 @@ import godmode.templates.code.Theme;
 public final class GCounterRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
-    return Pattern.named(
-            Theme.CRDT, "g-counter", "counts on every replica, and counts each increment once")
+    return Pattern.named(Theme.CRDT, "g-counter", "a replicated counter that only increases")
         .in(Flavour.JAVA, "GrowOnlyCounter.java", "GrowOnlyCounterTest.java")
         .in(Flavour.PYTHON, "g_counter.py", "test_g_counter.py")
         .in(Flavour.GO, "g_counter.go", "g_counter_test.go")

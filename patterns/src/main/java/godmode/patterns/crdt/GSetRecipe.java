@@ -10,7 +10,7 @@ import godmode.templates.code.Theme;
 public final class GSetRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
-    return Pattern.named(Theme.CRDT, "g-set", "adds on every replica, and removes nothing")
+    return Pattern.named(Theme.CRDT, "g-set", "a replicated set that only grows")
         .in(Flavour.JAVA, "GrowOnlySet.java", "GrowOnlySetTest.java")
         .in(Flavour.PYTHON, "g_set.py", "test_g_set.py")
         .in(Flavour.GO, "g_set.go", "g_set_test.go")

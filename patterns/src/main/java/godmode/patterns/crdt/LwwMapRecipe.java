@@ -10,7 +10,8 @@ import godmode.templates.code.Theme;
 public final class LwwMapRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
-    return Pattern.named(Theme.CRDT, "lww-map", "keeps the last of concurrent writes of each key")
+    return Pattern.named(
+            Theme.CRDT, "lww-map", "a replicated map in which the last write to each key wins")
         .in(Flavour.JAVA, "LastWriterWinsMap.java", "LastWriterWinsMapTest.java")
         .in(Flavour.PYTHON, "lww_map.py", "test_lww_map.py")
         .in(Flavour.GO, "lww_map.go", "lww_map_test.go")

@@ -13,7 +13,7 @@ public final class LwwRegisterRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.CRDT,
             "lww-register",
-            "keeps the last of concurrent writes, however clocks differ")
+            "a replicated value in which the last write wins, despite clock skew")
         .called("last-writer-wins")
         .in(Flavour.JAVA, "LastWriterWinsRegister.java", "LastWriterWinsRegisterTest.java")
         .in(Flavour.PYTHON, "lww_register.py", "test_lww_register.py")

@@ -11,7 +11,9 @@ public final class MvRegisterRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.CRDT, "mv-register", "keeps every concurrent write until somebody decides")
+            Theme.CRDT,
+            "mv-register",
+            "a replicated value that keeps concurrent writes until they are resolved")
         .in(Flavour.JAVA, "MultiValueRegister.java", "MultiValueRegisterTest.java")
         .in(Flavour.PYTHON, "mv_register.py", "test_mv_register.py")
         .in(Flavour.GO, "mv_register.go", "mv_register_test.go")

@@ -11,7 +11,7 @@ public final class OrMapRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.CRDT, "or-map", "keeps values that merge under keys that come and go")
+            Theme.CRDT, "or-map", "a replicated map of mergeable values, with removable keys")
         .in(Flavour.JAVA, "ObservedRemoveMap.java", "ObservedRemoveMapTest.java")
         .in(Flavour.PYTHON, "or_map.py", "test_or_map.py")
         .in(Flavour.GO, "or_map.go", "or_map_test.go")

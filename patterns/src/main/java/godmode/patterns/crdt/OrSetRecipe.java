@@ -11,7 +11,9 @@ public final class OrSetRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.CRDT, "or-set", "adds and removes on every replica; unseen additions stay")
+            Theme.CRDT,
+            "or-set",
+            "a replicated set in which an addition wins over a concurrent removal")
         .in(Flavour.JAVA, "ObservedRemoveSet.java", "ObservedRemoveSetTest.java")
         .in(Flavour.PYTHON, "or_set.py", "test_or_set.py")
         .in(Flavour.GO, "or_set.go", "or_set_test.go")

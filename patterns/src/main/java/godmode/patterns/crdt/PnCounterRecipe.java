@@ -10,7 +10,8 @@ import godmode.templates.code.Theme;
 public final class PnCounterRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
-    return Pattern.named(Theme.CRDT, "pn-counter", "counts up and down on every replica")
+    return Pattern.named(
+            Theme.CRDT, "pn-counter", "a replicated counter that increases and decreases")
         .in(Flavour.JAVA, "PositiveNegativeCounter.java", "PositiveNegativeCounterTest.java")
         .in(Flavour.PYTHON, "pn_counter.py", "test_pn_counter.py")
         .in(Flavour.GO, "pn_counter.go", "pn_counter_test.go")

@@ -11,11 +11,12 @@ public final class ReplicaSyncRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.CRDT, "replica-sync", "brings the copies of any CRDT together over a network")
+            Theme.CRDT, "replica-sync", "synchronizes the replicas of any CRDT over the network")
         .called("anti-entropy")
         .in(Flavour.JAVA, "ReplicaSync.java", "ReplicaSyncTest.java")
         .in(Flavour.PYTHON, "replica_sync.py", "test_replica_sync.py")
-        .warning("its TCP neither encrypts nor asks who is there: use it in a private network only")
+        .warning(
+            "its TCP transport has no encryption or authentication: use it only in a private network")
         .without("merge, and replace nothing", "the additions of one side are lost")
         .without("go on when one is down", "one failed peer blocks the exchange with the others")
         .without("wait for nobody too long", "one hanging peer stops the exchange forever")

@@ -10,7 +10,8 @@ import godmode.templates.code.Theme;
 public final class RgaRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
-    return Pattern.named(Theme.CRDT, "rga", "a sequence, such as a text, that every replica edits")
+    return Pattern.named(
+            Theme.CRDT, "rga", "a replicated sequence, such as a text, with concurrent edits")
         .in(Flavour.JAVA, "ReplicatedGrowableArray.java", "ReplicatedGrowableArrayTest.java")
         .in(Flavour.PYTHON, "rga.py", "test_rga.py")
         .in(Flavour.GO, "rga.go", "rga_test.go")

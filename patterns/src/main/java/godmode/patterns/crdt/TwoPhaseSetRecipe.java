@@ -10,8 +10,7 @@ import godmode.templates.code.Theme;
 public final class TwoPhaseSetRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
-    return Pattern.named(
-            Theme.CRDT, "2p-set", "adds once and removes once; what is gone cannot come back")
+    return Pattern.named(Theme.CRDT, "2p-set", "a replicated set in which removals are permanent")
         .in(Flavour.JAVA, "TwoPhaseSet.java", "TwoPhaseSetTest.java")
         .in(Flavour.PYTHON, "two_phase_set.py", "test_two_phase_set.py")
         .in(Flavour.GO, "two_phase_set.go", "two_phase_set_test.go")

@@ -13,7 +13,7 @@ public final class CassandraCassOperatorRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "cassandra-cass-operator",
-            "Cassandra in three racks for cass-operator")
+            "Cassandra in three racks, for cass-operator")
         .in(Flavour.DEPLOYMENT, "cassandra.yaml")
         .without("as many nodes as copies", "`single-copy`")
         .running("cassandra");

@@ -13,7 +13,7 @@ public final class CassandraK8ssandraRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "cassandra-k8ssandra",
-            "Cassandra in three racks for the operator of K8ssandra")
+            "Cassandra in three racks, for the K8ssandra operator")
         .in(Flavour.DEPLOYMENT, "cassandra.yaml")
         .without("as many nodes as copies", "`single-copy`")
         .running("cassandra");

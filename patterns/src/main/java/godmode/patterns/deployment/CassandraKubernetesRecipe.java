@@ -13,7 +13,7 @@ public final class CassandraKubernetesRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "cassandra-kubernetes",
-            "Cassandra as a stateful set, spread and with a budget")
+            "Cassandra as a StatefulSet with topology spread and a disruption budget")
         .in(Flavour.DEPLOYMENT, "cassandra.yaml")
         .without("as many nodes as copies", "`single-copy`")
         .without("a volume for each member", "`volatile-store`")

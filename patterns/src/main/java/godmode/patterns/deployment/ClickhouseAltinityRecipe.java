@@ -13,7 +13,7 @@ public final class ClickhouseAltinityRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "clickhouse-altinity",
-            "ClickHouse with Keeper for the operator of Altinity")
+            "ClickHouse with Keeper, for the Altinity operator")
         .in(Flavour.DEPLOYMENT, "clickhouse.yaml")
         .without("an odd number of Keepers", "`even-membership`")
         .without("one Keeper on each node", "`node-quorum-loss`, `zone-quorum-loss`")

@@ -13,7 +13,7 @@ public final class CockroachdbOperatorRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "cockroachdb-operator",
-            "CockroachDB for its first operator, which runs versions up to v27.2")
+            "CockroachDB for the original operator, which supports up to v27.2")
         .in(Flavour.DEPLOYMENT, "cockroachdb.yaml")
         .without("enough nodes for a majority", "`single-copy`")
         .running("cockroachdb");

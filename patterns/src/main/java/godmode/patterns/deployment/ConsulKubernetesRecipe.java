@@ -10,7 +10,7 @@ import godmode.templates.code.Theme;
 public final class ConsulKubernetesRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
-    return Pattern.named(Theme.DEPLOYMENT, "consul-kubernetes", "Consul servers as a stateful set")
+    return Pattern.named(Theme.DEPLOYMENT, "consul-kubernetes", "Consul servers as a StatefulSet")
         .in(Flavour.DEPLOYMENT, "consul.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("an odd number of members", "`even-membership`")

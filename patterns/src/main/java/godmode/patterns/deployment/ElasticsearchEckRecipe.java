@@ -11,7 +11,7 @@ public final class ElasticsearchEckRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "elasticsearch-eck", "Elasticsearch for the operator of Elastic")
+            Theme.DEPLOYMENT, "elasticsearch-eck", "Elasticsearch for the Elastic operator (ECK)")
         .in(Flavour.DEPLOYMENT, "elasticsearch.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("one node of the cluster on each node", "`node-quorum-loss`, `zone-quorum-loss`")

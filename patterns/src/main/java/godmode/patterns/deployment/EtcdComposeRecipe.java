@@ -11,7 +11,9 @@ public final class EtcdComposeRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "etcd-compose", "etcd for local work, with settings as in production")
+            Theme.DEPLOYMENT,
+            "etcd-compose",
+            "etcd for local development, with production settings")
         .in(Flavour.DEPLOYMENT, "compose.yaml")
         .without("as many members as there are peers", "`mismatched-peers`, `even-membership`")
         .without("a volume for each member", "`volatile-store`")

@@ -11,7 +11,9 @@ public final class EtcdKubernetesRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "etcd-kubernetes", "etcd as a stateful set, spread and with a budget")
+            Theme.DEPLOYMENT,
+            "etcd-kubernetes",
+            "etcd as a StatefulSet with topology spread and a disruption budget")
         .in(Flavour.DEPLOYMENT, "etcd.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("as many members as there are peers", "`mismatched-peers`, `even-membership`")

@@ -10,7 +10,7 @@ import godmode.templates.code.Theme;
 public final class EtcdOperatorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
-    return Pattern.named(Theme.DEPLOYMENT, "etcd-operator", "etcd for the operator of its project")
+    return Pattern.named(Theme.DEPLOYMENT, "etcd-operator", "etcd for the etcd project's operator")
         .in(Flavour.DEPLOYMENT, "etcd.yaml")
         .without("an odd number of members", "`even-membership`")
         .without("a heartbeat well within the election timeout", "`hasty-election`")

@@ -13,7 +13,7 @@ public final class FoundationdbOperatorRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "foundationdb-operator",
-            "FoundationDB in three zones for its operator")
+            "FoundationDB in three zones, for its operator")
         .in(Flavour.DEPLOYMENT, "foundationdb.yaml")
         .without("two copies", "`single-copy`")
         .without("a coordinator in each zone", "`node-quorum-loss`")

@@ -11,7 +11,7 @@ public final class GaleraMariadbRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "galera-mariadb", "MariaDB with Galera for the operator of MariaDB")
+            Theme.DEPLOYMENT, "galera-mariadb", "MariaDB with Galera, for the MariaDB operator")
         .in(Flavour.DEPLOYMENT, "galera.yaml")
         .without("an odd number of members", "`even-membership`")
         .without("one side of a partition stops", "`ignored-quorum`")

@@ -11,7 +11,7 @@ public final class GaleraPerconaRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "galera-percona", "MySQL with Galera for the operator of Percona")
+            Theme.DEPLOYMENT, "galera-percona", "MySQL with Galera, for the Percona operator")
         .in(Flavour.DEPLOYMENT, "galera.yaml")
         .without("an odd number of members", "`even-membership`")
         .without("one side of a partition stops", "`ignored-quorum`")

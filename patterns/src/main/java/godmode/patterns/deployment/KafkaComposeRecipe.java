@@ -13,7 +13,7 @@ public final class KafkaComposeRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "kafka-compose",
-            "Kafka for local work, with settings as in production")
+            "Kafka for local development, with production settings")
         .in(Flavour.DEPLOYMENT, "compose.yaml")
         .without("three copies", "`single-copy`, `min-isr-without-spare`")
         .without("a spare copy", "`min-isr-without-spare`")

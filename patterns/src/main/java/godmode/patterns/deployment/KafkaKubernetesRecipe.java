@@ -11,7 +11,9 @@ public final class KafkaKubernetesRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "kafka-kubernetes", "Kafka without ZooKeeper as a stateful set")
+            Theme.DEPLOYMENT,
+            "kafka-kubernetes",
+            "Kafka in KRaft mode (without ZooKeeper) as a StatefulSet")
         .in(Flavour.DEPLOYMENT, "kafka.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("as many members as there are peers", "`mismatched-peers`")

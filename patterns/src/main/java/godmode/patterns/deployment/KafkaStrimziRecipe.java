@@ -11,7 +11,9 @@ public final class KafkaStrimziRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "kafka-strimzi", "Kafka and a topic for the Strimzi operator")
+            Theme.DEPLOYMENT,
+            "kafka-strimzi",
+            "Kafka with an example topic, for the Strimzi operator")
         .in(Flavour.DEPLOYMENT, "kafka.yaml")
         .without("three copies", "`single-copy`, `min-isr-without-spare`")
         .without("a spare copy", "`min-isr-without-spare`")

@@ -13,7 +13,7 @@ public final class MongodbCommunityRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "mongodb-community",
-            "A replica set of MongoDB for its community operator")
+            "a MongoDB replica set for the community operator")
         .in(Flavour.DEPLOYMENT, "mongodb.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("an odd number of members", "`even-membership`")

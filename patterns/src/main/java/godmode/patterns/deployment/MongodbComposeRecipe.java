@@ -11,7 +11,7 @@ public final class MongodbComposeRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "mongodb-compose", "A replica set of MongoDB for local work")
+            Theme.DEPLOYMENT, "mongodb-compose", "a MongoDB replica set for local development")
         .in(Flavour.DEPLOYMENT, "compose.yaml")
         .without("a volume for each member", "`volatile-store`")
         .running("mongodb");

@@ -11,7 +11,7 @@ public final class MongodbKubernetesRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "mongodb-kubernetes", "A replica set of MongoDB as a stateful set")
+            Theme.DEPLOYMENT, "mongodb-kubernetes", "a MongoDB replica set as a StatefulSet")
         .in(Flavour.DEPLOYMENT, "mongodb.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("an odd number of members", "`even-membership`")

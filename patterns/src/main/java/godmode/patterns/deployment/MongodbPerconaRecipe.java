@@ -11,9 +11,7 @@ public final class MongodbPerconaRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT,
-            "mongodb-percona",
-            "A replica set of MongoDB for the operator of Percona")
+            Theme.DEPLOYMENT, "mongodb-percona", "a MongoDB replica set for the Percona operator")
         .in(Flavour.DEPLOYMENT, "mongodb.yaml")
         .without("an odd number of members", "`even-membership`")
         .without("members that hold data", "`arbitrated-majority`")

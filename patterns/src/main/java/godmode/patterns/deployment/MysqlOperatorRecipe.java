@@ -13,7 +13,7 @@ public final class MysqlOperatorRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "mysql-operator",
-            "MySQL with Group Replication for the operator of MySQL")
+            "MySQL with Group Replication, for the MySQL operator")
         .in(Flavour.DEPLOYMENT, "mysql.yaml")
         .without("an odd number of members", "`even-membership`")
         .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")

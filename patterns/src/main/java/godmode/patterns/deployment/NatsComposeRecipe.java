@@ -10,7 +10,8 @@ import godmode.templates.code.Theme;
 public final class NatsComposeRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
-    return Pattern.named(Theme.DEPLOYMENT, "nats-compose", "NATS with JetStream for local work")
+    return Pattern.named(
+            Theme.DEPLOYMENT, "nats-compose", "NATS with JetStream, for local development")
         .in(Flavour.DEPLOYMENT, "compose.yaml")
         .without("a volume for each member", "`volatile-store`")
         .running("nats");

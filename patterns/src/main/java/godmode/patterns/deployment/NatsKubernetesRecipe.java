@@ -11,7 +11,7 @@ public final class NatsKubernetesRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "nats-kubernetes", "NATS with JetStream as a stateful set")
+            Theme.DEPLOYMENT, "nats-kubernetes", "NATS with JetStream as a StatefulSet")
         .in(Flavour.DEPLOYMENT, "nats.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("an odd number of members", "`even-membership`")

@@ -13,7 +13,7 @@ public final class PatroniComposeRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "patroni-compose",
-            "PostgreSQL under Patroni, with etcd, for local work")
+            "PostgreSQL with Patroni and etcd, for local development")
         .in(Flavour.DEPLOYMENT, "compose.yaml")
         .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
         .without("a lease that outlasts the retries", "`hasty-election`")

@@ -11,7 +11,7 @@ public final class PatroniKubernetesRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "patroni-kubernetes", "PostgreSQL under Patroni as a stateful set")
+            Theme.DEPLOYMENT, "patroni-kubernetes", "PostgreSQL with Patroni as a StatefulSet")
         .in(Flavour.DEPLOYMENT, "patroni.yaml")
         .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
         .without("a lease that outlasts the retries", "`hasty-election`")

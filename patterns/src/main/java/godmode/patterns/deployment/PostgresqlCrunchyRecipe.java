@@ -11,7 +11,7 @@ public final class PostgresqlCrunchyRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "postgresql-crunchy", "PostgreSQL for the operator of Crunchy Data")
+            Theme.DEPLOYMENT, "postgresql-crunchy", "PostgreSQL for the Crunchy Data operator")
         .in(Flavour.DEPLOYMENT, "postgresql.yaml")
         .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
         .without("commits that are on the disk", "`unsynced-writes`")

@@ -11,7 +11,7 @@ public final class PostgresqlZalandoRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "postgresql-zalando", "PostgreSQL for the operator of Zalando")
+            Theme.DEPLOYMENT, "postgresql-zalando", "PostgreSQL for the Zalando operator")
         .in(Flavour.DEPLOYMENT, "postgresql.yaml")
         .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
         .without("a lease that outlasts the retries", "`hasty-election`")

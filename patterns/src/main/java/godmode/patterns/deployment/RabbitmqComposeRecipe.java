@@ -11,7 +11,9 @@ public final class RabbitmqComposeRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "rabbitmq-compose", "RabbitMQ with quorum queues for local work")
+            Theme.DEPLOYMENT,
+            "rabbitmq-compose",
+            "RabbitMQ with quorum queues, for local development")
         .in(Flavour.DEPLOYMENT, "compose.yaml", "rabbitmq.conf")
         .without("an odd number of members", "`even-membership`")
         .without("a volume for each member", "`volatile-store`")

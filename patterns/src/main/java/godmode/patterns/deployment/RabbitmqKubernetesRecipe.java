@@ -11,9 +11,7 @@ public final class RabbitmqKubernetesRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT,
-            "rabbitmq-kubernetes",
-            "RabbitMQ with quorum queues as a stateful set")
+            Theme.DEPLOYMENT, "rabbitmq-kubernetes", "RabbitMQ with quorum queues as a StatefulSet")
         .in(Flavour.DEPLOYMENT, "rabbitmq.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("an odd number of members", "`even-membership`")

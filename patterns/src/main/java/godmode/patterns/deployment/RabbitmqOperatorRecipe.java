@@ -11,7 +11,7 @@ public final class RabbitmqOperatorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "rabbitmq-operator", "RabbitMQ with quorum queues for its operator")
+            Theme.DEPLOYMENT, "rabbitmq-operator", "RabbitMQ with quorum queues, for its operator")
         .in(Flavour.DEPLOYMENT, "rabbitmq.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("an odd number of members", "`even-membership`")

@@ -11,7 +11,7 @@ public final class RedisOpstreeRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "redis-opstree", "Redis with Sentinels for the operator of Opstree")
+            Theme.DEPLOYMENT, "redis-opstree", "Redis with Sentinel, for the Opstree operator")
         .in(Flavour.DEPLOYMENT, "redis.yaml")
         .without("a primary that nobody hears takes no writes", "`lossy-failover`")
         .without("enough Sentinels for a majority", "`unsound-sentinel-quorum`")

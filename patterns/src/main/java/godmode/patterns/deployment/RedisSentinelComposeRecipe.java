@@ -11,7 +11,9 @@ public final class RedisSentinelComposeRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "redis-sentinel-compose", "Redis with Sentinels for local work")
+            Theme.DEPLOYMENT,
+            "redis-sentinel-compose",
+            "Redis with Sentinel, for local development")
         .in(Flavour.DEPLOYMENT, "compose.yaml", "sentinel.conf")
         .without("a primary that nobody hears takes no writes", "`lossy-failover`")
         .without("enough Sentinels for a majority", "`unsound-sentinel-quorum`")

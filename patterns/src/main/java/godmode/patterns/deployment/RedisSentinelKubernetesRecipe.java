@@ -11,7 +11,7 @@ public final class RedisSentinelKubernetesRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "redis-sentinel-kubernetes", "Redis with Sentinels as stateful sets")
+            Theme.DEPLOYMENT, "redis-sentinel-kubernetes", "Redis with Sentinel as StatefulSets")
         .in(Flavour.DEPLOYMENT, "redis.yaml")
         .without("a primary that nobody hears takes no writes", "`lossy-failover`")
         .without("a majority of the Sentinels agrees", "`unsound-sentinel-quorum`")

@@ -13,7 +13,7 @@ public final class RedisSpotahomeRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "redis-spotahome",
-            "Redis with Sentinels for the operator of Spotahome (unmaintained)")
+            "Redis with Sentinel, for the Spotahome operator (unmaintained)")
         .in(Flavour.DEPLOYMENT, "redis.yaml")
         .without("enough Sentinels for a majority", "`unsound-sentinel-quorum`")
         .without("a primary that nobody hears takes no writes", "`lossy-failover`")

@@ -11,7 +11,7 @@ public final class ScylladbOperatorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "scylladb-operator", "ScyllaDB in three racks for its operator")
+            Theme.DEPLOYMENT, "scylladb-operator", "ScyllaDB in three racks, for its operator")
         .in(Flavour.DEPLOYMENT, "scylladb.yaml")
         .without("as many nodes as copies", "`single-copy`")
         .running("scylladb");

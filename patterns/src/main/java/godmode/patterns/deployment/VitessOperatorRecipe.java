@@ -13,7 +13,7 @@ public final class VitessOperatorRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "vitess-operator",
-            "Vitess in three cells for the operator of PlanetScale")
+            "Vitess in three cells, for the PlanetScale operator")
         .in(Flavour.DEPLOYMENT, "vitess.yaml")
         .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
         .without("a spare tablet", "`synchronous-without-spare`")

@@ -13,7 +13,7 @@ public final class ZookeeperComposeRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "zookeeper-compose",
-            "ZooKeeper for local work, with settings as in production")
+            "ZooKeeper for local development, with production settings")
         .in(Flavour.DEPLOYMENT, "compose.yaml")
         .without("as many members as there are peers", "`mismatched-peers`, `even-membership`")
         .without("a volume for each member", "`volatile-store`")

@@ -13,7 +13,7 @@ public final class ZookeeperKubernetesRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.DEPLOYMENT,
             "zookeeper-kubernetes",
-            "ZooKeeper as a stateful set, spread and with a budget")
+            "ZooKeeper as a StatefulSet with topology spread and a disruption budget")
         .in(Flavour.DEPLOYMENT, "zookeeper.yaml")
         .without("a budget for disruptions", "`disruption-below-quorum`")
         .without("as many members as there are peers", "`mismatched-peers`, `even-membership`")

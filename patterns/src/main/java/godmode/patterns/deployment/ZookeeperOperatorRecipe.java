@@ -11,7 +11,7 @@ public final class ZookeeperOperatorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.DEPLOYMENT, "zookeeper-operator", "ZooKeeper for the operator of Pravega")
+            Theme.DEPLOYMENT, "zookeeper-operator", "ZooKeeper for the Pravega operator")
         .in(Flavour.DEPLOYMENT, "zookeeper.yaml")
         .without("an odd number of members", "`even-membership`")
         .without("a budget for disruptions", "`disruption-below-quorum`")

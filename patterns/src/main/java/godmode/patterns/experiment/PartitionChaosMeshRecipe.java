@@ -13,7 +13,7 @@ public final class PartitionChaosMeshRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.EXPERIMENT,
             "partition-chaos-mesh",
-            "partitions, delay and loss on Kubernetes, with Chaos Mesh")
+            "injects partitions, delay and packet loss on Kubernetes with Chaos Mesh")
         .in(
             Flavour.DEPLOYMENT,
             "one-member.yaml",

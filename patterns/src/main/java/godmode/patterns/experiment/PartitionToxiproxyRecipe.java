@@ -13,7 +13,7 @@ public final class PartitionToxiproxyRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.EXPERIMENT,
             "partition-toxiproxy",
-            "partitions and delay of a local etcd, with Toxiproxy")
+            "injects partitions and delay into a local etcd with Toxiproxy")
         .in(Flavour.DEPLOYMENT, "compose.yaml", "experiment.sh")
         .without("an end", "an invalid or very long duration keeps the fault in place")
         .without("both directions", "traffic still flows in one direction")

@@ -11,9 +11,7 @@ public final class HealthEndpointsRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.HEALTH,
-            "health-endpoints",
-            "tells whether to restart, and whether to send requests")
+            Theme.HEALTH, "health-endpoints", "separate liveness and readiness endpoints")
         .called("health-check", "health-checks", "healthcheck")
         .in(Flavour.JAVA, "HealthEndpoints.java", "HealthEndpointsTest.java")
         .in(

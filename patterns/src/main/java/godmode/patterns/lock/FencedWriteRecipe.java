@@ -12,7 +12,7 @@ public final class FencedWriteRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.LOCK, "fenced-write", "refuses writes to a database by who had the lock before")
+            Theme.LOCK, "fenced-write", "rejects database writes from stale lock holders")
         .in(Flavour.JAVA, "FencedWrites.java", "fence.sql", "FencedWritesTest.java")
         .needing(Flavour.JAVA, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.JAVA, Scope.TEST, "com.h2database:h2")

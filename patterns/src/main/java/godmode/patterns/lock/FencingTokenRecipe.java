@@ -11,7 +11,9 @@ public final class FencingTokenRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.LOCK, "fencing-token", "shuts out a lock holder that was paused too long")
+            Theme.LOCK,
+            "fencing-token",
+            "rejects writes from a lock holder whose lease expired during a pause")
         .in(Flavour.JAVA, "Fence.java", "FenceTest.java")
         .in(Flavour.PYTHON, "fence.py", "test_fence.py")
         .in(Flavour.GO, "fence.go", "fence_test.go")

@@ -13,7 +13,7 @@ public final class KubernetesLeaderElectionRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.LOCK,
             "kubernetes-leader-election",
-            "elects a leader with a fencing token, by a Lease of Kubernetes")
+            "leader election with a Kubernetes Lease and a fencing token")
         .called("leader-election")
         .in(
             Flavour.JAVA,

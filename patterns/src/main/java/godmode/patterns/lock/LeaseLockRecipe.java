@@ -11,7 +11,7 @@ public final class LeaseLockRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.LOCK, "lease-lock", "a lock that ends by itself, and numbers its holders")
+            Theme.LOCK, "lease-lock", "a lock that expires unless renewed, with a fencing token")
         .in(Flavour.JAVA, "LeaseLock.java", "LeaseLockTest.java")
         .in(Flavour.PYTHON, "lease_lock.py", "test_lease_lock.py")
         .in(Flavour.GO, "lease_lock.go", "lease_lock_test.go")

@@ -4,8 +4,8 @@ package godmode.patterns.lock;
 final class LockWarnings {
   /** Why a lock with a lease is not enough. */
   static final String PAUSED =
-      "a holder that is paused goes on after its lease: send its token with every write, and refuse"
-          + " lower ones there (fenced-write, fencing-token)";
+      "a paused holder continues after its lease expires: send its token with every write, and make"
+          + " the resource reject stale tokens (fenced-write, fencing-token)";
 
   private LockWarnings() {}
 }

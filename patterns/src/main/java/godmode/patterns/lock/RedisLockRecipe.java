@@ -11,7 +11,9 @@ public final class RedisLockRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.LOCK, "redis-lock", "saves double work; not safe enough to keep anybody out")
+            Theme.LOCK,
+            "redis-lock",
+            "a best-effort lock that avoids duplicate work but cannot protect data")
         .in(Flavour.JAVA, "RedisLock.java", "RedisLockTest.java")
         .in(
             Flavour.SPRING,
@@ -22,7 +24,7 @@ public final class RedisLockRecipe implements PatternRecipe {
             "RedisLockedWorkTest.java")
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-data-redis")
         .warning(
-            "two can hold it while Redis fails over or a holder is paused: it saves double work, and keeps no data whole")
+            "two clients can hold it during a Redis failover or while a holder is paused: it avoids duplicate work, but does not protect data")
         .without("one at a time", "two clients hold the lock, without any fault")
         .without("expire", "a crashed holder keeps the lock forever")
         .without("a value of its own", "a holder cannot tell its lock from that of its successor")

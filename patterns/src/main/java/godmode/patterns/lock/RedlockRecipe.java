@@ -13,12 +13,10 @@ public final class RedlockRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.LOCK,
             "redlock",
-            "saves double work, over several Redis servers; protects no data")
+            "a best-effort lock across several Redis servers; cannot protect data")
         .in(Flavour.JAVA, "Redlock.java", "RedlockTest.java")
         .warning(
-            "it cannot guarantee that only one has it: a pause, a clock that jumps or a server that"
-                + " lost its data gives it to two, and there is no fencing token; where two do"
-                + " harm, take etcd-lock, zookeeper-lock or postgres-lock with fenced-write")
+            "it cannot guarantee mutual exclusion: a pause, a clock jump or a server that lost its data can cause two holders, and there is no fencing token; to protect data, use etcd-lock, zookeeper-lock or postgres-lock with fenced-write")
         .without("ask for a majority", "two clients that reach different servers both get the lock")
         .without("delete only one's own", "a paused holder releases the lock of its successor")
         .without(

@@ -12,7 +12,7 @@ public final class ZookeeperLockRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.LOCK, "zookeeper-lock", "a lock with a fencing token in ZooKeeper, by Curator")
+            Theme.LOCK, "zookeeper-lock", "a lock with a fencing token in ZooKeeper, using Curator")
         .in(Flavour.JAVA, "ZooKeeperLock.java", "ZooKeeperLockTest.java")
         .needing(Flavour.JAVA, "org.apache.curator:curator-recipes")
         .needing(Flavour.JAVA, Scope.TEST, "org.apache.curator:curator-test")

@@ -13,7 +13,7 @@ public final class ConsistentHashingRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.MEMBERSHIP,
             "consistent-hashing",
-            "places keys on nodes, and moves few when nodes change")
+            "maps keys to nodes, and moves few keys when nodes join or leave")
         .called("hash-ring")
         .in(Flavour.JAVA, "ConsistentHashing.java", "ConsistentHashingTest.java")
         .in(Flavour.PYTHON, "consistent_hashing.py", "test_consistent_hashing.py")

@@ -13,7 +13,7 @@ public final class PhiAccrualDetectorRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.MEMBERSHIP,
             "phi-accrual-detector",
-            "suspects a node whose heartbeats stay away longer than usual")
+            "suspects a node when its heartbeats are unusually late")
         .called("failure-detector")
         .in(Flavour.JAVA, "PhiAccrualDetector.java", "PhiAccrualDetectorTest.java")
         .in(Flavour.PYTHON, "phi_accrual_detector.py", "test_phi_accrual_detector.py")

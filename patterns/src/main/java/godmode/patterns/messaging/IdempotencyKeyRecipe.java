@@ -12,9 +12,7 @@ public final class IdempotencyKeyRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.MESSAGING,
-            "idempotency-key",
-            "lets a request that is sent again get the answer it lost")
+            Theme.MESSAGING, "idempotency-key", "replays the stored response to a retried request")
         .in(
             Flavour.JAVA,
             "IdempotencyKeys.java",

@@ -14,7 +14,7 @@ public final class IdempotentConsumerRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.MESSAGING,
             "idempotent-consumer",
-            "lets a message that arrives again take effect once")
+            "deduplicates redelivered messages, so that each takes effect once")
         .called("inbox")
         .in(Flavour.JAVA, "Inbox.java", "inbox.sql", "InboxTest.java")
         .needing(Flavour.JAVA, Scope.RUNTIME, "org.postgresql:postgresql")

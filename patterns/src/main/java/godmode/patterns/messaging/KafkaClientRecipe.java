@@ -13,7 +13,7 @@ public final class KafkaClientRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.MESSAGING,
             "kafka-client",
-            "sends and receives with Kafka: settings, retries and dead letters")
+            "a Kafka producer and consumer with settings, retries and dead letters")
         .called("event-bus", "kafka-event-bus")
         .in(
             Flavour.JAVA,
@@ -39,8 +39,7 @@ public final class KafkaClientRecipe implements PatternRecipe {
             "org.springframework.kafka:spring-kafka",
             "com.fasterxml.jackson.core:jackson-databind")
         .warning(
-            "a record that was done and not committed comes again, so the effect must know what it"
-                + " has done (idempotent-consumer)")
+            "records that were processed but not committed are redelivered, so processing must be idempotent (idempotent-consumer)")
         .without("wait for all copies in sync", "a failover loses acknowledged records")
         .without("number what is sent", "a retry duplicates and reorders records")
         .without("give up before the caller", "a record is sent minutes after the caller gave up")

@@ -29,7 +29,8 @@ public final class TransactionalOutboxRecipe implements PatternRecipe {
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-jdbc")
         .needing(Flavour.SPRING, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
-        .warning("a message comes at least once, so whoever receives it needs idempotent-consumer")
+        .warning(
+            "messages are delivered at least once, so consumers must deduplicate them (idempotent-consumer)")
         .without("refuse without a transaction", "a crash leaves the change without its message")
         .without("mark after the send", "a message is lost when the relay is killed")
         .without("claim before the send", "two relays send the same message")

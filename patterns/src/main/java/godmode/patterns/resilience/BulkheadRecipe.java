@@ -11,7 +11,7 @@ public final class BulkheadRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.RESILIENCE, "bulkhead", "keeps one slow callee from taking every thread")
+            Theme.RESILIENCE, "bulkhead", "keeps one slow dependency from exhausting all threads")
         .in(Flavour.JAVA, "Bulkhead.java", "BulkheadTest.java")
         .in(Flavour.PYTHON, "bulkhead.py", "test_bulkhead.py")
         .in(Flavour.SPRING, "BulkheadConfiguration.java", "BulkheadConfigurationTest.java")

@@ -11,7 +11,7 @@ public final class CircuitBreakerRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.RESILIENCE, "circuit-breaker", "leaves a callee alone that keeps failing")
+            Theme.RESILIENCE, "circuit-breaker", "stops calling a dependency that keeps failing")
         .in(Flavour.JAVA, "CircuitBreaker.java", "CircuitBreakerTest.java")
         .in(Flavour.PYTHON, "circuit_breaker.py", "test_circuit_breaker.py")
         .in(

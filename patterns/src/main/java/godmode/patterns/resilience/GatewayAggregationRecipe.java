@@ -13,7 +13,7 @@ public final class GatewayAggregationRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.RESILIENCE,
             "gateway-aggregation",
-            "one answer from several services, without those that are slow")
+            "combines the responses of several services, omitting slow ones")
         .called("api-gateway", "gateway")
         .in(Flavour.JAVA, "GatewayAggregation.java", "GatewayAggregationTest.java")
         .in(

@@ -13,7 +13,7 @@ public final class RetryRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.RESILIENCE,
             "retry",
-            "tries again, with pauses that grow and are drawn, and in time")
+            "retries with exponential backoff and jitter, within a time limit")
         .in(Flavour.JAVA, "Retry.java", "RetryTest.java")
         .in(Flavour.PYTHON, "retry.py", "test_retry.py")
         .in(Flavour.SPRING, "RetryConfiguration.java", "RetryConfigurationTest.java")
@@ -22,7 +22,7 @@ public final class RetryRecipe implements PatternRecipe {
             "io.github.resilience4j:resilience4j-retry",
             "org.springframework.boot:spring-boot-starter-web")
         .warning(
-            "a request whose answer was lost may have been carried out: try again only what may happen twice, or add idempotency-key")
+            "a request whose response was lost may have been executed: retry only idempotent requests, or add idempotency-key")
         .without("draw the pauses", "callers that failed together retry together")
         .without(
             "double the pauses",

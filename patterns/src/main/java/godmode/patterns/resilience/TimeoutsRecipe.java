@@ -13,7 +13,7 @@ public final class TimeoutsRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.RESILIENCE,
             "timeouts",
-            "passes on a deadline, so that all calls end in the caller's time")
+            "propagates a deadline, so that all calls end within the caller's timeout")
         .called("timeout")
         .in(
             Flavour.JAVA,

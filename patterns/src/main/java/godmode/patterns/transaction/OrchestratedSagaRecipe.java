@@ -14,7 +14,7 @@ public final class OrchestratedSagaRecipe implements PatternRecipe {
     return Pattern.named(
             Theme.TRANSACTION,
             "orchestrated-saga",
-            "a saga in a database that any of several instances goes on with")
+            "a saga stored in a database, which any instance can resume")
         .in(Flavour.JAVA, "SagaOrchestrator.java", "saga.sql", "SagaOrchestratorTest.java")
         .needing(Flavour.JAVA, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.JAVA, Scope.TEST, "com.h2database:h2")
@@ -28,8 +28,7 @@ public final class OrchestratedSagaRecipe implements PatternRecipe {
         .needing(Flavour.SPRING, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
         .warning(
-            "others see each step before the saga is over, and what is undone was there for a"
-                + " while")
+            "sagas have no isolation: each step is visible before the saga ends, even if it is compensated later")
         .without("refuse without a transaction", "a crash leaves the change without its saga")
         .without("one at a time", "two instances run the same saga at once")
         .without("take over from the dead", "a saga is stuck after its instance crashes")

@@ -11,13 +11,14 @@ public final class SagaRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(
-            Theme.TRANSACTION, "saga", "undoes what was done when a step fails, over crashes too")
+            Theme.TRANSACTION,
+            "saga",
+            "compensates completed steps when one fails, even across crashes")
         .in(Flavour.JAVA, "Saga.java", "SagaTest.java")
         .in(Flavour.PYTHON, "saga.py", "test_saga.py")
         .in(Flavour.GO, "saga.go", "saga_test.go")
         .warning(
-            "others see each step before the saga is over, and what is undone was there for a"
-                + " while")
+            "sagas have no isolation: each step is visible before the saga ends, even if it is compensated later")
         .without("undo what may have happened", "a step whose response was lost is not compensated")
         .without(
             "remember that it failed",

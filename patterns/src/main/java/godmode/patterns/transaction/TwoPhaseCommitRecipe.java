@@ -29,7 +29,8 @@ public final class TwoPhaseCommitRecipe implements PatternRecipe {
             "TwoPhaseCommitTest.java",
             "TwoPhaseJournalTest.java",
             "TwoPhaseServerTest.java")
-        .warning("it blocks: who has voted yes keeps its locks until the coordinator is back")
+        .warning(
+            "it blocks: a participant that has voted yes keeps its locks until the coordinator recovers")
         .without("wait for every vote", "some participants commit although others cannot")
         .without("count each participant once", "a duplicate vote is counted twice")
         .without(

@@ -5,17 +5,17 @@ import java.util.Locale;
 /** The category of a pattern. Each theme is a package; the constants are in listing order. */
 public enum Theme {
   CONSENSUS("Consensus"),
-  TRANSACTION("Transactions over several services or stores"),
-  MESSAGING("Messages that are neither lost nor done twice"),
-  LOCK("One at a time"),
-  RESILIENCE("Failures that stay small"),
-  HEALTH("Health"),
-  MEMBERSHIP("Who is there, and who has what"),
-  CONSISTENCY("What readers may see"),
-  CLOCK("What happened before what"),
-  CRDT("Copies that converge"),
-  DEPLOYMENT("Files to deploy"),
-  EXPERIMENT("Faults to try");
+  TRANSACTION("Transactions across several services or stores"),
+  MESSAGING("Reliable messaging"),
+  LOCK("Locks and leader election"),
+  RESILIENCE("Resilience"),
+  HEALTH("Health checks"),
+  MEMBERSHIP("Membership and data placement"),
+  CONSISTENCY("Read consistency"),
+  CLOCK("Logical clocks"),
+  CRDT("Conflict-free replicated data types (CRDTs)"),
+  DEPLOYMENT("Deployment manifests"),
+  EXPERIMENT("Chaos experiments");
 
   private final String title;
 

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Records as bytes: one component after the other, and first which record of its interface it is.
- * What was written before cannot be read after a change of components, or of the order of records.
+ * Serializes records: a tag for the subtype of the sealed interface, then the components in order.
+ * Changing the components or the order of the subtypes makes existing data unreadable.
  */
 final class ${name}Codec {
   private static final ClassValue<Shape> SHAPES =
@@ -31,7 +31,7 @@ final class ${name}Codec {
 
   private ${name}Codec() {}
 
-  /** What a record is made of, or which records an interface has. */
+  /** The components of a record, or the subtypes of a sealed interface. */
   private record Shape(
       List<Class<?>> kinds, List<RecordComponent> components, Optional<Constructor<?>> made) {
     static Shape of(Class<?> type) {
@@ -44,7 +44,7 @@ final class ${name}Codec {
     }
   }
 
-  /** Values of a type, one behind the other. */
+  /** Serializes values of one type, in order. */
   static byte[] bytes(Class<?> type, List<?> values) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -52,12 +52,12 @@ final class ${name}Codec {
         write(type, value, out);
       }
     } catch (IOException | ReflectiveOperationException defect) {
-      throw new IllegalStateException(defect); // no record that can be written
+      throw new IllegalStateException(defect); // the type is not a serializable record
     }
     return bytes.toByteArray();
   }
 
-  /** All values that there are. The bytes may come from outside: whatever they are does no harm. */
+  /** Deserializes all values. Safe for untrusted input. */
   static <T> List<T> values(Class<T> type, byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     List<T> values = new ArrayList<>();
@@ -66,7 +66,7 @@ final class ${name}Codec {
         values.add(type.cast(read(type, in)));
       }
     } catch (ReflectiveOperationException | RuntimeException failure) {
-      throw new IOException("these bytes are no " + type.getSimpleName(), failure);
+      throw new IOException("malformed " + type.getSimpleName(), failure);
     }
     return values;
   }
@@ -116,7 +116,7 @@ final class ${name}Codec {
       int length = in.readInt();
       byte[] bytes = in.readNBytes(length);
       if (bytes.length != length) {
-        throw new IOException(length + " bytes were to come, and " + bytes.length + " did");
+        throw new IOException("expected " + length + " bytes, but got " + bytes.length);
       }
       return bytes;
     } else if (type instanceof ParameterizedType many) {

@@ -18,23 +18,23 @@ class ${name}JournalTest {
   private final MemoryDisk disk = new MemoryDisk();
   private final ${name}Journal journal = new ${name}Journal(disk);
 
-  /** A process that is killed runs nothing more, no handler either. */
+  /** Simulates a crash. It is an Error, so that no exception handler runs. */
   static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
 
-  /** A disk that loses what was not synced, or a part of it, when power fails. */
+  /** A disk that loses some or all unsynced data on a power failure. */
   static final class MemoryDisk implements ${name}Journal.Disk {
     private byte[] synced = {};
     private byte[] written = {};
     private int momentsLeft = Integer.MAX_VALUE;
 
-    /** Kills whoever uses the disk after so many moments. */
+    /** Crashes the caller after this many crash points. */
     void killAfter(int moments) {
       momentsLeft = moments;
     }
 
-    /** What a loss of power leaves: half a block, perhaps with a damaged byte. */
+    /** Simulates a power failure, which leaves a partial block, possibly with a corrupt byte. */
     void losePower(Random random) {
       int same = Arrays.mismatch(synced, written);
       int from = same < 0 ? synced.length : same;

@@ -13,19 +13,20 @@ import java.util.List;
 import java.util.zip.CRC32;
 
 /**
- * A file to which blocks are appended, each on disk before {@link #append} returns. A block that a
- * crash cut short was never acknowledged, and is dropped when the file is read. A damaged block
- * with a whole one behind it was acknowledged once: reading fails rather than forgets it
+ * An append-only file of blocks. Each block is synced to disk before {@link #append} returns. A
+ * block that a crash left incomplete was never acknowledged and is dropped on read. A corrupt block
+ * that is followed by an intact one was acknowledged, so reading fails instead of losing it
  * (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018).
  *
- * <p>A block is its length, a checksum of the length, a checksum of the bytes, and the bytes.
+ * <p>A block consists of its length, a checksum of the length, a checksum of the data, and the
+ * data.
  */
 public final class ${name}Journal {
   private static final int HEADER_BYTES = 12;
 
   private final Disk disk;
 
-  /** The bytes of one file. What was written is safe from a loss of power once it was synced. */
+  /** The contents of one file. Writes survive a power failure only after a sync. */
   public interface Disk {
     byte[] read() throws IOException;
 
@@ -35,7 +36,7 @@ public final class ${name}Journal {
 
     void truncate(int size) throws IOException;
 
-    /** All at once: after a crash either the old bytes are there or the new ones. */
+    /** Replaces the contents atomically: a crash leaves either the old or the new bytes. */
     void replace(byte[] bytes) throws IOException;
   }
 
@@ -43,7 +44,7 @@ public final class ${name}Journal {
     this.disk = disk;
   }
 
-  /** The blocks that were appended, in order. */
+  /** Returns all blocks in the order in which they were appended. */
   public List<byte[]> read() throws IOException {
     byte[] bytes = disk.read();
     List<byte[]> blocks = new ArrayList<>();
@@ -58,7 +59,7 @@ public final class ${name}Journal {
       for (int later = at + 1; later < bytes.length; later++) {
         if (isWhole(bytes, later)) {
           throw new IOException(
-              "damaged at byte " + at + ", and whole at " + later + "; this was acknowledged");
+              "acknowledged data is corrupt at byte " + at + "; next intact block at " + later);
         }
       }
 </#if>
@@ -69,7 +70,7 @@ public final class ${name}Journal {
     return blocks;
   }
 
-  /** Appends a block. */
+  /** Appends a block and syncs it to disk. */
   public void append(byte[] block) throws IOException {
     disk.append(framed(block));
 <#if it.kept("flush before answering")>
@@ -77,7 +78,7 @@ public final class ${name}Journal {
 </#if>
   }
 
-  /** Puts one block in the place of all. */
+  /** Replaces all blocks with this one. */
   public void replace(byte[] block) throws IOException {
     disk.replace(framed(block));
   }
@@ -112,7 +113,7 @@ public final class ${name}Journal {
     return (int) sum.getValue();
   }
 
-  /** A file. One process at a time may have it. */
+  /** A disk backed by a file. Only one process may use the file at a time. */
   public static final class FileDisk implements Disk {
     private final Path file;
 
@@ -157,7 +158,7 @@ public final class ${name}Journal {
       syncFolder();
     }
 
-    /** The name of a new file is on disk when its directory is; POSIX systems only. */
+    /** A new file name is durable only after its directory is synced. POSIX systems only. */
     private void syncFolder() throws IOException {
       sync(file.getParent(), StandardOpenOption.READ);
     }

@@ -12,47 +12,47 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
- * A server with its disk, its state machine and its clients: does what {@link ${name}} says is to be
- * done. For one thread, which tells it the time.
+ * Connects {@link ${name}} to storage, the state machine and clients, and executes its steps. Not
+ * thread-safe. The caller supplies the time.
  */
 public final class ${name}Node {
-  /** What is replicated. The same commands in the same order must give the same state. */
+  /** The replicated state machine. It must be deterministic. */
   public interface Machine {
-    /** Applies a command; returns what the client is told. */
+    /** Applies a command and returns the response for the client. */
     byte[] apply(byte[] command);
 
-    /** Answers a question, and changes nothing. */
+    /** Answers a query without changing the state. */
     byte[] query(byte[] question);
 
-    /** All of the state. */
+    /** Serializes the whole state. */
     byte[] snapshot();
 
-    /** Puts what {@link #snapshot} gave in place of the state. */
+    /** Replaces the state with a result of {@link #snapshot}. */
     void restore(byte[] state);
   }
 
-  /** Says that nothing was done here, and whom to ask. */
+  /** The request was not executed, because this server is not the leader. */
   public static final class NotLeader extends Exception {
     private static final long serialVersionUID = 1L;
     private final int leader;
 
     NotLeader(int leader) {
-      super(leader == ${name}Record.NOBODY ? "no leader is known" : "server " + leader + " leads");
+      super(leader == ${name}Record.NOBODY ? "no leader is known" : "the leader is " + leader);
       this.leader = leader;
     }
 
-    /** Who leads; {@link ${name}Record#NOBODY} if that is not known. */
+    /** Returns the leader, or {@link ${name}Record#NOBODY} if it is unknown. */
     public int leader() {
       return leader;
     }
   }
 
-  /** Says that nobody knows here whether a command was applied, or will be. */
+  /** The outcome is unknown: the command may have been applied, or may be applied later. */
   public static final class Unknown extends Exception {
     private static final long serialVersionUID = 1L;
 
     Unknown() {
-      super("this server stopped to lead; the command may have been applied");
+      super("this server lost leadership; the command may have been applied");
     }
   }
 
@@ -73,9 +73,9 @@ public final class ${name}Node {
   private boolean hasFailed;
 
   /**
-   * A server that starts, for the first time or again.
+   * Starts a server, or restarts it from its storage.
    *
-   * @param snapshotEvery after so many entries the state machine takes the place of the log
+   * @param snapshotEvery the number of entries after which a snapshot replaces the log
    */
   public ${name}Node(
       ${name}.Options options,
@@ -98,28 +98,28 @@ public final class ${name}Node {
     }
   }
 
-  /** What it knows; not to be changed. */
+  /** Returns the protocol state. Callers must not modify it. */
   public ${name} core() {
     return core;
   }
 
-  /** Some time has passed. */
+  /** Advances the time. */
   public void tick(long now) {
     refuseAfterFailure();
     settle(core.tick(now));
   }
 
-  /** A message has come. */
+  /** Handles an incoming message. */
   public void receive(int from, ${name}Message message, long now) {
     refuseAfterFailure();
     settle(core.receive(from, message, now));
   }
 
-  /** Has a command applied on all servers; answers when it is safe. */
+  /** Replicates a command. The future completes once it is committed and applied. */
   public CompletableFuture<byte[]> write(byte[] command, long now) {
     refuseAfterFailure();
     if (command.length == 0) {
-      throw new IllegalArgumentException("a command has one byte at least");
+      throw new IllegalArgumentException("the command must not be empty");
     }
     if (!core.isLeader()) {
       return CompletableFuture.failedFuture(new NotLeader(core.leader()));
@@ -129,13 +129,13 @@ public final class ${name}Node {
     Proposal before =
         proposals.put(core.proposed(), new Proposal(core.term(), answer));
     if (before != null) {
-      before.answer.completeExceptionally(new Unknown()); // another server may have its entry
+      before.answer.completeExceptionally(new Unknown()); // another server may still hold its entry
     }
     settle(step);
     return answer;
   }
 
-  /** Asks the state machine; the answer has every write that ended before the question. */
+  /** Runs a linearizable query: it sees every write that completed before the call. */
   public CompletableFuture<byte[]> read(byte[] question, long now) {
     refuseAfterFailure();
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
@@ -146,7 +146,7 @@ public final class ${name}Node {
 
 ${more!}  private void refuseAfterFailure() {
     if (hasFailed) {
-      throw new IllegalStateException("what it knows and what is on disk differ; start it again");
+      throw new IllegalStateException("a disk write failed earlier; restart this server");
     }
   }
 
@@ -166,7 +166,7 @@ ${more!}  private void refuseAfterFailure() {
     }
   }
 
-  /** A disk that has failed once may have lost what it is asked to write again. */
+  /** A failed write stops the server: the disk may have lost data, so a retry is not safe. */
   private void save(${name}Step step) {
     try {
       storage.save(step.records());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Threads, sockets and files of real servers. */
+/** Tests real servers, with threads, sockets and files. */
 class ${name}ServerTest {
   @TempDir private Path folder;
   private final Map<Integer, ${name}Tcp> transports = new HashMap<>();
@@ -76,7 +76,7 @@ class ${name}ServerTest {
     }
   }
 
-  /** Asks one server after the other, until one leads. */
+  /** Tries each server in turn until it finds the leader. */
   private String ask(boolean isWrite, String text) throws Exception {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     for (int i = 0; ; i = (i + 1) % 3) {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs a {@link ${name}Node} in a thread of its own, by the clock. */
+/** Runs a {@link ${name}Node} in a dedicated thread and drives it with a timer. */
 public final class ${name}Server implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "${name?lower_case}"));
@@ -19,9 +19,9 @@ public final class ${name}Server implements AutoCloseable {
   private final Consumer<RuntimeException> onFailure;
 
   /**
-   * @param node which nobody else uses from now on
-   * @param tickMillis a part of the heartbeat
-   * @param onFailure hears why the server has stopped, most likely because of its disk
+   * @param node owned by this server from now on
+   * @param tickMillis a fraction of the heartbeat interval
+   * @param onFailure receives the error that stopped the server, usually a disk failure
    */
   public ${name}Server(${name}Node node, long tickMillis, Consumer<RuntimeException> onFailure) {
     this.node = node;
@@ -39,24 +39,24 @@ public final class ${name}Server implements AutoCloseable {
     }
   }
 
-  /** Milliseconds of a clock that never goes back; for the {@link ${name}Node} at its start, too. */
+  /** Returns monotonic time in milliseconds. Also use it to create the {@link ${name}Node}. */
   public static long now() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  /** Hands over a message; for the transport. */
+  /** Delivers an incoming message. Called by the transport. */
   public void receive(int from, ${name}Message message) {
     if (!thread.isShutdown()) {
       thread.execute(() -> run(() -> node.receive(from, message, now())));
     }
   }
 
-  /** See {@link ${name}Node#write}; put a time limit on the answer. */
+  /** See {@link ${name}Node#write}. Wait for the result with a timeout. */
   public CompletableFuture<byte[]> write(byte[] command) {
     return inThread(() -> node.write(command, now()));
   }
 
-  /** See {@link ${name}Node#read}; put a time limit on the answer. */
+  /** See {@link ${name}Node#read}. Wait for the result with a timeout. */
   public CompletableFuture<byte[]> read(byte[] question) {
     return inThread(() -> node.read(question, now()));
   }

@@ -13,7 +13,7 @@ class ${name}SessionsTest {
 
   private final ${name}JournalTest.MemoryDisk disk = new ${name}JournalTest.MemoryDisk();
 
-  /** A server that is a cluster of its own, and keeps a snapshot in place of each command. */
+  /** Starts a single-server cluster that takes a snapshot after every command. */
   private ${name}Node started() throws IOException {
     ${name}Node node =
         new ${name}Node(
@@ -41,7 +41,7 @@ class ${name}SessionsTest {
     ${name}Node node = started();
     long session = ${name}Sessions.session(node.write(${name}Sessions.open(), NOW).get());
     byte[] first = command(session, 1, "first");
-    node.write(first, NOW); // its answer gets lost
+    node.write(first, NOW); // the response is lost
 
     assertEquals("1 first", answer(node.write(first, NOW).get()));
     ${name}Node again = started();

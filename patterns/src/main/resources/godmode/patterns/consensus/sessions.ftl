@@ -5,23 +5,22 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Applies a command once, however often it comes: a client that got no answer sends the same
- * command again, to whoever leads, and gets the answer that it missed (Ongaro's thesis, section
- * 6.3).
+ * Deduplicates commands. A client that gets no response resends the same command to the current
+ * leader and receives the original response (Ongaro's thesis, section 6.3).
  *
  * <p>A client {@linkplain #open opens} a session, numbers its {@linkplain #command commands} from
- * 1, and sends one when it has the {@linkplain #answer answer} to the one before.
+ * 1, and sends each only after it has the {@linkplain #answer response} to the previous one.
  */
 public final class ${name}Sessions implements ${name}Node.Machine {
   private static final long NONE = 0;
   private static final byte[] FORGOTTEN = {};
 
-  /** Says that nobody knows the session any more, or whether the command was applied. */
+  /** The session was evicted, so it is unknown whether the command was applied. */
   public static final class Forgotten extends Exception {
     private static final long serialVersionUID = 1L;
 
     Forgotten() {
-      super("the session was forgotten; the command may have been applied");
+      super("the session was evicted; the command may have been applied");
     }
   }
 
@@ -29,35 +28,35 @@ public final class ${name}Sessions implements ${name}Node.Machine {
 
   private final ${name}Node.Machine machine;
   private final int most;
-  private final Map<Long, Last> sessions = new LinkedHashMap<>(16, 0.75f, true); // by last use
+  private final Map<Long, Last> sessions = new LinkedHashMap<>(16, 0.75f, true); // in LRU order
   private long opened;
 
   /**
-   * @param most sessions to remember, the same on every server; then the one that has been silent
-   *     for longest is forgotten
+   * @param most the maximum number of sessions, which must be the same on every server; beyond it,
+   *     the least recently used session is evicted
    */
   public ${name}Sessions(${name}Node.Machine machine, int most) {
     this.machine = machine;
     this.most = most;
   }
 
-  /** The command that opens a session; sent twice it opens two, which does no harm. */
+  /** Returns the command that opens a session. A duplicate opens a second one, harmlessly. */
   public static byte[] open() {
     return command(NONE, 0, new byte[0]);
   }
 
-  /** The session that was opened, from what the client was told. */
+  /** Extracts the session ID from the response to {@link #open}. */
   public static long session(byte[] told) {
     return ByteBuffer.wrap(told).getLong();
   }
 
-  /** A command of a session; when it is sent again, with the same number. */
+  /** Wraps a command for a session. A retry must use the same serial number. */
   public static byte[] command(long session, long serial, byte[] command) {
     ByteBuffer out = ByteBuffer.allocate(2 * Long.BYTES + command.length);
     return out.putLong(session).putLong(serial).put(command).array();
   }
 
-  /** The answer to a command, from what the client was told. */
+  /** Extracts the result of a command from the response. */
   public static byte[] answer(byte[] told) throws Forgotten {
     if (told.length == 0) {
       throw new Forgotten();

@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be done after an input, in this order: save, send, restore, apply, answer.
+ * The actions that follow an input. Execute them in this order: save, send, restore, apply,
+ * respond.
  *
- * @param records must be on disk before anything else is done
- * @param letters to other servers; they may get lost
- * @param restored puts its state in place of that of the state machine
- * @param committed to be applied; an empty command means nothing
- * @param reads to be answered from the state machine, or to be refused
+ * @param records must be synced to disk before any other action
+ * @param letters messages to other servers; they may be lost
+ * @param restored a snapshot that replaces the state of the state machine
+ * @param committed entries to apply; an empty command is a no-op
+ * @param reads reads to answer from the state machine, or to reject
  */
 public record ${name}Step(
     List<${name}Record> records,
@@ -19,13 +20,13 @@ public record ${name}Step(
     List<${name}Record.Entry> committed,
     List<Read> reads) {
 
-  /** A message to a server. */
+  /** An outgoing message and its recipient. */
   public record Letter(int to, ${name}Message message) {}
 
   /**
-   * A read that was asked for.
+   * The outcome of a read request.
    *
-   * @param isConfirmed whether this server still led after the read had begun
+   * @param isConfirmed whether this server was still the leader after the read began
    */
   public record Read(long id, boolean isConfirmed) {}
 

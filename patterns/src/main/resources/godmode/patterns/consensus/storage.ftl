@@ -3,15 +3,15 @@ package ${it.packageName()};
 import java.io.IOException;
 import java.util.List;
 
-/** Where a server keeps what it has to find again after a crash. */
+/** Durable storage for the state that a server needs after a crash. */
 public interface ${name}Storage {
-  /** What all saved records have made of the state of a new server. */
+  /** Rebuilds the state by replaying all saved records. */
   ${name}State load() throws IOException;
 
-  /** Saves records, all or none; they are on disk when it returns. */
+  /** Saves records atomically, and returns once they are on disk. */
   void save(List<${name}Record> records) throws IOException;
 
-  /** Records in a journal, which a snapshot makes short again. */
+  /** Stores records in a journal, which each snapshot compacts. */
   record OfJournal(${name}Journal journal) implements ${name}Storage {
     @Override
     public ${name}State load() throws IOException {

@@ -19,15 +19,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Carries messages over TCP, each with its length before it. It neither encrypts nor asks who is
- * there: for a network in which nobody else is, or behind something that does both.
+ * Sends length-prefixed messages over TCP. It has no encryption or authentication: use it only in a
+ * private network, or behind a layer that provides both.
  */
 public final class ${name}Tcp implements ${name}Transport, AutoCloseable {
   private static final int BYTES_MAX = 64 * 1024 * 1024;
   private static final int WAITING_MAX = 1000;
   private static final int CONNECT_MILLIS = 1000;
 
-  /** Takes messages. */
+  /** Handles incoming messages. */
   @FunctionalInterface
   public interface Receiver {
     void receive(${number?then("int", "String")} from, ${name}Message message);
@@ -48,8 +48,8 @@ public final class ${name}Tcp implements ${name}Transport, AutoCloseable {
           });
 
   /**
-   * @param server already bound, to the address that the others know
-   * @param addresses of all others; a concurrent map may get more of them later
+   * @param server a socket that is already bound to the address that the peers know
+   * @param addresses the addresses of all peers; pass a concurrent map to add peers later
    */
   public ${name}Tcp(
       ${number?then("int", "String")} self,
@@ -60,7 +60,7 @@ public final class ${name}Tcp implements ${name}Transport, AutoCloseable {
     this.addresses = addresses;
   }
 
-  /** Begins to take messages. */
+  /** Starts accepting messages. */
   public void start(Receiver receiver) {
     threads.execute(
         () -> {
@@ -70,7 +70,7 @@ public final class ${name}Tcp implements ${name}Transport, AutoCloseable {
               open.add(socket);
               threads.execute(() -> receiveAll(socket, receiver));
             } catch (IOException | RejectedExecutionException failure) {
-              // closed, or a connection that was gone at once
+              // The server socket was closed, or the connection dropped immediately.
             }
           }
         });
@@ -80,7 +80,7 @@ public final class ${name}Tcp implements ${name}Transport, AutoCloseable {
   public void send(${number?then("int", "String")} to, ${name}Message message) {
     if (addresses.containsKey(to)) {
       byte[] bytes = ${name}Codec.bytes(${name}Message.class, List.of(message));
-      queues.computeIfAbsent(to, this::opened).offer(bytes); // lost if too many wait
+      queues.computeIfAbsent(to, this::opened).offer(bytes); // dropped if the queue is full
     }
   }
 
@@ -99,7 +99,7 @@ public final class ${name}Tcp implements ${name}Transport, AutoCloseable {
         open.add(socket);
         socket.setTcpNoDelay(true);
         InetSocketAddress known = addresses.get(to);
-        socket.connect( // asks for the address again, because a name may have moved
+        socket.connect( // resolves the host name again, because its address may have changed
             new InetSocketAddress(known.getHostString(), known.getPort()), CONNECT_MILLIS);
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
         out.write${number?then("Int", "UTF")}(self);
@@ -108,7 +108,7 @@ public final class ${name}Tcp implements ${name}Transport, AutoCloseable {
           out.write(bytes);
         }
       } catch (IOException failure) {
-        queue.clear(); // what waited is old by the time it is back
+        queue.clear(); // queued messages are stale by the time the peer is back
       } catch (InterruptedException end) {
         return;
       }
@@ -124,13 +124,13 @@ public final class ${name}Tcp implements ${name}Transport, AutoCloseable {
       while (addresses.containsKey(from)) {
         int length = in.readInt();
         if (length < 0 || length > BYTES_MAX) {
-          throw new IOException("a message of " + length + " bytes");
+          throw new IOException("invalid message length: " + length);
         }
         ${name}Codec.values(${name}Message.class, in.readNBytes(length))
             .forEach(message -> receiver.receive(from, message));
       }
     } catch (IOException | RejectedExecutionException failure) {
-      // the other side will connect again, or this one is about to end
+      // The peer will reconnect, or this server is shutting down.
     } finally {
       open.remove(socket);
     }

@@ -1,8 +1,8 @@
 package ${it.packageName()};
 
-/** Carries messages to other servers. */
+/** Sends messages to other servers. */
 @FunctionalInterface
 public interface ${name}Transport {
-  /** Sends a message, or loses it; does not wait for anything. */
+  /** Sends a message without blocking. The message may be lost. */
   void send(int to, ${name}Message message);
 }

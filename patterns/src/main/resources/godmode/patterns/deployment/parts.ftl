@@ -1,7 +1,5 @@
-<#--
-  What stateful sets have in common. The name of a cluster is the label of its pods.
--->
-<#-- A name for each member. -->
+<#-- Shared parts of StatefulSets. Pods are labeled with the cluster name. -->
+<#-- A headless Service. -->
 <#macro headless name ports>
 apiVersion: v1
 kind: Service
@@ -9,8 +7,8 @@ metadata:
   name: ${name}
   labels: {app.kubernetes.io/name: ${name}}
 spec:
-  clusterIP: None # a name for each member
-  publishNotReadyAddresses: true # members find each other before they are ready
+  clusterIP: None # gives each member a DNS name
+  publishNotReadyAddresses: true # members must find each other before they are ready
   selector: {app.kubernetes.io/name: ${name}}
   ports:
 <#list ports as port, number>
@@ -18,49 +16,49 @@ spec:
 </#list>
 ---
 </#macro>
-<#-- One member at a time, so that a drain leaves a majority. -->
+<#-- A PodDisruptionBudget that preserves the quorum during node drains. -->
 <#macro budget name labels=("app.kubernetes.io/name: " + name)>
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: ${name}
 spec:
-  maxUnavailable: 1 # a drain takes one member at a time
+  maxUnavailable: 1 # a node drain evicts one member at a time
   selector:
     matchLabels: {${labels}}
 ---
 </#macro>
-<#-- Neither one node nor one zone holds a majority, where there are enough. -->
+<#-- Keeps a majority off any single node or zone, if there are enough of them. -->
 <#macro spread labels>
       topologySpreadConstraints:
 <@constraints labels=labels indent=8 />
 </#macro>
-<#-- The same, where an operator wants it deeper. -->
+<#-- The same constraints with a custom indentation, for operator resources. -->
 <#macro constraints labels indent unless="DoNotSchedule">
 <#assign pad = ""?left_pad(indent)>
 ${pad}- maxSkew: 1
 ${pad}  topologyKey: topology.kubernetes.io/zone
 <#if it.zones() gt 0 && unless == "DoNotSchedule">
-${pad}  minDomains: ${it.zones()} # with fewer zones than that, a member waits
+${pad}  minDomains: ${it.zones()} # with fewer zones, a pod stays pending
 </#if>
 ${pad}  whenUnsatisfiable: ${unless}
 ${pad}  labelSelector:
 ${pad}    matchLabels: {${labels}}
 <@nodes labels=labels indent=indent unless=unless />
 </#macro>
-<#-- Within a zone that is given. -->
+<#-- Spreads over nodes only, within a given zone. -->
 <#macro nodes labels indent unless="DoNotSchedule">
 <#assign pad = ""?left_pad(indent)>
 ${pad}- maxSkew: 1
 ${pad}  topologyKey: kubernetes.io/hostname
 <#if unless == "DoNotSchedule">
-${pad}  minDomains: 3 # with fewer nodes than that, a member waits
+${pad}  minDomains: 3 # with fewer nodes, a pod stays pending
 </#if>
 ${pad}  whenUnsatisfiable: ${unless}
 ${pad}  labelSelector:
 ${pad}    matchLabels: {${labels}}
 </#macro>
-<#-- A volume for each member, which outlives its pod. -->
+<#-- A persistent volume for each member. -->
 <#macro claims size>
   volumeClaimTemplates:
     - metadata: {name: data}
@@ -68,17 +66,17 @@ ${pad}    matchLabels: {${labels}}
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: ${size}}}
 </#macro>
-<#-- What may be away while two of three copies are there: with fewer racks, one has two of them. -->
+<#-- The loss that leaves two of three replicas. With under three racks, one holds two. -->
 <#function spared>
 <#return (it.racks()?size gte 3)?then("a rack", "a node")>
 </#function>
-<#-- A rack for each zone, as the operators of Cassandra take them. -->
+<#-- One rack per zone, in the format of the Cassandra operators. -->
 <#macro racks indent>
 <#assign pad = ""?left_pad(indent)>
 <#if it.racks()[0].zone()?has_content>
 ${pad}racks:
 <#else>
-${pad}racks: # give each nodeAffinityLabels with a zone of yours
+${pad}racks: # add nodeAffinityLabels with one of your zones to each rack
 </#if>
 <#list it.racks() as rack>
 ${pad}  - name: ${rack.name()}

@@ -1,7 +1,6 @@
-<#--
-  What experiments of Chaos Mesh have in common: https://chaos-mesh.org/docs/simulate-network-chaos-on-kubernetes/
--->
-<#-- The head of a fault of the network. -->
+<#-- Shared parts of Chaos Mesh experiments:
+     https://chaos-mesh.org/docs/simulate-network-chaos-on-kubernetes/ -->
+<#-- The header of a NetworkChaos resource. -->
 <#macro network name action>
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
@@ -10,7 +9,7 @@ metadata:
 spec:
   action: ${action}
 </#macro>
-<#-- Pods of the stateful set by their names, from one number up to another. -->
+<#-- Selects a range of the StatefulSet's pods by name. -->
 <#macro members name from to indent>
 <#local pad = ""?left_pad(indent)>
 ${pad}mode: all
@@ -21,7 +20,7 @@ ${pad}    - key: statefulset.kubernetes.io/pod-name
 ${pad}      operator: In
 ${pad}      values: [<#list from..to as n>${name}-${n}<#sep>, </#list>]
 </#macro>
-<#-- So many pods, whichever they are. -->
+<#-- Selects arbitrary pods; the mode determines how many. -->
 <#macro any name mode indent>
 <#local pad = ""?left_pad(indent)>
 ${pad}mode: ${mode}

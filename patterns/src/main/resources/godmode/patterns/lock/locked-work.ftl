@@ -7,34 +7,34 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Work that one process does at a time: the lock is renewed meanwhile, and freed afterwards. */
+/** Runs work under the lock, renewing it in the background and releasing it afterwards. */
 public final class ${lock}edWork {
-  private static final int THREADS = 4; // an answer that hangs holds up no other renewal
+  private static final int THREADS = 4; // a hanging request must not block other renewals
 
   private final ${lock} lock;
   private final Duration lease;
   private final Renewals renewals;
 
-  /** What is done under the lock. */
+  /** The work to run under the lock. */
   @FunctionalInterface
   public interface Work {
     /**
-     * Does it, and stops where the lock is lost.
+     * Runs the work. It must stop if the lock is lost.
      *
-     * @param held to ask before each step whether it is still there
+     * @param held check before each step that the lock is still held
      */
     void run(${lock}.Held held) throws Exception;
   }
 
-  /** How renewals are repeated. */
+  /** Schedules the renewals. */
   @FunctionalInterface
   interface Renewals {
-    /** Runs the task again and again, until it is cancelled. */
+    /** Runs the task periodically until it is canceled. */
     Future<?> every(Duration pause, Runnable task);
   }
 
   /**
-   * @param lease that the lock was made with
+   * @param lease the lease duration that the lock was created with
    */
   public ${lock}edWork(${lock} lock, Duration lease) {
     this(lock, lease, inBackground());
@@ -61,9 +61,9 @@ public final class ${lock}edWork {
   }
 
   /**
-   * Does the work unless somebody else is at it.
+   * Runs the work if the lock is free.
    *
-   * @return false where nothing was done
+   * @return false if another client holds the lock, so the work did not run
    */
   public boolean tryRun(String name, Work work) throws Exception {
     ${lock}.Held held = lock.acquire(name).orElse(null);
@@ -93,12 +93,12 @@ public final class ${lock}edWork {
     return true;
   }
 
-  /** What fails is tried again by the next renewal, while the lease may last. */
+  /** Ignores failures: the next renewal retries, possibly before the lease expires. */
   private static void renew(${lock}.Held held) {
     try {
       held.renew();
     } catch (IOException tryAgain) {
-      // the holder finds out by itself when its time is over
+      // The holder detects an expired lease with its own timer.
 <#if interrupts>
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Timestamps that respect cause and effect and stay close to the time of day (Kulkarni et al.,
- * Logical Physical Clocks, 2014). Stamp every event with {@link #tick}; hand every timestamp that
- * arrives with a message to {@link #receive}.
+ * A hybrid logical clock: timestamps respect causality and stay close to wall-clock time (Kulkarni
+ * et al., Logical Physical Clocks, 2014). Stamp every event with {@link #tick}, and pass the
+ * timestamp of every incoming message to {@link #receive}.
  */
 public final class HybridClock {
   private final LongSupplier millis;
@@ -14,10 +14,10 @@ public final class HybridClock {
   private Timestamp last = new Timestamp(0, 0);
 
   /**
-   * A point in the order of events.
+   * A position in the order of events.
    *
-   * @param millis the highest time of day heard of, since 1970
-   * @param count tells events within one millisecond apart
+   * @param millis the highest wall-clock time seen, in epoch milliseconds
+   * @param count orders events within one millisecond
    */
   public record Timestamp(long millis, int count) implements Comparable<Timestamp> {
     @Override
@@ -28,7 +28,7 @@ public final class HybridClock {
   }
 
   /**
-   * @param aheadMax how far clocks may be apart; a timestamp further ahead is refused
+   * @param aheadMax the maximum clock skew; timestamps that are further ahead are rejected
    */
   public HybridClock(Duration aheadMax) {
     this(aheadMax, System::currentTimeMillis);
@@ -39,7 +39,7 @@ public final class HybridClock {
     this.millis = millis;
   }
 
-  /** The timestamp of an event here, such as a write or a message that is sent. */
+  /** Returns the timestamp for a local event, such as a write or an outgoing message. */
   public synchronized Timestamp tick() {
     long now = millis.getAsLong();
 <#if it.kept("never go back")>
@@ -54,16 +54,16 @@ public final class HybridClock {
   }
 
   /**
-   * The timestamp of having received a message.
+   * Returns the timestamp for the receipt of a message.
    *
-   * @throws IllegalArgumentException where the sender's clock is too far ahead; drop the message
+   * @throws IllegalArgumentException if the sender's clock is too far ahead; drop the message
    */
   public synchronized Timestamp receive(Timestamp sent) {
     long now = millis.getAsLong();
 <#if it.kept("refuse broken clocks")>
     if (sent.millis() - now > aheadMillisMax) {
       throw new IllegalArgumentException(
-          "a timestamp is " + (sent.millis() - now) + " ms ahead; at most " + aheadMillisMax);
+          "timestamp is " + (sent.millis() - now) + " ms ahead; the limit is " + aheadMillisMax);
     }
 </#if>
 <#if it.kept("follow what was heard")>

@@ -1,6 +1,6 @@
-// Package hybridclock stamps events by cause and effect, close to the time of day (Kulkarni et al.,
-// Logical Physical Clocks, 2014). Stamp every event with Tick; hand every timestamp that arrives
-// with a message to Receive.
+// Package hybridclock implements a hybrid logical clock: timestamps respect causality and stay
+// close to wall-clock time (Kulkarni et al., Logical Physical Clocks, 2014). Stamp every event with
+// Tick, and pass the timestamp of every incoming message to Receive.
 package hybridclock
 
 import (
@@ -9,18 +9,18 @@ import (
 	"time"
 )
 
-// Timestamp is the highest time of day heard of, in milliseconds, and a counter within one.
+// Timestamp is the highest wall-clock time seen, in milliseconds, plus a counter to break ties.
 type Timestamp struct {
 	Millis  int64
 	Counter int64
 }
 
-// Before says whether this one is the earlier.
+// Before reports whether t is earlier than other.
 func (t Timestamp) Before(other Timestamp) bool {
 	return t.Millis < other.Millis || t.Millis == other.Millis && t.Counter < other.Counter
 }
 
-// Clock is one for each process; goroutines may share it.
+// Clock is safe for concurrent use. Create one per process.
 type Clock struct {
 	aheadMillisMax int64
 	millis         func() int64
@@ -28,7 +28,7 @@ type Clock struct {
 	last           Timestamp
 }
 
-// New makes a clock that refuses timestamps which are further ahead of its own time of day.
+// New returns a clock that rejects timestamps more than aheadMillisMax ahead of local time.
 func New(aheadMillisMax int64) *Clock {
 	return newClock(aheadMillisMax, func() int64 { return time.Now().UnixMilli() })
 }
@@ -37,23 +37,24 @@ func newClock(aheadMillisMax int64, millis func() int64) *Clock {
 	return &Clock{aheadMillisMax: aheadMillisMax, millis: millis}
 }
 
-// Tick gives the timestamp of an event here, such as a write or a message that is sent.
+// Tick returns the timestamp for a local event, such as a write or an outgoing message.
 func (c *Clock) Tick() Timestamp {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	return c.after(c.last, c.millis())
 }
 
-// Receive gives the timestamp of having received a message; an error where its clock is broken.
+// Receive returns the timestamp for the receipt of a message, or an error if the sender's clock is
+// too far ahead.
 func (c *Clock) Receive(sent Timestamp) (Timestamp, error) {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	now := c.millis()
 	if ahead := sent.Millis - now; ahead > c.aheadMillisMax {
 <#if it.kept("refuse broken clocks")>
-		return Timestamp{}, fmt.Errorf("hybridclock: a timestamp is %d ms ahead", ahead)
+		return Timestamp{}, fmt.Errorf("hybridclock: timestamp is %d ms ahead", ahead)
 <#else>
-		fmt.Printf("hybridclock: a timestamp is %d ms ahead\n", ahead)
+		fmt.Printf("hybridclock: timestamp is %d ms ahead\n", ahead)
 </#if>
 	}
 	heard := c.last

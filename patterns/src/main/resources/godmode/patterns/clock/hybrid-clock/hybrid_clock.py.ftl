@@ -1,7 +1,7 @@
-"""Timestamps that respect cause and effect and stay close to the time of day.
+"""A hybrid logical clock: timestamps respect causality and stay close to wall-clock time.
 
-Kulkarni et al., Logical Physical Clocks, 2014. Stamp every event with `tick`; hand every timestamp
-that arrives with a message to `receive`.
+See Kulkarni et al., Logical Physical Clocks, 2014. Stamp every event with `tick`, and pass the
+timestamp of every incoming message to `receive`.
 """
 
 from __future__ import annotations
@@ -12,14 +12,14 @@ from typing import Callable, NamedTuple
 
 
 class Timestamp(NamedTuple):
-    """The highest time of day heard of in milliseconds, and a counter within a millisecond."""
+    """The highest wall-clock time seen, in milliseconds, plus a counter to break ties."""
 
     millis: int
     counter: int
 
 
 class HybridClock:
-    """One for each process; threads may share it."""
+    """Thread-safe. Create one per process."""
 
     def __init__(
         self,
@@ -32,17 +32,20 @@ class HybridClock:
         self._lock = threading.Lock()
 
     def tick(self) -> Timestamp:
-        """The timestamp of an event here, such as a write or a message that is sent."""
+        """Returns the timestamp for a local event, such as a write or an outgoing message."""
         with self._lock:
             return self._after(self._last, self._millis())
 
     def receive(self, sent: Timestamp) -> Timestamp:
-        """The timestamp of having received a message; ValueError where its clock is broken."""
+        """Returns the timestamp for the receipt of a message.
+
+        Raises ValueError if the sender's clock is too far ahead.
+        """
         with self._lock:
             now = self._millis()
 <#if it.kept("refuse broken clocks")>
             if sent.millis - now > self._ahead_millis_max:
-                raise ValueError(f"a timestamp is {sent.millis - now} ms ahead")
+                raise ValueError(f"timestamp is {sent.millis - now} ms ahead")
 </#if>
 <#if it.kept("follow what was heard")>
             return self._after(max(self._last, sent), now)

@@ -1,18 +1,19 @@
 package ${it.packageName()};
 
 /**
- * Numbers events so that an effect is always after its cause (Lamport, Time, clocks, and the
- * ordering of events in a distributed system, 1978), and all processes agree on one order. Stamp
- * every event with {@link #tick}; hand every stamp that arrives with a message to {@link #receive}.
+ * A Lamport clock: orders events so that every effect follows its cause and all processes agree on
+ * the order (Lamport, Time, clocks, and the ordering of events in a distributed system, 1978).
+ * Stamp every event with {@link #tick}, and pass the stamp of every incoming message to {@link
+ * #receive}.
  *
- * <p>It does not tell causes from coincidences: of two events with different numbers the lower may
- * have nothing to do with the higher. A vector clock tells them apart.
+ * <p>It cannot detect concurrency: an event with a lower number may be unrelated to one with a
+ * higher number. Use a vector clock for that.
  */
 public final class LamportClock {
   private final String process;
   private long time;
 
-  /** A point in the order of events; those of one number are in the order of their processes. */
+  /** A position in the total order of events. The process name breaks ties. */
   public record Stamp(long time, String process) implements Comparable<Stamp> {
     @Override
     public int compareTo(Stamp other) {
@@ -26,15 +27,15 @@ public final class LamportClock {
   }
 
   /**
-   * @param process a name that no other process has
-   * @param last the highest number that was given before a restart; 0 at the very first start
+   * @param process a unique process name
+   * @param last the highest number issued before a restart; 0 on the first start
    */
   public LamportClock(String process, long last) {
     this.process = process;
     this.time = last;
   }
 
-  /** The stamp of an event here, such as a write or a message that is sent. */
+  /** Returns the stamp for a local event, such as a write or an outgoing message. */
   public synchronized Stamp tick() {
 <#if it.kept("count every event")>
     time = Math.addExact(time, 1);
@@ -42,7 +43,7 @@ public final class LamportClock {
     return new Stamp(time, process);
   }
 
-  /** The stamp of having received a message. */
+  /** Returns the stamp for the receipt of a message. */
   public synchronized Stamp receive(Stamp sent) {
 <#if it.kept("follow what was heard")>
     time = Math.max(time, sent.time());

@@ -1,20 +1,20 @@
-// Package lamportclock numbers events so that an effect is always after its cause, in one order for
-// all processes (Lamport, Time, clocks, and the ordering of events in a distributed system, 1978).
-// Stamp every event with Tick; hand every stamp that arrives with a message to Receive.
+// Package lamportclock orders events so that every effect follows its cause and all processes agree
+// on the order (Lamport, Time, clocks, and the ordering of events in a distributed system, 1978).
+// Stamp every event with Tick, and pass the stamp of every incoming message to Receive.
 //
-// It does not tell causes from coincidences: of two events with different numbers the lower may
-// have nothing to do with the higher. A vector clock tells them apart.
+// It cannot detect concurrency: an event with a lower number may be unrelated to one with a higher
+// number. Use a vector clock for that.
 package lamportclock
 
 import "sync"
 
-// Stamp is a point in the order of events; those of one number are in the order of their processes.
+// Stamp is a position in the total order of events. The process name breaks ties.
 type Stamp struct {
 	Time    int64
 	Process string
 }
 
-// Before says whether this one is the earlier.
+// Before reports whether t is earlier than other.
 func (s Stamp) Before(other Stamp) bool {
 <#if it.kept("break ties alike everywhere")>
 	return s.Time < other.Time || s.Time == other.Time && s.Process < other.Process
@@ -23,25 +23,25 @@ func (s Stamp) Before(other Stamp) bool {
 </#if>
 }
 
-// Clock is one for each process; goroutines may share it.
+// Clock is safe for concurrent use. Create one per process.
 type Clock struct {
 	process string
 	mutex   sync.Mutex
 	time    int64
 }
 
-// New makes the clock of a process whose name no other has; last is the highest number that it gave
-// before a restart, and 0 at the very first start.
+// New returns the clock of a process with a unique name. Pass the highest number issued before a
+// restart as last, or 0 on the first start.
 func New(process string, last int64) *Clock {
 	return &Clock{process: process, time: last}
 }
 
-// Tick gives the stamp of an event here, such as a write or a message that is sent.
+// Tick returns the stamp for a local event, such as a write or an outgoing message.
 func (c *Clock) Tick() Stamp {
 	return c.after(0)
 }
 
-// Receive gives the stamp of having received a message.
+// Receive returns the stamp for the receipt of a message.
 func (c *Clock) Receive(sent Stamp) Stamp {
 <#if it.kept("follow what was heard")>
 	return c.after(sent.Time)

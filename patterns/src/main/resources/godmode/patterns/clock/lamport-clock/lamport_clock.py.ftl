@@ -1,9 +1,10 @@
-"""Numbers events so that an effect is always after its cause, in one order for all processes.
+"""A Lamport clock: every effect follows its cause, and all processes agree on the order.
 
-Lamport, Time, clocks, and the ordering of events in a distributed system, 1978. Stamp every event
-with `tick`; hand every stamp that arrives with a message to `receive`. It does not tell causes from
-coincidences: of two events with different numbers the lower may have nothing to do with the higher.
-A vector clock tells them apart.
+See Lamport, Time, clocks, and the ordering of events in a distributed system, 1978. Stamp every
+event with `tick`, and pass the stamp of every incoming message to `receive`.
+
+It cannot detect concurrency: an event with a lower number may be unrelated to one with a higher
+number. Use a vector clock for that.
 """
 
 from __future__ import annotations
@@ -13,16 +14,16 @@ from typing import NamedTuple
 
 
 class Stamp(NamedTuple):
-    """A point in the order of events; those of one number are in the order of their processes."""
+    """A position in the total order of events. The process name breaks ties."""
 
     time: int
     process: str
 
 
 class LamportClock:
-    """One for each process; threads may share it.
+    """Thread-safe. Create one per process.
 
-    No other process has this name; `last` is the highest number given before a restart.
+    `process` must be unique; `last` is the highest number issued before a restart.
     """
 
     def __init__(self, process: str, last: int = 0) -> None:
@@ -31,11 +32,11 @@ class LamportClock:
         self._lock = threading.Lock()
 
     def tick(self) -> Stamp:
-        """The stamp of an event here, such as a write or a message that is sent."""
+        """Returns the stamp for a local event, such as a write or an outgoing message."""
         return self._after(0)
 
     def receive(self, sent: Stamp) -> Stamp:
-        """The stamp of having received a message."""
+        """Returns the stamp for the receipt of a message."""
 <#if it.kept("follow what was heard")>
         return self._after(sent.time)
 <#else>

@@ -7,14 +7,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Tells of any two events whether one can have caused the other, or whether they are concurrent
- * (Fidge, 1988; Mattern, 1989). Tick at every event and before sending; send the clock along; merge
- * what arrives with {@link #receive}.
+ * Determines whether one event happened before another or the two are concurrent (Fidge, 1988;
+ * Mattern, 1989). Tick on every event and before sending, attach the clock to each message, and
+ * merge incoming clocks with {@link #receive}.
  *
- * @param events how many events of each process this one knows of
+ * @param events the number of known events per process
  */
 public record VectorClock(SortedMap<String, Long> events) {
-  /** How one moment stands to another. */
+  /** The causal relation between two clocks. */
   public enum Order {
     EQUAL,
     BEFORE,
@@ -26,12 +26,12 @@ public record VectorClock(SortedMap<String, Long> events) {
     events = Collections.unmodifiableSortedMap(new TreeMap<>(events));
   }
 
-  /** Before the first event. */
+  /** Returns the clock before the first event. */
   public static VectorClock start() {
     return new VectorClock(new TreeMap<>());
   }
 
-  /** After an event of this process. */
+  /** Returns the clock after a local event. */
   public VectorClock tick(String self) {
     SortedMap<String, Long> next = new TreeMap<>(events);
 <#if it.kept("count every event")>
@@ -42,7 +42,7 @@ public record VectorClock(SortedMap<String, Long> events) {
     return new VectorClock(next);
   }
 
-  /** After this process received a message. */
+  /** Returns the clock after the receipt of a message. */
   public VectorClock receive(String self, VectorClock sent) {
     SortedMap<String, Long> all = new TreeMap<>(events);
 <#if it.kept("know what the sender knew")>
@@ -51,7 +51,7 @@ public record VectorClock(SortedMap<String, Long> events) {
     return new VectorClock(all).tick(self);
   }
 
-  /** How the moment of this clock stands to that of the other. */
+  /** Returns the causal relation of this clock to the other. */
   public Order compare(VectorClock other) {
     boolean ahead = false;
     boolean behind = false;

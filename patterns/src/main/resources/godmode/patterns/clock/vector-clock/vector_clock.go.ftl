@@ -1,12 +1,12 @@
-// Package vectorclock tells of any two events whether one can have caused the other, or whether
-// they are concurrent (Fidge, 1988; Mattern, 1989). Tick at every event and before sending; send the
-// clock along; merge what arrives with Receive.
+// Package vectorclock determines whether one event happened before another or the two are
+// concurrent (Fidge, 1988; Mattern, 1989). Tick on every event and before sending, attach the clock
+// to each message, and merge incoming clocks with Receive.
 package vectorclock
 
-// Order is how one moment stands to another.
+// Order is the causal relation between two clocks.
 type Order int
 
-// The moments are the same, one comes before the other, or nobody knows.
+// Two clocks are equal, ordered, or concurrent.
 const (
 	Equal Order = iota
 	Before
@@ -14,10 +14,10 @@ const (
 	Concurrent
 )
 
-// Clock is how many events of each process are known. Its methods change no copy.
+// Clock holds the number of known events per process. Its methods do not modify it.
 type Clock map[string]int
 
-// Tick gives the clock after an event of this process.
+// Tick returns the clock after a local event.
 func (c Clock) Tick(process string) Clock {
 	next := Clock{}
 	for other, count := range c {
@@ -27,7 +27,7 @@ func (c Clock) Tick(process string) Clock {
 	return next
 }
 
-// Receive gives the clock after this process received a message.
+// Receive returns the clock after the receipt of a message.
 func (c Clock) Receive(process string, sent Clock) Clock {
 	next := c.Tick(process)
 <#if it.kept("know what the sender knew")>
@@ -40,7 +40,7 @@ func (c Clock) Receive(process string, sent Clock) Clock {
 	return next
 }
 
-// Compare says how the moment of this clock stands to that of the other.
+// Compare returns the causal relation of c to other.
 func (c Clock) Compare(other Clock) Order {
 	ahead, behind := c.exceeds(other), other.exceeds(c)
 	switch {

@@ -1,7 +1,7 @@
-"""Tells of any two events whether one can have caused the other, or whether they are concurrent.
+"""Determines whether one event happened before another or the two are concurrent.
 
-Fidge, 1988; Mattern, 1989. Tick at every event and before sending; send the clock along; merge what
-arrives with `receive`.
+See Fidge, 1988; Mattern, 1989. Tick on every event and before sending, attach the clock to each
+message, and merge incoming clocks with `receive`.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from typing import Mapping
 
 
 class Order(enum.Enum):
-    """How one moment stands to another."""
+    """The causal relation between two clocks."""
 
     EQUAL = "equal"
     BEFORE = "before"
@@ -22,16 +22,16 @@ class Order(enum.Enum):
 
 @dataclass(frozen=True)
 class VectorClock:
-    """How many events of each process this one knows of."""
+    """The number of known events per process."""
 
     events: Mapping[str, int] = field(default_factory=dict)
 
     def tick(self, process: str) -> VectorClock:
-        """After an event of this process."""
+        """Returns the clock after a local event."""
         return VectorClock({**self.events, process: self.events.get(process, 0) + 1})
 
     def receive(self, process: str, sent: VectorClock) -> VectorClock:
-        """After this process received a message."""
+        """Returns the clock after the receipt of a message."""
         known = dict(self.events)
 <#if it.kept("know what the sender knew")>
         for other, count in sent.events.items():
@@ -40,7 +40,7 @@ class VectorClock:
         return VectorClock(known).tick(process)
 
     def compare(self, other: VectorClock) -> Order:
-        """How the moment of this clock stands to that of the other."""
+        """Returns the causal relation of this clock to the other."""
         processes = {*self.events, *other.events}
         ahead = any(self.events.get(p, 0) > other.events.get(p, 0) for p in processes)
         behind = any(self.events.get(p, 0) < other.events.get(p, 0) for p in processes)

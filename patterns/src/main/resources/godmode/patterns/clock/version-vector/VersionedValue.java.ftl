@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One key of a store whose clients read, think, and write back (dotted version vectors; Preguica
- * et al., 2010). A read hands out a context; a write brings it along and replaces what the client
- * had read. What it had not read stays beside it: two clients that wrote at the same time both find
- * their value, and the next reader decides.
+ * The value of one key, with dotted version vectors for read-modify-write clients (Preguica et al.,
+ * 2010). A read returns a context. A write passes that context back and replaces the versions that
+ * the client read. Other versions stay as siblings, so concurrent writes all survive and the next
+ * reader resolves the conflict.
  *
- * <p>Servers exchange whole copies, in any order and as often as they like. A server changes its
- * own copy only, one write after another, and keeps that copy over a restart.
+ * <p>Servers exchange their full state, in any order and any number of times. Each server must
+ * update only its own replica, serialize its writes, and persist the replica across restarts.
  *
- * @param versions that no write has replaced
- * @param seen how many writes at each server this copy has heard of
+ * @param versions the versions that no write has replaced
+ * @param seen the number of writes per server that this replica has seen
  */
 public record VersionedValue<V>(
     List<VersionedValue.Version<V>> versions, Map<String, Long> seen) {
@@ -35,25 +35,25 @@ public record VersionedValue<V>(
     seen = Map.copyOf(seen);
   }
 
-  /** Nothing written yet. */
+  /** Returns the state before the first write. */
   public static <V> VersionedValue<V> empty() {
     return new VersionedValue<>(List.of(), Map.of());
   }
 
-  /** What a client reads; more than one where writes were concurrent. */
+  /** Returns the current values; more than one after concurrent writes. */
   public List<V> values() {
     return versions.stream().map(Version::value).toList();
   }
 
-  /** What goes to the client with the values, and comes back with its write. */
+  /** Returns the context, which the client receives with the values and sends with its write. */
   public Map<String, Long> context() {
     return seen;
   }
 
   /**
-   * The copy of this server after a write.
+   * Returns this server's replica after a write.
    *
-   * @param context of what the client had read; empty for a client that had read nothing
+   * @param context the context from the client's read; empty if the client has not read the key
    */
   public VersionedValue<V> write(String server, Map<String, Long> context, V value) {
     long number = seen.getOrDefault(server, 0L) + 1;
@@ -68,7 +68,7 @@ public record VersionedValue<V>(
     return new VersionedValue<>(left, highest(highest(seen, context), Map.of(server, number)));
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public VersionedValue<V> merge(VersionedValue<V> other) {
     List<Version<V>> all = new ArrayList<>();
     for (Version<V> version : versions) {
@@ -84,7 +84,7 @@ public record VersionedValue<V>(
     return new VersionedValue<>(all, highest(seen, other.seen));
   }
 
-  /** Whether a version that is not held here was replaced; else it has not arrived. */
+  /** Whether a version that is missing here was replaced, rather than not yet received. */
   private boolean replaced(Version<V> version) {
 <#if it.kept("know what was replaced")>
     return version.isIn(seen);

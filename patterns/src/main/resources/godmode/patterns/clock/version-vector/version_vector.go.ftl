@@ -1,35 +1,35 @@
-// Package versionvector is one key of a store whose clients read, think, and write back (dotted
-// version vectors; Preguica et al., 2010). A read hands out a context; a write brings it along and
-// replaces what the client had read. What it had not read stays beside it: two clients that wrote
-// at the same time both find their value, and the next reader decides.
+// Package versionvector holds the value of one key, with dotted version vectors for
+// read-modify-write clients (Preguica et al., 2010). A read returns a context. A write passes that
+// context back and replaces the versions that the client read. Other versions stay as siblings, so
+// concurrent writes all survive and the next reader resolves the conflict.
 //
-// Servers exchange whole copies, in any order and as often as they like. A server changes its own
-// copy only, one write after another, and keeps that copy over a restart.
+// Servers exchange their full state, in any order and any number of times. Each server must update
+// only its own replica, serialize its writes, and persist the replica across restarts.
 package versionvector
 
 import "sort"
 
-// Version is the number of a write among those at its server.
+// Version identifies a write by its server and its sequence number on that server.
 type Version struct {
 	Server string
 	Number int
 }
 
-// Context is how many writes at each server were heard of.
+// Context holds the number of writes seen per server.
 type Context map[string]int
 
 func (c Context) has(version Version) bool {
 	return version.Number <= c[version.Server]
 }
 
-// Value is the value of each write that none has replaced, and what was heard of. The context goes
-// to the client with the values, and comes back with its write. Its methods change no copy.
+// Value holds the versions that no write has replaced, and their context. The client receives the
+// context with the values and sends it back with its write. Methods do not modify a Value.
 type Value[V any] struct {
 	Versions map[Version]V
 	Context  Context
 }
 
-// Values gives what a client reads; more than one where writes were concurrent.
+// Values returns the current values; more than one after concurrent writes.
 func (v Value[V]) Values() []V {
 	order := make([]Version, 0, len(v.Versions))
 	for version := range v.Versions {
@@ -46,8 +46,8 @@ func (v Value[V]) Values() []V {
 	return values
 }
 
-// Write gives the copy of this server after a write by a client that had read this context; nil for
-// one that had read nothing.
+// Write returns this server's replica after a write. Pass the context from the client's read, or
+// nil if the client has not read the key.
 func (v Value[V]) Write(server string, read Context, value V) Value[V] {
 	next := Value[V]{map[Version]V{}, Context{}}
 <#if it.kept("keep what the writer had not read")>
@@ -69,7 +69,7 @@ func (v Value[V]) Write(server string, read Context, value V) Value[V] {
 	return next
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (v Value[V]) Merge(other Value[V]) Value[V] {
 	merged := Value[V]{map[Version]V{}, Context{}}
 	merged.take(v, other)
@@ -77,7 +77,7 @@ func (v Value[V]) Merge(other Value[V]) Value[V] {
 	return merged
 }
 
-// take takes what one copy holds: what the other has heard of and does not hold was replaced there.
+// take adds the versions of one, except those that other has seen and since replaced.
 func (v Value[V]) take(one, other Value[V]) {
 	for version, value := range one.Versions {
 <#if it.kept("know what was replaced")>

@@ -1,9 +1,11 @@
-"""One key of a store whose clients read, think, and write back (dotted version vectors).
+"""The value of one key, with dotted version vectors for read-modify-write clients.
 
-Preguica et al., 2010. A read hands out a context; a write brings it along and replaces what the
-client had read. What it had not read stays beside it: two clients that wrote at the same time both
-find their value, and the next reader decides. Servers exchange whole copies, in any order and as
-often as they like. A server changes its own copy only, and keeps it over a restart.
+See Preguica et al., 2010. A read returns a context. A write passes that context back and replaces
+the versions that the client read. Other versions stay as siblings, so concurrent writes all survive
+and the next reader resolves the conflict.
+
+Servers exchange their full state, in any order and any number of times. Each server must update
+only its own replica and persist it across restarts.
 """
 
 from __future__ import annotations
@@ -14,19 +16,19 @@ from typing import Any, Mapping
 
 @dataclass(frozen=True)
 class VersionedValue:
-    """The value of each write (server, number) that none has replaced, and what was seen."""
+    """The versions that no write has replaced, keyed by (server, number), and their context."""
 
     versions: Mapping[tuple[str, int], Any] = field(default_factory=dict)
     context: Mapping[str, int] = field(default_factory=dict)
-    """How many writes at each server were heard of. It goes to clients and comes back."""
+    """The number of writes seen per server. Clients receive it and send it with their write."""
 
     @property
     def values(self) -> list[Any]:
-        """What a client reads; more than one where writes were concurrent."""
+        """Returns the current values; more than one after concurrent writes."""
         return [self.versions[at] for at in sorted(self.versions)]
 
     def write(self, server: str, context: Mapping[str, int], value: Any) -> VersionedValue:
-        """The copy of this server after a write by a client that had read this context."""
+        """Returns this server's replica after a write by a client that read this context."""
         number = self.context.get(server, 0) + 1
 <#if it.kept("keep what the writer had not read")>
         left = dict(self.versions)
@@ -40,13 +42,13 @@ class VersionedValue:
         return VersionedValue({**left, (server, number): value}, seen)
 
     def merge(self, other: VersionedValue) -> VersionedValue:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
         return VersionedValue(
             {**self._kept(other), **other._kept(self)}, highest(self.context, other.context)
         )
 
     def _kept(self, other: VersionedValue) -> Mapping[tuple[str, int], Any]:
-        """A version that the other copy has heard of and does not hold was replaced there."""
+        """Omits the versions that the other replica has seen and since replaced."""
 <#if it.kept("know what was replaced")>
         return {
             at: value
@@ -59,5 +61,5 @@ class VersionedValue:
 
 
 def highest(one: Mapping[str, int], other: Mapping[str, int]) -> Mapping[str, int]:
-    """Of each server the higher number."""
+    """Returns the higher number for each server."""
     return {server: max(one.get(server, 0), other.get(server, 0)) for server in {*one, *other}}

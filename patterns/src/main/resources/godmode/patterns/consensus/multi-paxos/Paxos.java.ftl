@@ -11,15 +11,16 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * One server of multi-Paxos (Lamport, Paxos Made Simple, 2001; van Renesse and Altinbuken, Paxos
- * Made Moderately Complex, 2015): proposer, acceptor and learner of a log of slots. A leader makes
- * phase 1 once for all slots, proposes again what it hears was accepted, fills gaps with empty
- * commands, and needs only phase 2 from then on. Inputs give a {@link PaxosStep} and change nothing
- * else, so that any order of faults can be tested. It is for one thread, and knows only the time
- * that it is told, in milliseconds of a clock that never goes back.
+ * A Multi-Paxos server: proposer, acceptor and learner for a log of slots (Lamport, Paxos Made
+ * Simple, 2001; van Renesse and Altinbuken, Paxos Made Moderately Complex, 2015). A new leader runs
+ * phase 1 once for all slots, re-proposes the accepted values that it learns of, and fills gaps
+ * with no-ops. After that it needs only phase 2.
  *
- * <p>Members do not change. A command that is sent again, because nobody answered, is applied
- * again; {@link PaxosSessions} prevents that.
+ * <p>Each input returns a {@link PaxosStep} and performs no I/O, so any sequence of faults can be
+ * tested. Not thread-safe. The caller supplies monotonic time in milliseconds.
+ *
+ * <p>Membership is fixed. A command that a client retries is applied again; use {@link
+ * PaxosSessions} to deduplicate.
  */
 public final class Paxos {
   private enum Role {
@@ -29,13 +30,13 @@ public final class Paxos {
   }
 
   /**
-   * How a server behaves.
+   * Server settings.
    *
-   * @param self its number, from 0
-   * @param members how many servers there are, best an odd number
-   * @param electionMillis how long a leader may be silent; up to twice as long is drawn each time
-   * @param heartbeatMillis how often a leader sends; several times in an election time-out
-   * @param batch most entries in a message
+   * @param self this server's ID, from 0
+   * @param members the cluster size, preferably odd
+   * @param electionMillis the election timeout, randomized to up to twice this value
+   * @param heartbeatMillis the heartbeat interval, a fraction of the election timeout
+   * @param batch the maximum number of entries per message
    */
   public record Options(
       int self, int members, long electionMillis, long heartbeatMillis, int batch) {
@@ -48,7 +49,7 @@ public final class Paxos {
     }
   }
 
-  /** A read, and the first round of heartbeats that was sent after it had begun. */
+  /** A pending read, and the first heartbeat round sent after it began. */
   private record Waiting(long read, long round) {}
 
   private final Options options;
@@ -82,9 +83,9 @@ public final class Paxos {
   private final List<PaxosStep.Read> reads = new ArrayList<>();
 
   /**
-   * A server that starts, for the first time or again.
+   * Starts a server, or restarts it from its saved state.
    *
-   * @param state from its storage; it belongs to this object from now on
+   * @param state the state loaded from storage; owned by this object from now on
    */
   public Paxos(Options options, PaxosState state, RandomGenerator random, long now) {
     this.options = options;
@@ -100,37 +101,37 @@ public final class Paxos {
     waitForElection();
   }
 
-  /** Whether it leads, as far as it knows. */
+  /** Whether this server believes that it is the leader. */
   public boolean isLeader() {
     return role == Role.LEADER;
   }
 
-  /** Who leads, as far as it knows; {@link PaxosRecord#NOBODY} if nobody does. */
+  /** Returns the last known leader, or {@link PaxosRecord#NOBODY}. */
   public int leader() {
     return leader;
   }
 
-  /** The ballot in which it leads, or last wanted to. */
+  /** Returns the ballot in which this server leads or last tried to lead. */
   public long term() {
     return ballot;
   }
 
-  /** The slot of the last proposal. */
+  /** Returns the slot of the last proposal. */
   public long proposed() {
     return last;
   }
 
-  /** Up to which slot it knows what was chosen. */
+  /** Returns the slot up to which the chosen values are known. */
   public long commitIndex() {
     return commit;
   }
 
-  /** What it has on disk; not to be changed. */
+  /** Returns the durable state. Callers must not modify it. */
   public PaxosState state() {
     return state;
   }
 
-  /** Some time has passed. Call this several times in a heartbeat. */
+  /** Advances the time. Call it several times per heartbeat interval. */
   public PaxosStep tick(long time) {
     now = time;
     if (role != Role.LEADER && now >= electionAt) {
@@ -149,7 +150,7 @@ public final class Paxos {
     return end();
   }
 
-  /** A message has come. */
+  /** Handles an incoming message. */
   public PaxosStep receive(int from, PaxosMessage message, long time) {
     now = time;
     highest = Math.max(highest, message.ballot());
@@ -164,19 +165,19 @@ public final class Paxos {
     } else if (message instanceof PaxosMessage.Accepted accepted) {
       accepted(from, accepted);
     } else if (role != Role.FOLLOWER && message.ballot() > ballot) {
-      follow(PaxosRecord.NOBODY); // refused
+      follow(PaxosRecord.NOBODY); // rejected: a higher ballot exists
     }
     return end();
   }
 
   /**
-   * A client wants a command to be applied; only a leader may be asked. {@link #proposed} and
-   * {@link #term} say which entry it is; when that is committed, it has succeeded.
+   * Proposes a client's command. Call it only on the leader. {@link #proposed} and {@link #term}
+   * then identify the entry; the command has succeeded once that entry is committed.
    */
   public PaxosStep propose(byte[] command, long time) {
     now = time;
     if (role != Role.LEADER) {
-      throw new IllegalStateException("server " + options.self + " does not lead");
+      throw new IllegalStateException("server " + options.self + " is not the leader");
     }
     last++;
     save(new PaxosRecord.Accepted(ballot, new PaxosRecord.Entry(last, ballot, command)));
@@ -186,9 +187,9 @@ public final class Paxos {
   }
 
   /**
-   * A client wants to read what the latest write before has left, without an entry in the log.
+   * Starts a linearizable read without adding a log entry.
    *
-   * @param id under which the step says when, or that this server cannot say
+   * @param id identifies the read in the step that confirms or rejects it
    */
   public PaxosStep read(long id, long time) {
     now = time;
@@ -202,7 +203,7 @@ public final class Paxos {
     return end();
   }
 
-  /** The state machine has applied everything up to an index, and this is its state. */
+  /** Replaces the log up to an applied index with a snapshot of the state machine. */
   public PaxosStep compact(long index, byte[] machine) {
     save(new PaxosRecord.Snapshot(index, machine));
     return end();
@@ -243,7 +244,7 @@ public final class Paxos {
     waiting.clear();
   }
 
-  /** Phase 1, in a ballot that is higher than all it knows, and that nobody else can have. */
+  /** Starts phase 1 with a ballot that is unique to this server and higher than any it knows. */
   private void prepare() {
     waitForElection();
     role = Role.PREPARING;
@@ -271,7 +272,7 @@ public final class Paxos {
     lead();
   }
 
-  /** Of what was accepted in a slot, that of the highest ballot may have been chosen. */
+  /** Keeps the value with the highest ballot for each slot, because it may have been chosen. */
   private void hear(PaxosRecord.Accepted accepted) {
     heard.merge(
         accepted.entry().index(),
@@ -325,7 +326,7 @@ public final class Paxos {
     }
   }
 
-  /** With promises of a majority, proposes what may have been chosen, and nothing in gaps. */
+  /** Once a majority has promised, re-proposes possibly chosen values and fills gaps. */
   private void lead() {
     if (promises.size() < options.majority()) {
       return;
@@ -369,7 +370,7 @@ public final class Paxos {
     }
   }
 
-  /** Sends what is next, and counts on its arrival; if it gets lost, an answer will say so. */
+  /** Sends the next entries optimistically; a later response reveals if they were lost. */
   private void replicate(int to) {
     PaxosRecord.Snapshot snapshot = state.snapshot();
     if (next[to] <= snapshot.index()) {
@@ -384,7 +385,7 @@ public final class Paxos {
     send(to, new PaxosMessage.Accept(ballot, entries, commit, round));
   }
 
-  /** Whether it takes part in the ballot of a leader; who leads in an earlier one is told. */
+  /** Whether this server accepts the sender's ballot. A stale leader gets a rejection. */
   private boolean takesPart(int from, PaxosMessage message) {
 <#if it.kept("accept in no lower ballot")>
     if (message.ballot() < state.promised()) {
@@ -452,7 +453,7 @@ public final class Paxos {
     answeredRound[from] = Math.max(answeredRound[from], accepted.round());
     match[from] = Math.max(match[from], accepted.index());
 <#if it.kept("tell again what a restart forgot")>
-    next[from] = accepted.index() + 1; // less than before, if it started again in between
+    next[from] = accepted.index() + 1; // may decrease if the follower has restarted
 <#else>
     next[from] = match[from] + 1;
 </#if>
@@ -463,7 +464,7 @@ public final class Paxos {
     }
   }
 
-  /** What a majority has accepted in this ballot is chosen. */
+  /** Commits the slots that a majority has accepted in this ballot. */
   private void advance() {
     long[] sorted = match.clone();
     sorted[options.self] = last;
@@ -478,11 +479,11 @@ public final class Paxos {
     }
   }
 
-  /** Answers reads that began before a majority said that this server leads. */
+  /** Confirms the reads that began before a majority last acknowledged this leader. */
   private void confirm() {
 <#if it.kept("read behind what was inherited")>
     if (commit < inherited) {
-      return; // earlier leaders may have told clients of more than this one knows yet
+      return; // earlier leaders may have acknowledged writes that are not committed here yet
     }
 </#if>
     for (Waiting read : List.copyOf(waiting)) {
@@ -498,7 +499,7 @@ public final class Paxos {
   }
 
   private int answered(long[] what, long least) {
-    int count = 1; // itself
+    int count = 1; // this server
     for (int other = 0; other < options.members; other++) {
       count += other != options.self && what[other] >= least ? 1 : 0;
     }

@@ -3,37 +3,37 @@ package ${it.packageName()};
 import java.util.List;
 import java.util.Optional;
 
-/** What servers send each other. Messages may be lost, doubled, late and out of order. */
+/** Messages between servers. They may be lost, duplicated, delayed or reordered. */
 public sealed interface PaxosMessage {
-  /** The ballot of the leader that asks, or is answered. */
+  /** The ballot of the leader that sends the request or receives the response. */
   long ballot();
 
-  /** Phase 1, for all slots behind an index: asks for a promise, and for what was accepted. */
+  /** Phase 1 for all slots after an index: requests a promise and the accepted values. */
   record Prepare(long ballot, long index) implements PaxosMessage {}
 
   /**
-   * A promise to take part in no lower ballot.
+   * A promise to reject all lower ballots.
    *
-   * @param accepted behind the index
-   * @param snapshot if it replaces something behind the index
+   * @param accepted the values accepted after the requested index
+   * @param snapshot present if it covers slots after that index
    */
   record Promise(
       long ballot, List<PaxosRecord.Accepted> accepted, Optional<PaxosRecord.Snapshot> snapshot)
       implements PaxosMessage {}
 
   /**
-   * Phase 2, for several slots; without any it is a heartbeat.
+   * Phase 2 for several slots; a heartbeat if there are no entries.
    *
-   * @param commit up to where everything is chosen
-   * @param round grows with every heartbeat of a leader; the answer repeats it
+   * @param commit the slot up to which all values are chosen
+   * @param round increases with each heartbeat; the response echoes it
    */
   record Accept(long ballot, List<PaxosRecord.Entry> entries, long commit, long round)
       implements PaxosMessage {}
 
-  /** A snapshot, for who lacks what the leader does not have any more. */
+  /** A snapshot for a follower that needs entries which the leader has already compacted. */
   record Install(long ballot, PaxosRecord.Snapshot snapshot, long round) implements PaxosMessage {}
 
-  /** The sender has everything up to this index as the leader of this ballot has it. */
+  /** The sender's log matches that of this ballot's leader up to the index. */
   record Accepted(long ballot, long index, long round) implements PaxosMessage {}
 
   /** The sender has promised this higher ballot. */

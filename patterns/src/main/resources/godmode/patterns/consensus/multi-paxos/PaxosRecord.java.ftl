@@ -1,29 +1,29 @@
 package ${it.packageName()};
 
 /**
- * What a server has to find again after a crash. Its durable state is what its records make of it,
- * in the order in which they were saved.
+ * Data that must survive a crash. Replaying the records in the order in which they were saved
+ * rebuilds the durable state.
  */
 public sealed interface PaxosRecord {
-  /** No server. */
+  /** The ID that stands for no server. */
   int NOBODY = -1;
 
   /**
-   * A command and its place.
+   * A command in a slot of the log.
    *
    * @param index the slot, from 1
-   * @param term the ballot of the leader that has proposed it first; with the slot it tells one
-   *     proposal from all others
-   * @param command empty where a gap was filled; the array is not copied
+   * @param term the ballot in which it was first proposed; with the slot, it identifies the
+   *     proposal
+   * @param command empty for a no-op that fills a gap; the array is not copied
    */
   record Entry(long index, long term, byte[] command) {}
 
-  /** No ballot below this one is taken part in any more. */
+  /** A promise to reject all ballots below this one. */
   record Promised(long ballot) implements PaxosRecord {}
 
-  /** What was accepted last in a slot, and in which ballot. */
+  /** The entry last accepted in a slot, with its ballot. */
   record Accepted(long ballot, Entry entry) implements PaxosRecord {}
 
-  /** What the commands up to an index have led to, in place of them. */
+  /** The state after all commands up to an index. It replaces those commands. */
   record Snapshot(long index, byte[] state) implements PaxosRecord {}
 }

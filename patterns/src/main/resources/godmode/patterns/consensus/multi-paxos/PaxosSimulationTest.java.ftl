@@ -18,10 +18,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster in simulated time, in one thread: what a seed does once, it does again. The network
- * loses, doubles, delays and cuts; servers lose power in the middle of a write, and pause. After
- * every step it is checked that nobody has learned another value for a slot, and every answer
- * against those that were given before.
+ * A deterministic, single-threaded cluster simulation; each seed is reproducible. The network
+ * drops, duplicates and delays messages, and partitions. Servers pause, and lose power during
+ * writes. After every step, the test checks that no two servers have learned different values for a
+ * slot. It also checks every response against earlier ones.
  */
 class PaxosSimulationTest {
   private static final int SEEDS = 200;
@@ -46,7 +46,7 @@ class PaxosSimulationTest {
     assertTrue(snapshots > SEEDS, snapshots + " snapshots were sent");
   }
 
-  /** Something that happens; what comes first in the order of time and number. */
+  /** A scheduled event. Events run in order of time, then of sequence number. */
   private record Event(long time, long number, Runnable what) {}
 
   private static final class Server {
@@ -74,7 +74,7 @@ class PaxosSimulationTest {
     boolean isCalm;
     long now;
     long numbers;
-    int latest; // the highest version that a client was told
+    int latest; // the highest version returned to a client
     int commands;
     int writes;
     int reads;
@@ -108,7 +108,7 @@ class PaxosSimulationTest {
       }
     }
 
-    /** No faults, and time enough for an election. */
+    /** Ends all faults, and allows enough time for an election. */
     void calm() {
       isCalm = true;
       heal();
@@ -149,7 +149,7 @@ class PaxosSimulationTest {
           new PaxosTest.Register() {
             @Override
             public byte[] snapshot() {
-              check(i); // before the entries are gone
+              check(i); // before the entries are compacted
               return super.snapshot();
             }
           };
@@ -195,7 +195,7 @@ class PaxosSimulationTest {
       }
     }
 
-    /** Lets a server do something; it may be killed at it. */
+    /** Runs an action on a server, which may crash during it. */
     void step(int i, Runnable what) {
       Server server = servers[i];
       if (server.pausedUntil > now) {
@@ -315,7 +315,7 @@ class PaxosSimulationTest {
                       }));
     }
 
-    /** Linearizability: who is answered sees at least what was told before the question. */
+    /** Checks linearizability: a response is at least as new as all before its request began. */
     void answered(byte[] answer, int least) {
       String[] words = new String(answer, StandardCharsets.UTF_8).split(" ", 2);
       int version = Integer.parseInt(words[0]);
@@ -324,7 +324,7 @@ class PaxosSimulationTest {
       answers.add(new String(answer, StandardCharsets.UTF_8));
     }
 
-    /** Answers run within futures, which would swallow a failure. */
+    /** Records a failure for later, because a future would swallow the exception. */
     private void assertLater(boolean holds, String what) {
       if (!holds) {
         wrong = what;

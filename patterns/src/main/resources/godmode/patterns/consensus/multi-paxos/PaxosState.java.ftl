@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What a server has on disk: its promise, a snapshot, and what it accepted after it. */
+/** A server's durable state: its promise, a snapshot, and the entries accepted after it. */
 public final class PaxosState {
   private long promised;
   private PaxosRecord.Snapshot snapshot = new PaxosRecord.Snapshot(0, new byte[0]);
   private final TreeMap<Long, PaxosRecord.Accepted> accepted = new TreeMap<>();
 
-  /** The state after one more record. */
+  /** Applies a record to this state. */
   public void apply(PaxosRecord record) {
     if (record instanceof PaxosRecord.Promised next) {
       promised = next.ballot();
@@ -22,38 +22,38 @@ public final class PaxosState {
     }
   }
 
-  /** The highest ballot that it takes part in. */
+  /** Returns the highest ballot promised. */
   public long promised() {
     return promised;
   }
 
-  /** The latest snapshot; of index 0 where there is none. */
+  /** Returns the latest snapshot; its index is 0 if none was taken. */
   public PaxosRecord.Snapshot snapshot() {
     return snapshot;
   }
 
-  /** In which ballot it accepted what it has in a slot; -1 where it has nothing. */
+  /** Returns the ballot in which a slot's entry was accepted, or -1 if the slot is empty. */
   public long ballot(long index) {
     PaxosRecord.Accepted here = accepted.get(index);
     return here == null ? -1 : here.ballot();
   }
 
-  /** What it has accepted in a slot. */
+  /** Returns the entry accepted in a slot. */
   public PaxosRecord.Entry entry(long index) {
     return accepted.get(index).entry();
   }
 
-  /** The last slot in which it has anything. */
+  /** Returns the last occupied slot. */
   public long lastIndex() {
     return accepted.isEmpty() ? snapshot.index() : accepted.lastKey();
   }
 
-  /** What it has accepted behind an index. */
+  /** Returns the entries accepted after an index. */
   public List<PaxosRecord.Accepted> behind(long index) {
     return List.copyOf(accepted.tailMap(index, false).values());
   }
 
-  /** The fewest records that make this state. */
+  /** Returns the minimal list of records that rebuilds this state. */
   public List<PaxosRecord> records() {
     List<PaxosRecord> all = new ArrayList<>();
     all.add(new PaxosRecord.Promised(promised));

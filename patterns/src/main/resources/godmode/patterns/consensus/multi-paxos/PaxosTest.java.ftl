@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** One server, with everybody else's part played by the test. */
+/** Tests one server; the test plays all its peers. */
 class PaxosTest {
   private static final long ELECTION = 100;
   private static final long LATER = 2 * ELECTION;
@@ -30,7 +30,7 @@ class PaxosTest {
         ballot, new PaxosRecord.Entry(index, ballot, bytes(command)));
   }
 
-  /** A server that has promised this ballot, and accepted this before. */
+  /** Creates a server that has promised this ballot and accepted these entries. */
   private static Paxos server(long promised, PaxosRecord.Accepted... before) {
     PaxosState state = new PaxosState();
     state.apply(new PaxosRecord.Promised(promised));
@@ -40,7 +40,7 @@ class PaxosTest {
     return new Paxos(FIRST_OF_THREE, state, new Random(1), 0);
   }
 
-  /** Makes it the leader, with a promise of number 1, which has accepted this. */
+  /** Makes the server leader, with a promise from server 1, which has accepted these entries. */
   private static PaxosStep elect(Paxos paxos, PaxosRecord.Accepted... others) {
     paxos.tick(LATER);
     return paxos.receive(
@@ -298,7 +298,7 @@ class PaxosTest {
     assertEquals(List.of(), said);
   }
 
-  /** Holds the last command, and how many there were. */
+  /** Holds the last command and the number of commands. */
   static class Register implements PaxosNode.Machine {
     int version;
     String value = "";

@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * One server of Raft (Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm,
- * 2014; Ongaro's thesis for pre-vote, reads by index and changes of members): inputs give a {@link
- * RaftStep} and change nothing else, so that any order of faults can be tested. It is for one
- * thread, and knows only the time that it is told, in milliseconds of a clock that never goes back.
+ * A Raft server (Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014),
+ * with pre-vote, ReadIndex and membership changes from Ongaro's thesis.
  *
- * <p>A command that is sent again, because nobody answered, is applied again; {@link RaftSessions}
- * prevents that.
+ * <p>Each input returns a {@link RaftStep} and performs no I/O, so any sequence of faults can be
+ * tested. Not thread-safe. The caller supplies monotonic time in milliseconds.
+ *
+ * <p>A command that a client retries is applied again; use {@link RaftSessions} to deduplicate.
  */
 public final class Raft {
   private enum Role {
@@ -32,19 +32,19 @@ public final class Raft {
   }
 
   /**
-   * How a server behaves.
+   * Server settings.
    *
-   * @param self its number, from 0
-   * @param members how many servers there are at first, best an odd number: those from 0 on; 0 in a
-   *     server that is added later
-   * @param electionMillis how long a leader may be silent; up to twice as long is drawn each time
-   * @param heartbeatMillis how often a leader sends; several times in an election time-out
-   * @param batch most entries in a message
+   * @param self this server's ID, from 0
+   * @param members the initial cluster size, preferably odd, with IDs from 0; pass 0 for a server
+   *     that joins later
+   * @param electionMillis the election timeout, randomized to up to twice this value
+   * @param heartbeatMillis the heartbeat interval, a fraction of the election timeout
+   * @param batch the maximum number of entries per message
    */
   public record Options(
       int self, int members, long electionMillis, long heartbeatMillis, int batch) {}
 
-  /** What a leader knows of another server. */
+  /** The leader's view of a follower's progress. */
   private static final class Peer {
     long next;
     long match;
@@ -52,7 +52,7 @@ public final class Raft {
     long answeredRound;
   }
 
-  /** A read, and the first round of heartbeats that was sent after it had begun. */
+  /** A pending read, and the first heartbeat round sent after it began. */
   private record Waiting(long read, long round) {}
 
   private final Options options;
@@ -81,9 +81,9 @@ public final class Raft {
   private final List<RaftStep.Read> reads = new ArrayList<>();
 
   /**
-   * A server that starts, for the first time or again.
+   * Starts a server, or restarts it from its saved state.
    *
-   * @param state from its storage; it belongs to this object from now on
+   * @param state the state loaded from storage; owned by this object from now on
    */
   public Raft(Options options, RaftState state, RandomGenerator random, long now) {
     this.options = options;
@@ -95,42 +95,42 @@ public final class Raft {
     waitForElection();
   }
 
-  /** Whether it leads, as far as it knows, and does not hand over. */
+  /** Whether this server believes that it is the leader and is not transferring leadership. */
   public boolean isLeader() {
     return role == Role.LEADER && leader == options.self;
   }
 
-  /** Who leads, as far as it knows; {@link RaftRecord#NOBODY} if nobody does. */
+  /** Returns the last known leader, or {@link RaftRecord#NOBODY}. */
   public int leader() {
     return leader;
   }
 
-  /** Up to which index it knows entries to be committed. */
+  /** Returns the highest index known to be committed. */
   public long commitIndex() {
     return commit;
   }
 
-  /** The current term. */
+  /** Returns the current term. */
   public long term() {
     return state.term();
   }
 
-  /** The index of the last entry; after {@link #propose}, of the command. */
+  /** Returns the index of the last entry; after {@link #propose}, that of the new command. */
   public long proposed() {
     return state.lastIndex();
   }
 
-  /** Who votes, by the latest change that is committed. */
+  /** Returns the voters as of the latest committed membership change. */
   public Set<Integer> members() {
     return votersAt(commit);
   }
 
-  /** What it has on disk; not to be changed. */
+  /** Returns the durable state. Callers must not modify it. */
   public RaftState state() {
     return state;
   }
 
-  /** Some time has passed. Call this several times in a heartbeat. */
+  /** Advances the time. Call it several times per heartbeat interval. */
   public RaftStep tick(long time) {
     now = time;
 <#if it.kept("ask for votes as a member")>
@@ -163,7 +163,7 @@ public final class Raft {
     return end();
   }
 
-  /** A message has come. */
+  /** Handles an incoming message. */
   public RaftStep receive(int from, RaftMessage message, long time) {
     now = time;
     boolean isTrial =
@@ -183,19 +183,19 @@ public final class Raft {
     } else if (message instanceof RaftMessage.Install install) {
       install(from, install);
     } else if (message.term() == state.term() && role == Role.FOLLOWER) {
-      campaign(false); // the leader itself has asked for it
+      campaign(false); // leadership transfer: the leader requested this election
     }
     return end();
   }
 
   /**
-   * A client wants a command to be applied; only a leader may be asked. {@link #proposed} and
-   * {@link #term} say which entry it is; when that is committed, it has succeeded.
+   * Proposes a client's command. Call it only on the leader. {@link #proposed} and {@link #term}
+   * then identify the entry; the command has succeeded once that entry is committed.
    */
   public RaftStep propose(byte[] command, long time) {
     now = time;
     if (!isLeader()) {
-      throw new IllegalStateException("server " + options.self + " does not lead");
+      throw new IllegalStateException("server " + options.self + " is not the leader");
     }
     propose(voters(), command);
     return end();
@@ -208,9 +208,9 @@ public final class Raft {
   }
 
   /**
-   * Adds a server or removes it, if this one leads and may do it now; ask again until {@link
-   * #members} says that it is done. It changes one at a time, so that each majority before has a
-   * server in common with each majority after (section 4.1 of the thesis).
+   * Adds or removes a server, if this server is the leader and can change membership now. Call it
+   * repeatedly until {@link #members} shows the change. Membership changes by one server at a time,
+   * so that the old and new majorities overlap (section 4.1 of the thesis).
    */
   public RaftStep change(int server, boolean isMember, long time) {
     now = time;
@@ -218,7 +218,7 @@ public final class Raft {
     if (role == Role.LEADER && voters().contains(server) != isMember && mayChange()) {
 <#if it.kept("bring the log to who joins")>
       if (isMember) {
-        joining = server; // it votes when it has the log, and holds up nobody until then
+        joining = server; // becomes a voter after catching up, so it delays no commit
         replicate(server);
         return end();
       }
@@ -229,8 +229,9 @@ public final class Raft {
   }
 
   /**
-   * Hands over to another member, if this server leads: before it is stopped, so that nobody has to
-   * wait for a time-out. Writes are refused meanwhile; if nothing comes of it, this one leads on.
+   * Transfers leadership to another member, if this server is the leader. Call it before a shutdown
+   * to avoid an election timeout. Writes are rejected during the transfer. If the transfer fails,
+   * this server remains the leader.
    */
   public RaftStep handOver(int to, long time) {
     now = time;
@@ -255,7 +256,7 @@ public final class Raft {
   private boolean mayChange() {
 <#if it.kept("commit in its term before a change")>
     if (state.term(commit) != state.term()) {
-      return false; // a change of an earlier leader may be on its way (Ongaro, raft-dev, July 2015)
+      return false; // an earlier leader's change may be in flight (Ongaro, raft-dev, July 2015)
     }
 </#if>
 <#if it.kept("one change at a time")>
@@ -276,9 +277,9 @@ public final class Raft {
   }
 
   /**
-   * A client wants to read what the latest write before has left, without an entry in the log.
+   * Starts a linearizable read without adding a log entry.
    *
-   * @param id under which the step says when, or that this server cannot say
+   * @param id identifies the read in the step that confirms or rejects it
    */
   public RaftStep read(long id, long time) {
     now = time;
@@ -292,7 +293,7 @@ public final class Raft {
     return end();
   }
 
-  /** The state machine has applied everything up to an index, and this is its state. */
+  /** Replaces the log up to an applied index with a snapshot of the state machine. */
   public RaftStep compact(long index, byte[] machine) {
 <#if it.kept("a snapshot knows the term of its entry")>
     save(new RaftRecord.Snapshot(index, state.term(index), votersAt(index), machine));
@@ -312,7 +313,7 @@ public final class Raft {
     return step;
   }
 
-  /** Who votes: the latest change counts, committed or not. */
+  /** Returns the voters as of the latest membership change, committed or not. */
   private Set<Integer> voters() {
     return votersAt(state.lastIndex());
   }
@@ -323,7 +324,7 @@ public final class Raft {
         : IntStream.range(0, options.members).boxed().collect(Collectors.toSet());
   }
 
-  /** Until its removal is committed it may have to lead: perhaps nobody else has that entry. */
+  /** A removed server may lead until its removal is committed: it alone may have that entry. */
   private boolean mayLead() {
     return LongStream.rangeClosed(commit, state.lastIndex())
         .anyMatch(index -> votersAt(index).contains(options.self));
@@ -337,7 +338,7 @@ public final class Raft {
 </#if>
   }
 
-  /** Whether this is so of most servers that vote; of this one it is. */
+  /** Whether the predicate holds for a majority of voters. It is assumed for this server. */
   private boolean isMajority(IntPredicate isSo) {
     return voters().stream().filter(each -> each == options.self || isSo.test(each)).count()
         >= majority();
@@ -475,7 +476,7 @@ public final class Raft {
     others.forEach(this::replicate);
   }
 
-  /** Sends what is next, and counts on its arrival; if it gets lost, an answer will say so. */
+  /** Sends the next entries optimistically; a later response reveals if they were lost. */
   private void replicate(int to) {
     Peer peer = peer(to);
     RaftRecord.Snapshot snapshot = state.snapshot();
@@ -493,12 +494,12 @@ public final class Raft {
     peer.next += entries.size();
   }
 
-  /** Whether a leader of the current term has sent this; an older one is told the term. */
+  /** Whether the message is from the current leader. A stale leader is sent the current term. */
   private boolean hears(int from, RaftMessage message, long itsRound) {
 <#if it.kept("refuse leaders of earlier terms")>
     if (message.term() < state.term()) {
 <#if it.kept("confirm nothing that an earlier term asked")>
-      long confirmed = 0; // the sender may lead again by now, and count rounds anew
+      long confirmed = 0; // the sender may be leader again and have reset its rounds
 <#else>
       long confirmed = itsRound;
 </#if>
@@ -516,7 +517,7 @@ public final class Raft {
     if (!hears(from, append, append.round())) {
       return;
     }
-    long snapshot = state.snapshot().index(); // what it replaces is committed, so it matches
+    long snapshot = state.snapshot().index(); // compacted entries are committed, so they match
     long previous = append.previousIndex();
 <#if it.kept("append only to what matches")>
     if (previous >= snapshot && state.term(previous) != append.previousTerm()) {
@@ -546,7 +547,7 @@ public final class Raft {
     send(from, new RaftMessage.Appended(state.term(), true, compared, append.round()));
   }
 
-  /** Passes over all entries of the term that does not match, to need fewer attempts. */
+  /** Skips all entries of the conflicting term, to save round trips. */
   private long beforeConflict(long previous) {
     if (state.lastIndex() < previous) {
       return state.lastIndex();
@@ -587,7 +588,7 @@ public final class Raft {
     if (appended.isMatching()) {
       peer.match = Math.max(peer.match, appended.index());
       peer.next = Math.max(peer.next, peer.match + 1);
-      boolean hasAll = peer.match + options.batch > state.lastIndex(); // but for a message
+      boolean hasAll = peer.match + options.batch > state.lastIndex(); // at most one batch behind
       if (from == joining && hasAll && mayChange()) {
         joining = RaftRecord.NOBODY;
         change(from);
@@ -606,8 +607,9 @@ public final class Raft {
   }
 
   /**
-   * Commits what a majority has. An entry of an earlier term may be on a majority and be replaced
-   * all the same (figure 8 of the paper), so it is committed only by one of this term behind it.
+   * Commits the entries that a majority has stored. An entry from an earlier term can be
+   * overwritten even when a majority has it (figure 8 of the paper), so it is committed only
+   * together with a later entry from the current term.
    */
   private void advance() {
     long[] has =
@@ -637,11 +639,11 @@ public final class Raft {
     }
   }
 
-  /** Answers reads that began before a majority said that this server leads. */
+  /** Confirms the reads that began before a majority last acknowledged this leader. */
   private void confirm() {
 <#if it.kept("read behind an entry of its own term")>
     if (state.term(commit) != state.term()) {
-      return; // earlier leaders may have committed more than this one knows yet
+      return; // earlier leaders may have committed entries beyond this commit index
     }
 </#if>
     for (Waiting read : List.copyOf(waiting)) {

@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A leader of three that adds and removes servers; the test answers for the others. */
+/** Tests membership changes on the leader of three servers; the test plays its peers. */
 class RaftMembersTest {
   private static final long NOW = 2 * RaftTest.ELECTION;
 

@@ -2,27 +2,27 @@ package ${it.packageName()};
 
 import java.util.List;
 
-/** What servers send each other. Messages may be lost, doubled, late and out of order. */
+/** Messages between servers. They may be lost, duplicated, delayed or reordered. */
 public sealed interface RaftMessage {
-  /** The term of the sender; in a trial, the term that the asking server would begin. */
+  /** The sender's term; in a pre-vote, the term that the candidate would start. */
   long term();
 
   /**
-   * Asks for a vote.
+   * Requests a vote (RequestVote).
    *
-   * @param isTrial asks only whether it would get one (pre-vote)
+   * @param isTrial true for a pre-vote, which only asks whether the vote would be granted
    */
   record AskVote(long term, boolean isTrial, long lastIndex, long lastTerm)
       implements RaftMessage {}
 
-  /** Gives a vote, or does not. */
+  /** Grants or denies a vote. */
   record Vote(long term, boolean isTrial, boolean isGranted) implements RaftMessage {}
 
   /**
-   * Entries that follow on one which the receiver should have; none in a heartbeat.
+   * Entries to append after a matching previous entry (AppendEntries); none in a heartbeat.
    *
-   * @param commit up to where the leader has committed
-   * @param round grows with every heartbeat of a leader; the answer repeats it
+   * @param commit the leader's commit index
+   * @param round increases with each heartbeat; the response echoes it
    */
   record Append(
       long term,
@@ -34,17 +34,17 @@ public sealed interface RaftMessage {
       implements RaftMessage {}
 
   /**
-   * Answers {@link Append} and {@link Install}.
+   * The response to {@link Append} and {@link Install}.
    *
-   * @param isMatching the log of the sender is that of the leader up to the index; if not, the
-   *     leader should try from the index on
+   * @param isMatching whether the sender's log matches the leader's up to the index; if not, the
+   *     leader should retry from that index
    */
   record Appended(long term, boolean isMatching, long index, long round)
       implements RaftMessage {}
 
-  /** A snapshot, for who lacks entries that the leader does not have any more. */
+  /** A snapshot for a follower that needs entries which the leader has already compacted. */
   record Install(long term, RaftRecord.Snapshot snapshot, long round) implements RaftMessage {}
 
-  /** The leader wants the receiver, who has everything, to be elected now. */
+  /** Tells an up-to-date follower to start an election immediately (TimeoutNow). */
   record TakeOver(long term) implements RaftMessage {}
 }

@@ -1,6 +1,6 @@
 <#assign name = "Raft">
 <#assign more>
-  /** Adds a member or removes it; ask any server until what it returns, the members, says so. */
+  /** Adds or removes a member. Call it on any server until the returned members show it. */
   public Set<Integer> change(int server, boolean isMember, long now) {
     refuseAfterFailure();
     settle(core.change(server, isMember, now));

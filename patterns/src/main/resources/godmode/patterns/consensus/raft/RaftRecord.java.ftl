@@ -3,32 +3,32 @@ package ${it.packageName()};
 import java.util.Set;
 
 /**
- * What a server has to find again after a crash. Its durable state is what its records make of it,
- * in the order in which they were saved.
+ * Data that must survive a crash. Replaying the records in the order in which they were saved
+ * rebuilds the durable state.
  */
 public sealed interface RaftRecord {
-  /** No server. */
+  /** The ID that stands for no server. */
   int NOBODY = -1;
 
-  /** The current term, and who has the vote of this server in it, or {@link #NOBODY}. */
+  /** The current term, and the server voted for in that term or {@link #NOBODY}. */
   record Ballot(long term, int votedFor) implements RaftRecord {}
 
   /**
-   * An entry of the log; it removes what was at its index and after it.
+   * A log entry. Saving it discards all existing entries from its index on.
    *
-   * @param voters who votes from this entry on; each says it, so that nobody has to search
-   * @param command empty in the first entry of a leader, and where the voters change; the array is
-   *     not copied
+   * @param voters the voters as of this entry; stored in every entry to avoid a search
+   * @param command empty in a leader's first entry and in membership changes; the array is not
+   *     copied
    */
   record Entry(long index, long term, Set<Integer> voters, byte[] command)
       implements RaftRecord {}
 
   /**
-   * What the commands up to an index have led to, in place of their entries.
+   * The state after all commands up to an index. It replaces their entries.
    *
-   * @param index of the last entry that it replaces
-   * @param term of that entry
-   * @param voters of that entry
+   * @param index the index of the last entry that it replaces
+   * @param term the term of that entry
+   * @param voters the voters as of that entry
    */
   record Snapshot(long index, long term, Set<Integer> voters, byte[] state)
       implements RaftRecord {}

@@ -18,10 +18,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster in simulated time, in one thread: what a seed does once, it does again. The network
- * loses, doubles, delays and cuts; servers lose power in the middle of a write, and pause. After
- * every step the properties of the paper (figure 3) are checked, and every answer against those
- * that were given before.
+ * A deterministic, single-threaded cluster simulation; each seed is reproducible. The network
+ * drops, duplicates and delays messages, and partitions. Servers pause, and lose power during
+ * writes. After every step, the test checks the safety properties of the paper (figure 3). It also
+ * checks every response against earlier ones.
  */
 class RaftSimulationTest {
   private static final int SEEDS = 200;
@@ -62,13 +62,12 @@ class RaftSimulationTest {
     assertEquals(term, cluster.servers[leader].node.core().state().term());
   }
 
-  /** Something that happens; what comes first in the order of time and number. */
+  /** A scheduled event. Events run in order of time, then of sequence number. */
   private record Event(long time, long number, Runnable what) {}
 
-  /** A term and a command. */
   private record Chosen(long term, String command) {}
 
-  /** What was committed at an index, and the term of the server that was the first to know. */
+  /** A committed entry, and the term of the first server that knew it was committed. */
   private record Commit(Chosen what, long term) {}
 
   private static final class Server {
@@ -84,7 +83,7 @@ class RaftSimulationTest {
     final Random random;
     final int seed;
     final int size;
-    final int members; // at first
+    final int members; // the initial cluster size
     final Server[] servers;
     final boolean[][] cut;
     final PriorityQueue<Event> events =
@@ -97,7 +96,7 @@ class RaftSimulationTest {
     boolean isCalm;
     long now;
     long numbers;
-    int latest; // the highest version that a client was told
+    int latest; // the highest version returned to a client
     int commands;
     int writes;
     int reads;
@@ -108,7 +107,7 @@ class RaftSimulationTest {
       this.seed = seed;
       this.random = new Random(seed);
       this.size = random.nextBoolean() ? 3 : 5;
-      this.members = seed % 2 == 0 ? size - 1 : size; // the last one is added, and others change
+      this.members = seed % 2 == 0 ? size - 1 : size; // even seeds change the membership
       this.servers = new Server[size];
       this.cut = new boolean[size][size];
       for (int i = 0; i < size; i++) {
@@ -136,7 +135,7 @@ class RaftSimulationTest {
       }
     }
 
-    /** No faults, and time enough for an election. */
+    /** Ends all faults, and allows enough time for an election. */
     void calm() {
       isCalm = true;
       heal();
@@ -149,7 +148,7 @@ class RaftSimulationTest {
       until(now + 1000);
     }
 
-    /** Adds servers and removes them, whoever they are; most of it comes at a bad time. */
+    /** Adds and removes random servers, mostly at inconvenient times. */
     void administrator() {
       if (!isCalm) {
         change(random.nextInt(size), random.nextInt(3) > 0);
@@ -204,7 +203,7 @@ class RaftSimulationTest {
           new RaftTest.Register() {
             @Override
             public byte[] snapshot() {
-              check(i); // before the entries are gone
+              check(i); // before the entries are compacted
               return super.snapshot();
             }
           };
@@ -250,7 +249,7 @@ class RaftSimulationTest {
       }
     }
 
-    /** Lets a server do something; it may be killed at it. */
+    /** Runs an action on a server, which may crash during it. */
     void step(int i, Runnable what) {
       Server server = servers[i];
       if (server.pausedUntil > now) {
@@ -370,7 +369,7 @@ class RaftSimulationTest {
                       }));
     }
 
-    /** Linearizability: who is answered sees at least what was told before the question. */
+    /** Checks linearizability: a response is at least as new as all before its request began. */
     void answered(byte[] answer, int least) {
       String[] words = new String(answer, StandardCharsets.UTF_8).split(" ", 2);
       int version = Integer.parseInt(words[0]);
@@ -379,7 +378,7 @@ class RaftSimulationTest {
       answers.add(new String(answer, StandardCharsets.UTF_8));
     }
 
-    /** Answers run within futures, which would swallow a failure. */
+    /** Records a failure for later, because a future would swallow the exception. */
     private void assertLater(boolean holds, String what) {
       if (!holds) {
         wrong = what;

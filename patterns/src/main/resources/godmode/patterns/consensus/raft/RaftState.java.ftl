@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What a server has on disk: its term and vote, a snapshot, and the entries after it. */
+/** A server's durable state: its term and vote, a snapshot, and the entries after it. */
 public final class RaftState {
   private RaftRecord.Ballot ballot = new RaftRecord.Ballot(0, RaftRecord.NOBODY);
   private RaftRecord.Snapshot snapshot = new RaftRecord.Snapshot(0, 0, Set.of(), new byte[0]);
   private final List<RaftRecord.Entry> entries = new ArrayList<>();
 
-  /** The state after one more record. */
+  /** Applies a record to this state. */
   public void apply(RaftRecord record) {
     if (record instanceof RaftRecord.Ballot next) {
       ballot = next;
@@ -28,27 +28,27 @@ public final class RaftState {
     return (int) (index - snapshot.index() - 1);
   }
 
-  /** Its term. */
+  /** Returns the current term. */
   public long term() {
     return ballot.term();
   }
 
-  /** Who has its vote in this term. */
+  /** Returns the server voted for in the current term. */
   public int votedFor() {
     return ballot.votedFor();
   }
 
-  /** The latest snapshot; of index 0 where there is none. */
+  /** Returns the latest snapshot; its index is 0 if none was taken. */
   public RaftRecord.Snapshot snapshot() {
     return snapshot;
   }
 
-  /** The index of the last entry. */
+  /** Returns the index of the last entry. */
   public long lastIndex() {
     return snapshot.index() + entries.size();
   }
 
-  /** The term of an entry; -1 where there is none, or only what a snapshot has made of it. */
+  /** Returns the term of an entry, or -1 if the entry does not exist or was compacted. */
   public long term(long index) {
     if (index == snapshot.index()) {
       return snapshot.term();
@@ -56,23 +56,23 @@ public final class RaftState {
     return index < snapshot.index() || index > lastIndex() ? -1 : entry(index).term();
   }
 
-  /** Who votes from an entry on. */
+  /** Returns the voters as of an entry. */
   public Set<Integer> voters(long index) {
     return index == snapshot.index() ? snapshot.voters() : entry(index).voters();
   }
 
-  /** An entry behind the snapshot. */
+  /** Returns an entry after the snapshot. */
   public RaftRecord.Entry entry(long index) {
     return entries.get(at(index));
   }
 
-  /** At most so many entries from an index on. */
+  /** Returns up to {@code most} entries, starting at an index. */
   public List<RaftRecord.Entry> from(long index, int most) {
     int first = Math.min(at(index), entries.size());
     return List.copyOf(entries.subList(first, Math.min(first + most, entries.size())));
   }
 
-  /** The fewest records that make this state. */
+  /** Returns the minimal list of records that rebuilds this state. */
   public List<RaftRecord> records() {
     List<RaftRecord> all = new ArrayList<>(List.of(ballot, snapshot));
     all.addAll(entries);

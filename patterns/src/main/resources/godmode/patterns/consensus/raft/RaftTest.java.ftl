@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** One server, with everybody else's part played by the test. */
+/** Tests one server; the test plays all its peers. */
 class RaftTest {
   static final long ELECTION = 100;
   static final Raft.Options FIRST_OF_THREE = new Raft.Options(0, 3, ELECTION, 20, 10);
@@ -33,7 +33,7 @@ class RaftTest {
     return new RaftRecord.Entry(index, term, voters, bytes("c" + index + "." + term));
   }
 
-  /** A server with entries of these terms. */
+  /** Creates a server whose log entries have these terms. */
   static Raft server(Raft.Options options, long term, long... termsOfEntries) {
     RaftState state = new RaftState();
     state.apply(new RaftRecord.Ballot(term, RaftRecord.NOBODY));
@@ -44,7 +44,7 @@ class RaftTest {
     return raft;
   }
 
-  /** The same server as leader of the next term, elected by number 1 and, of five, number 2. */
+  /** Makes the server leader of the next term, with votes from server 1 and (of five) 2. */
   static Raft elected(Raft raft) {
     long term = raft.state().term() + 1;
     raft.tick(2 * ELECTION);
@@ -335,7 +335,7 @@ class RaftTest {
     assertTrue(node.core().isLeader());
   }
 
-  /** Holds the last command, and how many there were. */
+  /** Holds the last command and the number of commands. */
   static class Register implements RaftNode.Machine {
     int version;
     String value = "";

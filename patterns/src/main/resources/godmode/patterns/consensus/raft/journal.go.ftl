@@ -8,25 +8,25 @@ import (
 	"path/filepath"
 )
 
-// Disk is the bytes of one file. What was written is safe from a loss of power once it was synced.
+// Disk holds the contents of one file. Writes survive a power failure only after Sync.
 type Disk interface {
 	Read() ([]byte, error)
 	Append(data []byte) error
 	Sync() error
 	Truncate(size int) error
-	// Replace puts all of it in place at once: after a crash the old bytes are there or the new.
+	// Replace replaces the contents atomically: a crash leaves either the old or the new bytes.
 	Replace(data []byte) error
 }
 
-// Journal keeps records on a disk, in blocks: length, checksum of the length, checksum of the
-// bytes, bytes. A block that a crash cut short was never acknowledged, and is dropped. A damaged
-// block with a whole one behind it was acknowledged once: loading fails rather than forgets it
-// (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018).
+// Journal stores records on a disk in blocks: length, checksum of the length, checksum of the data,
+// data. A block that a crash left incomplete was never acknowledged and is dropped. A corrupt block
+// that is followed by an intact one was acknowledged, so Load fails instead of losing it (Alagappan
+// et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018).
 type Journal struct{ Disk Disk }
 
 const headerBytes = 12
 
-// Load gives what all saved records have made of the state of a new server.
+// Load rebuilds the state by replaying all saved records.
 func (j Journal) Load() (*State, error) {
 	data, err := j.Disk.Read()
 	if err != nil {
@@ -45,7 +45,7 @@ func (j Journal) Load() (*State, error) {
 <#if it.kept("refuse a damaged journal")>
 	for later := at + 1; later < len(data); later++ {
 		if whole(data, later) != nil {
-			return nil, fmt.Errorf("raft: journal damaged at byte %d, whole at %d", at, later)
+			return nil, fmt.Errorf("raft: journal corrupt at byte %d, next intact block at %d", at, later)
 		}
 	}
 </#if>
@@ -56,8 +56,8 @@ func (j Journal) Load() (*State, error) {
 </#if>
 }
 
-// Save saves records, all or none; they are on disk when it returns. A snapshot makes the journal
-// short again.
+// Save saves records atomically, and returns once they are on disk. A snapshot compacts the
+// journal.
 func (j Journal) Save(records []Record) error {
 	if len(records) == 0 {
 		return nil
@@ -122,13 +122,13 @@ const recordBytes = 1 + 8 + 8 + 4
 func apply(block []byte, state *State) error {
 	for len(block) > 0 {
 		if len(block) < recordBytes {
-			return fmt.Errorf("raft: half a record of %d bytes", len(block))
+			return fmt.Errorf("raft: truncated record of %d bytes", len(block))
 		}
 		first := int64(binary.BigEndian.Uint64(block[1:]))
 		second := int64(binary.BigEndian.Uint64(block[9:]))
 		length := int(binary.BigEndian.Uint32(block[17:]))
 		if length > len(block)-recordBytes {
-			return fmt.Errorf("raft: half a record, which lacks some of %d bytes", length)
+			return fmt.Errorf("raft: truncated record, expected %d bytes of data", length)
 		}
 		data := append([]byte(nil), block[recordBytes:recordBytes+length]...)
 		switch block[0] {
@@ -139,14 +139,14 @@ func apply(block []byte, state *State) error {
 		case ofSnapshot:
 			state.Apply(Snapshot{first, second, data})
 		default:
-			return fmt.Errorf("raft: no record is of kind %d", block[0])
+			return fmt.Errorf("raft: unknown record kind %d", block[0])
 		}
 		block = block[recordBytes+length:]
 	}
 	return nil
 }
 
-// whole gives the block that begins there, or nil if there is none.
+// whole returns the intact block at an offset, or nil if there is none.
 func whole(data []byte, at int) []byte {
 	if len(data)-at < headerBytes {
 		return nil
@@ -166,10 +166,10 @@ func whole(data []byte, at int) []byte {
 	return rest[:length]
 }
 
-// FileDisk is a file at this path. One process at a time may have it.
+// FileDisk is a Disk backed by the file at this path. Only one process may use it at a time.
 type FileDisk string
 
-// Read gives all of it; nothing where there is no file yet.
+// Read returns the contents, which are empty if the file does not exist yet.
 func (f FileDisk) Read() ([]byte, error) {
 	data, err := os.ReadFile(string(f))
 	if os.IsNotExist(err) {
@@ -178,7 +178,7 @@ func (f FileDisk) Read() ([]byte, error) {
 	return data, err
 }
 
-// Append writes behind what is there.
+// Append writes data at the end of the file.
 func (f FileDisk) Append(data []byte) error {
 	return f.with(os.O_WRONLY|os.O_APPEND, func(file *os.File) error {
 		_, err := file.Write(data)
@@ -186,10 +186,10 @@ func (f FileDisk) Append(data []byte) error {
 	})
 }
 
-// Sync returns when everything is on disk.
+// Sync returns once all writes are on disk.
 func (f FileDisk) Sync() error { return f.with(os.O_WRONLY, (*os.File).Sync) }
 
-// Truncate cuts off the end.
+// Truncate shortens the file to size bytes.
 func (f FileDisk) Truncate(size int) error {
 	return f.with(os.O_WRONLY, func(file *os.File) error {
 		if err := file.Truncate(int64(size)); err != nil {
@@ -199,7 +199,7 @@ func (f FileDisk) Truncate(size int) error {
 	})
 }
 
-// Replace writes another file, and gives it the name of this one.
+// Replace writes a temporary file and renames it over this one.
 func (f FileDisk) Replace(data []byte) error {
 	next := f + ".next"
 	if err := os.WriteFile(string(next), data, 0o600); err != nil {
@@ -211,7 +211,7 @@ func (f FileDisk) Replace(data []byte) error {
 	if err := os.Rename(string(next), string(f)); err != nil {
 		return err
 	}
-	// The name is on disk when the directory is.
+	// The rename is durable only after the directory is synced.
 	return FileDisk(filepath.Dir(string(f))).with(os.O_RDONLY, (*os.File).Sync)
 }
 

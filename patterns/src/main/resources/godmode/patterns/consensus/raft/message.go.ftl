@@ -1,10 +1,10 @@
 package raft
 
-// Message is what servers send each other: AskVote, Vote, Append, Appended or Install. Messages may
-// be lost, doubled, late and out of order.
+// Message is a message between servers: AskVote, Vote, Append, Appended or Install. Messages may be
+// lost, duplicated, delayed or reordered.
 type Message interface{ term() int64 }
 
-// AskVote asks for a vote; in a trial (pre-vote) whether it would get one in that term.
+// AskVote requests a vote. A trial (pre-vote) only asks whether it would be granted in that term.
 type AskVote struct {
 	Term      int64
 	Trial     bool
@@ -12,15 +12,15 @@ type AskVote struct {
 	LastTerm  int64
 }
 
-// Vote gives a vote, or does not.
+// Vote grants or denies a vote.
 type Vote struct {
 	Term    int64
 	Trial   bool
 	Granted bool
 }
 
-// Append has entries that follow on one which the receiver should have; none in a heartbeat. The
-// round grows with every heartbeat of a leader, and the answer repeats it.
+// Append carries entries to append after a matching previous entry; none in a heartbeat. Round
+// increases with each heartbeat, and the response echoes it.
 type Append struct {
 	Term         int64
 	Previous     int64
@@ -30,8 +30,8 @@ type Append struct {
 	Round        int64
 }
 
-// Appended answers Append and Install: the log of the sender is that of the leader up to the index;
-// if not, the leader should try from there on.
+// Appended is the response to Append and Install. Matching reports whether the sender's log matches
+// the leader's up to Index; if not, the leader should retry from there.
 type Appended struct {
 	Term     int64
 	Matching bool
@@ -39,7 +39,7 @@ type Appended struct {
 	Round    int64
 }
 
-// Install brings a snapshot to who lacks entries that the leader does not have any more.
+// Install carries a snapshot to a follower that needs entries which the leader has compacted.
 type Install struct {
 	Term     int64
 	Snapshot Snapshot

@@ -5,24 +5,24 @@ import (
 	"math/rand"
 )
 
-// Machine is what is replicated. The same commands in the same order must give the same state.
+// Machine is the replicated state machine. It must be deterministic.
 type Machine interface {
 	Apply(command []byte) []byte
-	Query(question []byte) []byte // changes nothing
+	Query(question []byte) []byte // must not change the state
 	Snapshot() []byte
 	Restore(state []byte)
 }
 
 var (
-	// ErrNotLeader says that nothing was done here; Raft.Leader may know whom to ask.
-	ErrNotLeader = errors.New("raft: this server does not lead")
-	// ErrUnknown says that nobody knows here whether a command was applied, or will be.
+	// ErrNotLeader means that the request was not executed. Raft.Leader may know the leader.
+	ErrNotLeader = errors.New("raft: this server is not the leader")
+	// ErrUnknown means that the command may have been applied, or may be applied later.
 	ErrUnknown = errors.New("raft: the command may have been applied")
-	// ErrStopped says that the disk has failed: what the server knows and what is saved differ.
-	ErrStopped = errors.New("raft: stopped; start this server again")
+	// ErrStopped means that the disk failed, so the state in memory and on disk differ.
+	ErrStopped = errors.New("raft: stopped; restart this server")
 )
 
-// Answer takes what a client is told, or why it is told nothing.
+// Answer receives the result of a request, or its error.
 type Answer func(result []byte, err error)
 
 type proposal struct {
@@ -35,8 +35,8 @@ type query struct {
 	answer   Answer
 }
 
-// Node is a server with its disk, its state machine and its clients: it does what Raft says is to
-// be done. It is for one goroutine, which tells it the time in milliseconds.
+// Node connects Raft to storage, the state machine and clients, and executes its steps. It is not
+// safe for concurrent use. The caller supplies the time in milliseconds.
 type Node struct {
 	Raft          *Raft
 	journal       Journal
@@ -50,8 +50,8 @@ type Node struct {
 	failed        bool
 }
 
-// Start starts a server, for the first time or again. Send may lose messages, and waits for
-// nothing. After so many entries the state machine takes the place of the log.
+// Start starts a server, or restarts it from its journal. The send function must not block and may
+// lose messages. A snapshot replaces the log after snapshotEvery entries.
 func Start(options Options, journal Journal, send func(to int, message Message), machine Machine,
 	snapshotEvery int64, random *rand.Rand, now int64) (*Node, error) {
 	state, err := journal.Load()
@@ -74,7 +74,7 @@ func Start(options Options, journal Journal, send func(to int, message Message),
 	return node, nil
 }
 
-// Tick says that some time has passed.
+// Tick advances the time.
 func (n *Node) Tick(now int64) error {
 	if n.failed {
 		return ErrStopped
@@ -82,7 +82,7 @@ func (n *Node) Tick(now int64) error {
 	return n.settle(n.Raft.Tick(now))
 }
 
-// Receive says that a message has come.
+// Receive handles an incoming message.
 func (n *Node) Receive(from int, message Message, now int64) error {
 	if n.failed {
 		return ErrStopped
@@ -90,7 +90,7 @@ func (n *Node) Receive(from int, message Message, now int64) error {
 	return n.settle(n.Raft.Receive(from, message, now))
 }
 
-// Write has a command, of one byte at least, applied on all servers; answers when it is safe.
+// Write replicates a non-empty command, and calls answer once it is committed and applied.
 func (n *Node) Write(command []byte, now int64, answer Answer) error {
 	if n.failed {
 		return ErrStopped
@@ -102,13 +102,13 @@ func (n *Node) Write(command []byte, now int64, answer Answer) error {
 	step := n.Raft.Propose(command, now)
 	index := n.Raft.State().LastIndex()
 	if before, isThere := n.proposals[index]; isThere {
-		before.answer(nil, ErrUnknown) // another server may have its entry
+		before.answer(nil, ErrUnknown) // another server may still hold its entry
 	}
 	n.proposals[index] = proposal{n.Raft.State().Term, answer}
 	return n.settle(step)
 }
 
-// Read asks the state machine; the answer has every write that ended before the question.
+// Read runs a linearizable query: it sees every write that completed before the call.
 func (n *Node) Read(question []byte, now int64, answer Answer) error {
 	if n.failed {
 		return ErrStopped
@@ -153,7 +153,7 @@ func (n *Node) settle(step Step) error {
 	return nil
 }
 
-// save: a disk that has failed once may have lost what it is asked to write again.
+// save stops the node on an error: the disk may have lost data, so a retry is not safe.
 func (n *Node) save(step Step) error {
 	err := n.journal.Save(step.Records)
 <#if it.kept("stop when the disk fails")>

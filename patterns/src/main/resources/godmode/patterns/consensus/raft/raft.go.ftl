@@ -1,9 +1,9 @@
-// Package raft is one server of Raft (Ongaro and Ousterhout, In Search of an Understandable
-// Consensus Algorithm, 2014; Ongaro's thesis for pre-vote and reads by index).
+// Package raft implements a Raft server (Ongaro and Ousterhout, In Search of an Understandable
+// Consensus Algorithm, 2014), with pre-vote and ReadIndex from Ongaro's thesis.
 //
-// Raft itself only computes: inputs give a Step and change nothing else, so that any order of
-// faults can be tested. Node does what a Step says, on a Journal. Members do not change. A command
-// that is sent again, because nobody answered, is applied again; Sessions prevents that.
+// The Raft type performs no I/O: each input returns a Step, so any sequence of faults can be
+// tested. Node executes the steps on a Journal. Membership is fixed. A command that a client
+// retries is applied again; use Sessions to deduplicate.
 package raft
 
 import (
@@ -20,13 +20,13 @@ const (
 	leading
 )
 
-// Options say how a server behaves. Times are in milliseconds.
+// Options are the server settings. Times are in milliseconds.
 type Options struct {
-	Self      int   // its number, from 0
-	Members   int   // how many servers there are, best an odd number
-	Election  int64 // how long a leader may be silent; up to twice as long is drawn each time
-	Heartbeat int64 // how often a leader sends; several times in an election time-out
-	Batch     int   // most entries in a message
+	Self      int   // this server's ID, from 0
+	Members   int   // the cluster size, preferably odd
+	Election  int64 // the election timeout, randomized to up to twice this value
+	Heartbeat int64 // the heartbeat interval, a fraction of the election timeout
+	Batch     int   // the maximum number of entries per message
 }
 
 func (o Options) majority() int {
@@ -37,25 +37,25 @@ func (o Options) majority() int {
 </#if>
 }
 
-// Letter is a message to a server.
+// Letter is an outgoing message and its recipient.
 type Letter struct {
 	To      int
 	Message Message
 }
 
-// Read is the answer to a read: whether this server still led after the read had begun.
+// Read is the outcome of a read request: whether this server was still the leader after it began.
 type Read struct {
 	ID        int64
 	Confirmed bool
 }
 
-// Step is what has to be done after an input, in the order of the fields.
+// Step lists the actions that follow an input. Execute them in the order of the fields.
 type Step struct {
-	Records   []Record  // must be on disk before anything else is done
-	Letters   []Letter  // they may get lost
-	Restored  *Snapshot // its state takes the place of that of the state machine
-	Committed []Entry   // to be applied; an empty command means nothing
-	Reads     []Read    // to be answered from the state machine, or to be refused
+	Records   []Record  // must be synced to disk before any other action
+	Letters   []Letter  // may be lost
+	Restored  *Snapshot // replaces the state of the state machine
+	Committed []Entry   // entries to apply; an empty command is a no-op
+	Reads     []Read    // reads to answer from the state machine, or to reject
 }
 
 type waitingRead struct {
@@ -63,8 +63,8 @@ type waitingRead struct {
 	round int64
 }
 
-// Raft is a server without its disk. It is for one goroutine, and knows only the time that it is
-// told, of a clock that never goes back.
+// Raft is the protocol logic of one server, without I/O. It is not safe for concurrent use. The
+// caller supplies monotonic time.
 type Raft struct {
 	options    Options
 	state      *State
@@ -88,7 +88,7 @@ type Raft struct {
 	step Step
 }
 
-// New starts a server, for the first time or again. The state belongs to it from now on.
+// New starts a server, or restarts it from its saved state. It takes ownership of state.
 func New(options Options, state *State, random *rand.Rand, now int64) *Raft {
 	r := &Raft{
 		options:       options,
@@ -108,19 +108,19 @@ func New(options Options, state *State, random *rand.Rand, now int64) *Raft {
 	return r
 }
 
-// IsLeader says whether it leads, as far as it knows.
+// IsLeader reports whether this server believes that it is the leader.
 func (r *Raft) IsLeader() bool { return r.role == leading }
 
-// Leader is who leads, as far as it knows; Nobody if nobody does.
+// Leader returns the last known leader, or Nobody.
 func (r *Raft) Leader() int { return r.leader }
 
-// CommitIndex is up to where it knows entries to be committed.
+// CommitIndex returns the highest index known to be committed.
 func (r *Raft) CommitIndex() int64 { return r.commit }
 
-// State is what it has on disk; not to be changed.
+// State returns the durable state. Callers must not modify it.
 func (r *Raft) State() *State { return r.state }
 
-// Tick says that some time has passed. Call it several times in a heartbeat.
+// Tick advances the time. Call it several times per heartbeat interval.
 func (r *Raft) Tick(now int64) Step {
 	r.now = now
 	if r.role != leading {
@@ -145,7 +145,7 @@ func (r *Raft) Tick(now int64) Step {
 	return r.end()
 }
 
-// Receive says that a message has come.
+// Receive handles an incoming message.
 func (r *Raft) Receive(from int, message Message, now int64) Step {
 	r.now = now
 	ask, isAsk := message.(AskVote)
@@ -169,12 +169,12 @@ func (r *Raft) Receive(from int, message Message, now int64) Step {
 	return r.end()
 }
 
-// Propose takes a command of a client; only a leader may be asked. The command is the last entry of
-// the state afterwards, and has succeeded when that entry is committed.
+// Propose appends a client's command as the last entry of the state. Call it only on the leader.
+// The command has succeeded once that entry is committed.
 func (r *Raft) Propose(command []byte, now int64) Step {
 	r.now = now
 	if r.role != leading {
-		panic("raft: this server does not lead")
+		panic("raft: this server is not the leader")
 	}
 	r.save(Entry{r.state.LastIndex() + 1, r.state.Term, command})
 	r.broadcast()
@@ -182,8 +182,8 @@ func (r *Raft) Propose(command []byte, now int64) Step {
 	return r.end()
 }
 
-// Read asks for a read of what the latest write before has left, without an entry in the log. A
-// step says under this id when, or that this server cannot say.
+// Read starts a linearizable read without adding a log entry. A step confirms or rejects it under
+// this id.
 func (r *Raft) Read(id int64, now int64) Step {
 	r.now = now
 	if r.role != leading {
@@ -196,7 +196,7 @@ func (r *Raft) Read(id int64, now int64) Step {
 	return r.end()
 }
 
-// Compact says that the state machine has applied everything up to an index, and is in this state.
+// Compact replaces the log up to an applied index with a snapshot of the state machine.
 func (r *Raft) Compact(index int64, machine []byte) Step {
 <#if it.kept("a snapshot knows the term of its entry")>
 	r.save(Snapshot{index, r.state.TermAt(index), machine})
@@ -351,7 +351,7 @@ func (r *Raft) broadcast() {
 	r.toOthers(r.replicate)
 }
 
-// replicate sends what is next, and counts on its arrival; if it gets lost, an answer will say so.
+// replicate sends the next entries optimistically; a later response reveals if they were lost.
 func (r *Raft) replicate(to int) {
 	previous := r.next[to] - 1
 	if previous < r.state.Snapshot.Index {
@@ -364,12 +364,12 @@ func (r *Raft) replicate(to int) {
 	r.next[to] += int64(len(entries))
 }
 
-// hears says whether a leader of the current term has sent this; an older one is told the term.
+// hears reports whether a message is from the current leader. A stale leader is sent the term.
 func (r *Raft) hears(from int, term int64, round int64) bool {
 <#if it.kept("refuse leaders of earlier terms")>
 	if term < r.state.Term {
 <#if it.kept("confirm nothing that an earlier term asked")>
-		round = 0 // the sender may lead again by now, and count rounds anew
+		round = 0 // the sender may be leader again and have reset its rounds
 </#if>
 		r.send(from, Appended{r.state.Term, false, r.state.LastIndex(), round})
 		return false
@@ -385,7 +385,7 @@ func (r *Raft) append(from int, m Append) {
 	if !r.hears(from, m.Term, m.Round) {
 		return
 	}
-	snapshot := r.state.Snapshot.Index // what it replaces is committed, so it matches
+	snapshot := r.state.Snapshot.Index // compacted entries are committed, so they match
 <#if it.kept("append only to what matches")>
 	if m.Previous >= snapshot && r.state.TermAt(m.Previous) != m.PreviousTerm {
 <#else>
@@ -413,7 +413,7 @@ func (r *Raft) append(from int, m Append) {
 	r.send(from, Appended{r.state.Term, true, compared, m.Round})
 }
 
-// beforeConflict passes over all entries of the term that does not match, to need fewer attempts.
+// beforeConflict skips all entries of the conflicting term, to save round trips.
 func (r *Raft) beforeConflict(previous int64) int64 {
 	if r.state.LastIndex() < previous {
 		return r.state.LastIndex()
@@ -460,9 +460,9 @@ func (r *Raft) appended(from int, m Appended) {
 	}
 }
 
-// advance commits what a majority has. An entry of an earlier term may be on a majority and be
-// replaced all the same (figure 8 of the paper), so it is committed only by one of this term behind
-// it.
+// advance commits the entries that a majority has stored. An entry from an earlier term can be
+// overwritten even when a majority has it (figure 8 of the paper), so it is committed only together
+// with a later entry from the current term.
 func (r *Raft) advance() {
 	sorted := append([]int64(nil), r.match...)
 	sorted[r.options.Self] = r.state.LastIndex()
@@ -484,11 +484,11 @@ func (r *Raft) commitTo(index int64) {
 	}
 }
 
-// confirm answers reads that began before a majority said that this server leads.
+// confirm releases the reads that began before a majority last acknowledged this leader.
 func (r *Raft) confirm() {
 <#if it.kept("read behind an entry of its own term")>
 	if r.state.TermAt(r.commit) != r.state.Term {
-		return // earlier leaders may have committed more than this one knows yet
+		return // earlier leaders may have committed entries beyond this commit index
 	}
 </#if>
 	var waiting []waitingRead
@@ -507,7 +507,7 @@ func (r *Raft) confirm() {
 }
 
 func (r *Raft) answered(what []int64, atLeast int64) int {
-	count := 1 // itself
+	count := 1 // this server
 	r.toOthers(func(other int) {
 		if what[other] >= atLeast {
 			count++

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// One server, with everybody else's part played by the test.
+// Tests one server; the test plays all its peers.
 
 const electionMillis = 100
 
@@ -29,7 +29,7 @@ func entry(index, term int64) Entry {
 	return Entry{index, term, []byte(fmt.Sprint("c", index, ".", term))}
 }
 
-// server has entries of these terms.
+// server creates a server whose log entries have these terms.
 func server(options Options, term int64, termsOfEntries ...int64) *Raft {
 	state := NewState()
 	state.Apply(Ballot{term, Nobody})
@@ -39,7 +39,7 @@ func server(options Options, term int64, termsOfEntries ...int64) *Raft {
 	return New(options, state, rand.New(rand.NewSource(1)), 0)
 }
 
-// elected makes it leader of the next term, by number 1 and number 2.
+// elected makes r the leader of the next term, with votes from servers 1 and 2.
 func elected(t *testing.T, r *Raft) *Raft {
 	t.Helper()
 	term := r.State().Term + 1
@@ -196,11 +196,11 @@ func TestServersThatStartTogetherDoNotAskForVotesTogether(t *testing.T) {
 	}
 }
 
-// register holds the last command, and how many there were.
+// register holds the last command and the number of commands.
 type register struct {
 	version int
 	value   string
-	before  func() // is called before a snapshot
+	before  func() // called before a snapshot
 }
 
 func (r *register) Apply(command []byte) []byte {

@@ -7,10 +7,10 @@ import (
 
 var began = time.Now()
 
-// Now is the time in milliseconds by a clock that never goes back; for Start, too.
+// Now returns monotonic time in milliseconds. Also use it for Start.
 func Now() int64 { return time.Since(began).Milliseconds() }
 
-// Server runs a Node in a goroutine of its own, by the clock.
+// Server runs a Node in a dedicated goroutine and drives it with a timer.
 type Server struct {
 	node   *Node
 	inputs chan func() error
@@ -19,7 +19,7 @@ type Server struct {
 	err    error
 }
 
-// Run runs a node that nobody else uses from now on. The tick is a part of the heartbeat.
+// Run takes ownership of a node and runs it. Set tick to a fraction of the heartbeat interval.
 func Run(node *Node, tick time.Duration) *Server {
 	ctx, stop := context.WithCancel(context.Background())
 	s := &Server{node: node, inputs: make(chan func() error), stop: stop, ended: make(chan struct{})}
@@ -50,17 +50,17 @@ func (s *Server) do(input func() error) {
 	}
 }
 
-// Receive hands over a message; for the transport.
+// Receive delivers an incoming message. The transport calls it.
 func (s *Server) Receive(from int, message Message) {
 	s.do(func() error { return s.node.Receive(from, message, Now()) })
 }
 
-// Write has a command applied on all servers, see Node.Write.
+// Write replicates a command; see Node.Write.
 func (s *Server) Write(ctx context.Context, command []byte) ([]byte, error) {
 	return s.ask(ctx, func(answer Answer) error { return s.node.Write(command, Now(), answer) })
 }
 
-// Read asks the state machine, see Node.Read.
+// Read queries the state machine; see Node.Read.
 func (s *Server) Read(ctx context.Context, question []byte) ([]byte, error) {
 	return s.ask(ctx, func(answer Answer) error { return s.node.Read(question, Now(), answer) })
 }
@@ -85,7 +85,7 @@ func (s *Server) ask(ctx context.Context, question func(Answer) error) ([]byte, 
 	}
 }
 
-// Close stops the server, and says whether it had failed, most likely because of its disk.
+// Close stops the server. If it had already failed, usually on its disk, Close returns that error.
 func (s *Server) Close() error {
 	s.stop()
 	<-s.ended

@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// trio has real goroutines, sockets and files; a server that was stopped is nil.
+// trio is a cluster with real goroutines, sockets and files. A stopped server is nil.
 type trio struct {
 	servers  [3]*Server
 	networks [3]*TCP
@@ -52,7 +52,7 @@ func (c *trio) stop(t *testing.T, i int) {
 	c.servers[i] = nil
 }
 
-// ask asks one server after the other, until one leads.
+// ask tries each server in turn until it finds the leader.
 func (c *trio) ask(t *testing.T, question func(*Server, context.Context) ([]byte, error)) string {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), 60*time.Second)

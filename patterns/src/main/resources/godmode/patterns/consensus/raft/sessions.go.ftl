@@ -5,15 +5,14 @@ import (
 	"errors"
 )
 
-// ErrForgotten says that nobody knows the session any more, or whether the command was applied.
-var ErrForgotten = errors.New("raft: the session was forgotten; the command may have been applied")
+// ErrForgotten means that the session was evicted, so the outcome of the command is unknown.
+var ErrForgotten = errors.New("raft: the session was evicted; the command may have been applied")
 
-// Sessions applies a command once, however often it comes: a client that got no answer sends the
-// same command again, to whoever leads, and gets the answer that it missed (Ongaro's thesis,
-// section 6.3).
+// Sessions deduplicates commands. A client that gets no response resends the same command to the
+// current leader and receives the original response (Ongaro's thesis, section 6.3).
 //
-// A client opens a session with OpenSession, numbers its commands from 1, and sends one when it has
-// the answer to the one before.
+// A client opens a session with OpenSession, numbers its commands from 1, and sends each only after
+// it has the response to the previous one.
 type Sessions struct {
 	machine  Machine
 	most     int
@@ -28,26 +27,26 @@ type session struct {
 	used   int64
 }
 
-// NewSessions remembers so many sessions, the same on every server; then the one that has been
-// silent for longest is forgotten.
+// NewSessions keeps up to most sessions and evicts the least recently used one beyond that. The
+// limit must be the same on every server.
 func NewSessions(machine Machine, most int) *Sessions {
 	return &Sessions{machine: machine, most: most, sessions: map[int64]session{}}
 }
 
 const headerOfCommand = 16
 
-// OpenSession is the command that opens a session; sent twice it opens two, which does no harm.
+// OpenSession returns the command that opens a session. A duplicate opens a second, harmlessly.
 func OpenSession() []byte { return InSession(0, 0, nil) }
 
-// OpenedSession is the session that was opened, from what the client was told.
+// OpenedSession extracts the session ID from the response to OpenSession.
 func OpenedSession(told []byte) int64 { return int64(binary.BigEndian.Uint64(told)) }
 
-// InSession is a command of a session; when it is sent again, with the same number.
+// InSession wraps a command for a session. A retry must use the same serial number.
 func InSession(session, serial int64, command []byte) []byte {
 	return append(numbers(nil, session, serial), command...)
 }
 
-// AnswerInSession is the answer to a command, from what the client was told.
+// AnswerInSession extracts the result of a command from the response.
 func AnswerInSession(told []byte) ([]byte, error) {
 	if len(told) == 0 {
 		return nil, ErrForgotten
@@ -55,7 +54,7 @@ func AnswerInSession(told []byte) ([]byte, error) {
 	return told[1:], nil
 }
 
-// Apply applies a command that is new.
+// Apply applies a command unless it is a duplicate.
 func (s *Sessions) Apply(command []byte) []byte {
 	id := int64(binary.BigEndian.Uint64(command))
 	serial := int64(binary.BigEndian.Uint64(command[8:]))
@@ -100,10 +99,10 @@ func (s *Sessions) open() []byte {
 	return numbers(nil, s.opened)
 }
 
-// Query asks the state machine, without a session.
+// Query queries the state machine; it needs no session.
 func (s *Sessions) Query(question []byte) []byte { return s.machine.Query(question) }
 
-// Snapshot is the state of the machine, and what clients have been told.
+// Snapshot serializes the state machine and the last response of each session.
 func (s *Sessions) Snapshot() []byte {
 	out := numbers(nil, s.opened, s.used, int64(len(s.sessions)))
 	for id, each := range s.sessions {
@@ -120,7 +119,7 @@ func numbers(out []byte, all ...int64) []byte {
 	return out
 }
 
-// Restore puts what Snapshot gave in place of the state.
+// Restore replaces the state with a result of Snapshot.
 func (s *Sessions) Restore(state []byte) {
 	next := func() int64 {
 		number := int64(binary.BigEndian.Uint64(state))

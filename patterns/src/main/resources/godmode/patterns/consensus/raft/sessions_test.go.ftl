@@ -7,7 +7,7 @@ import (
 
 const sometime = 1000
 
-// alone starts a server that is a cluster of its own, and keeps a snapshot in place of each command.
+// alone starts a single-server cluster that takes a snapshot after every command.
 func alone(t *testing.T, disk Disk) *Node {
 	t.Helper()
 	sessions := NewSessions(&register{}, 10)
@@ -41,7 +41,7 @@ func TestWhoMissedTheAnswerAsksAgainAndNothingIsDoneTwice(t *testing.T) {
 	node := alone(t, disk)
 	session := OpenedSession(told(t, node, OpenSession()))
 	first := InSession(session, 1, []byte("first"))
-	told(t, node, first) // its answer gets lost
+	told(t, node, first) // the response is lost
 
 	equal(t, "1 first", answerIn(told(t, node, first)))
 	again := alone(t, disk)

@@ -7,18 +7,18 @@ import (
 	"testing"
 )
 
-// A cluster in simulated time, in one goroutine: what a seed does once, it does again. The network
-// loses, doubles, delays and cuts; servers lose power in the middle of a write.
+// A deterministic cluster simulation in one goroutine; each seed is reproducible. The network
+// drops, duplicates and delays messages, and partitions. Servers lose power during writes.
 
 const seeds = 200
 
-// killed is what a process that loses power panics with.
+// killed is the panic value that simulates a power failure.
 type killed struct{}
 
-// memoryDisk loses what was not synced, or a part of it, when power fails.
+// memoryDisk loses some or all unsynced data on a power failure.
 type memoryDisk struct {
 	synced, written []byte
-	moments         int // until whoever uses it is killed; 0 is never
+	moments         int // crash points until the caller crashes; 0 means never
 }
 
 func (d *memoryDisk) moment() {
@@ -97,10 +97,10 @@ type simulated struct {
 	checked int64
 }
 
-// commit is what was committed at an index, and the term of the server that was the first to know.
+// commit is a committed entry, and the term of the first server that knew it was committed.
 type commit struct {
 	what string
-	term int64 // of the entry
+	term int64 // the entry's term
 	by   int64
 }
 
@@ -117,7 +117,7 @@ type cluster struct {
 	leaders  map[int64]int
 	commits  map[int64]commit
 	history  []string
-	latest   int // the highest version that a client was told
+	latest   int // the highest version returned to a client
 	commands int
 	writes   int
 	reads    int
@@ -196,7 +196,7 @@ func (c *cluster) send(from, to int, message Message) {
 	}
 }
 
-// step lets a server do something; it may be killed at it.
+// step runs an action on a server, which may crash during it.
 func (c *cluster) step(i int, what func(node *Node)) {
 	s := c.servers[i]
 	if s.node == nil {
@@ -297,7 +297,7 @@ func (c *cluster) read(i int) {
 	})
 }
 
-// answered checks linearizability: who is answered sees at least what was told before.
+// answered checks linearizability: a response is at least as new as all before its request began.
 func (c *cluster) answered(answer []byte, least int) {
 	version, value := parsed(answer)
 	if version < least {
@@ -311,7 +311,7 @@ func (c *cluster) answered(answer []byte, least int) {
 	}
 }
 
-// check checks the properties of the paper (figure 3).
+// check verifies the safety properties of the paper (figure 3).
 func (c *cluster) check(i int) {
 	s := c.servers[i]
 	if s.node == nil {
@@ -369,7 +369,7 @@ func (c *cluster) logsMatch() {
 	}
 }
 
-// calmDown ends all faults, and leaves time enough for an election.
+// calmDown ends all faults, and allows enough time for an election.
 func (c *cluster) calmDown() {
 	c.calm = true
 	c.cut = map[[2]int]bool{}

@@ -1,28 +1,28 @@
 package raft
 
-// Nobody is no server.
+// Nobody is the ID that stands for no server.
 const Nobody = -1
 
-// Record is something that a server has to find again after a crash: a Ballot, an Entry or a
-// Snapshot. Its state is what its records make of it, in the order in which they were saved.
+// Record is data that must survive a crash: a Ballot, an Entry or a Snapshot. Replaying the records
+// in the order in which they were saved rebuilds the state.
 type Record interface{ isRecord() }
 
-// Ballot is the current term, and who has the vote of this server in it, or Nobody.
+// Ballot is the current term, and the server voted for in that term or Nobody.
 type Ballot struct {
 	Term     int64
 	VotedFor int
 }
 
-// Entry is an entry of the log; it removes what was at its index and after it. The command is empty
-// in the first entry of a leader.
+// Entry is a log entry. Saving it discards all existing entries from its index on. The command is
+// empty in a leader's first entry.
 type Entry struct {
 	Index   int64
 	Term    int64
 	Command []byte
 }
 
-// Snapshot is what the commands up to an index have led to, in place of their entries. The term is
-// that of the last entry that it replaces.
+// Snapshot is the state after all commands up to Index, and replaces their entries. Term is the
+// term of the last entry that it replaces.
 type Snapshot struct {
 	Index int64
 	Term  int64
@@ -33,17 +33,17 @@ func (Ballot) isRecord()   {}
 func (Entry) isRecord()    {}
 func (Snapshot) isRecord() {}
 
-// State is what a server has on disk: its term and vote, a snapshot, and the entries after it.
+// State is a server's durable state: its term and vote, a snapshot, and the entries after it.
 type State struct {
 	Ballot
 	Snapshot Snapshot
 	entries  []Entry
 }
 
-// NewState is the state of a server that was never started before.
+// NewState returns the initial state of a new server.
 func NewState() *State { return &State{Ballot: Ballot{0, Nobody}} }
 
-// Apply makes the state that follows with one more record.
+// Apply applies a record to the state.
 func (s *State) Apply(record Record) {
 	switch r := record.(type) {
 	case Ballot:
@@ -62,10 +62,10 @@ func (s *State) Apply(record Record) {
 
 func (s *State) at(index int64) int { return int(index - s.Snapshot.Index - 1) }
 
-// LastIndex is the index of the last entry.
+// LastIndex returns the index of the last entry.
 func (s *State) LastIndex() int64 { return s.Snapshot.Index + int64(len(s.entries)) }
 
-// TermAt is the term of an entry; -1 where there is none, or only what a snapshot has made of it.
+// TermAt returns the term of an entry, or -1 if the entry does not exist or was compacted.
 func (s *State) TermAt(index int64) int64 {
 	if index == s.Snapshot.Index {
 		return s.Snapshot.Term
@@ -76,10 +76,10 @@ func (s *State) TermAt(index int64) int64 {
 	return s.Entry(index).Term
 }
 
-// Entry is an entry behind the snapshot.
+// Entry returns an entry after the snapshot.
 func (s *State) Entry(index int64) Entry { return s.entries[s.at(index)] }
 
-// From gives at most so many entries from an index on.
+// From returns up to most entries, starting at index.
 func (s *State) From(index int64, most int) []Entry {
 	rest := s.entries[int(least(int64(s.at(index)), int64(len(s.entries)))):]
 	if len(rest) > most {
@@ -88,7 +88,7 @@ func (s *State) From(index int64, most int) []Entry {
 	return append([]Entry(nil), rest...)
 }
 
-// Records are the fewest that make this state.
+// Records returns the minimal list of records that rebuilds this state.
 func (s *State) Records() []Record {
 	all := []Record{s.Ballot, s.Snapshot}
 	for _, entry := range s.entries {

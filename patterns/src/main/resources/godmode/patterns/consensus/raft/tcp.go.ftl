@@ -18,8 +18,8 @@ const (
 	connectTimeout = time.Second
 )
 
-// TCP carries messages between servers. It neither encrypts nor asks who is there: for a network
-// in which nobody else is, or behind something that does both.
+// TCP carries messages between servers. It has no encryption or authentication: use it only in a
+// private network, or behind a layer that provides both.
 type TCP struct {
 	self     int
 	listener net.Listener
@@ -34,8 +34,8 @@ type envelope struct {
 	Message Message
 }
 
-// NewTCP sends to servers at these addresses, in the order of their numbers. The listener is bound
-// to the address of this one.
+// NewTCP returns a transport for the servers at these addresses, indexed by server ID. The listener
+// must be bound to this server's address.
 func NewTCP(self int, listener net.Listener, addresses []string) *TCP {
 	t := &TCP{self: self, listener: listener, closed: make(chan struct{}), open: map[net.Conn]bool{}}
 	for _, address := range addresses {
@@ -46,7 +46,7 @@ func NewTCP(self int, listener net.Listener, addresses []string) *TCP {
 	return t
 }
 
-// Send sends a message, or loses it; it waits for nothing.
+// Send sends a message without blocking. The message may be lost.
 func (t *TCP) Send(to int, message Message) {
 	select {
 	case t.queues[to] <- message:
@@ -54,7 +54,7 @@ func (t *TCP) Send(to int, message Message) {
 	}
 }
 
-// Serve takes messages until Close.
+// Serve accepts messages until Close is called.
 func (t *TCP) Serve(receive func(from int, message Message)) {
 	for {
 		conn, err := t.listener.Accept()
@@ -68,7 +68,7 @@ func (t *TCP) Serve(receive func(from int, message Message)) {
 				var letter envelope
 				if decoder.Decode(&letter) != nil || letter.Message == nil ||
 					letter.From < 0 || letter.From >= len(t.queues) {
-					return // the other side will connect again
+					return // the peer will reconnect
 				}
 				receive(letter.From, letter.Message)
 			}
@@ -86,7 +86,7 @@ func (t *TCP) sendAll(address string, queue chan Message) {
 				t.sendOver(conn, first, queue)
 			}
 			for len(queue) > 0 {
-				<-queue // what waited is old by the time the other side is back
+				<-queue // queued messages are stale by the time the peer is back
 			}
 		}
 	}
@@ -107,7 +107,7 @@ func (t *TCP) sendOver(conn net.Conn, first Message, queue chan Message) {
 	}
 }
 
-// use says whether a connection may be used: after Close none is.
+// use reports whether a connection may be used; it returns false after Close.
 func (t *TCP) use(conn net.Conn) bool {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
@@ -125,7 +125,7 @@ func (t *TCP) done(conn net.Conn) {
 	delete(t.open, conn)
 }
 
-// Close ends all connections; once only.
+// Close closes all connections. Call it only once.
 func (t *TCP) Close() {
 	close(t.closed)
 	t.listener.Close()

@@ -5,30 +5,30 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * What a client has seen of a store, so that it reads its own writes and never goes back in time
- * (Terry et al., Session Guarantees, 1994). Give the token to the client with every answer, in a
- * cookie or a header, and take it with every request; it is no secret and needs no signature where
- * a wrong one only costs a slower read.
+ * Tracks the position that a client has seen, for read-your-writes and monotonic reads (Terry et
+ * al., Session Guarantees, 1994). Return the token with every response, in a cookie or a header,
+ * and read it from every request. It is not secret, and needs no signature as long as a wrong token
+ * only causes a slower read.
  *
- * @param position of the last write that the client made or saw, in the log of the leader: an LSN,
- *     an offset, a revision
+ * @param position the position in the leader's log of the last write that the client made or saw,
+ *     such as an LSN, an offset or a revision
  */
 public record SessionToken(long position) {
-  /** A client that has seen nothing. */
+  /** The token of a new client. */
   public static final SessionToken NEW = new SessionToken(0);
 
   private static final String PREFIX = "p1-";
 
-  /** An answer and the token that goes with it. */
+  /** A result and the updated token. */
   public record Answer<T>(T value, SessionToken token) {}
 
   public SessionToken {
     if (position < 0) {
-      throw new IllegalArgumentException("position " + position + "; 0 or more");
+      throw new IllegalArgumentException("position must not be negative: " + position);
     }
   }
 
-  /** The token after a write or read at that position. */
+  /** Returns the token after a write or read at this position. */
   public SessionToken after(long written) {
 <#if it.kept("never forget a write")>
     return new SessionToken(Math.max(position, written));
@@ -38,11 +38,12 @@ public record SessionToken(long position) {
   }
 
   /**
-   * Reads from the first replica that has what this client has seen, else from the leader.
+   * Reads from the first replica that has caught up with this token, or else from the leader.
    *
-   * @param replicas in the order in which to try them
-   * @param leader has every write
-   * @param applied how far a replica is; asked before it is read, so it may be further by then
+   * @param replicas the replicas in order of preference
+   * @param leader the server that has every write
+   * @param applied returns a replica's applied position; called before the read, so the replica may
+   *     have advanced by then
    */
   public <R, T> Answer<T> read(
       Collection<R> replicas, R leader, ToLongFunction<R> applied, Function<R, T> read) {
@@ -60,12 +61,12 @@ public record SessionToken(long position) {
     return new Answer<>(read.apply(leader), after(at));
   }
 
-  /** The token as a header or cookie carries it. */
+  /** Encodes the token for a header or cookie. */
   public String encoded() {
     return PREFIX + position;
   }
 
-  /** The token that a client sent; one that cannot be read is that of a new client. */
+  /** Parses a client's token. A malformed token is treated as that of a new client. */
   public static SessionToken decoded(String text) {
     if (!text.matches(PREFIX + "\\d{1,18}")) {
       return NEW;

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SessionTokenTest {
-  /** A store whose log grows at the leader and arrives at the others late. */
+  /** One replica of a store whose followers lag behind the leader. */
   private static final class Copy {
     private final List<String> log = new ArrayList<>();
 
@@ -60,7 +60,7 @@ class SessionTokenTest {
     write(SessionToken.NEW, "2");
     near.follow(leader, 2);
     SessionToken.Answer<String> first = read(SessionToken.NEW);
-    near.log.clear(); // the next request reaches a replica that is behind
+    near.log.clear(); // the next request reaches a lagging replica
 
     assertEquals("2", first.value());
     assertEquals("2", read(first.token()).value());

@@ -1,8 +1,8 @@
-"""What a client has seen of a store, so that it reads its own writes and never goes back in time.
+"""Tracks the position that a client has seen, for read-your-writes and monotonic reads.
 
-Terry et al., Session Guarantees, 1994. Give the token to the client with every answer, in a cookie
-or a header, and take it with every request; it is no secret and needs no signature where a wrong
-one only costs a slower read.
+See Terry et al., Session Guarantees, 1994. Return the token with every response, in a cookie or a
+header, and read it from every request. It is not secret, and needs no signature as long as a wrong
+token only causes a slower read.
 """
 
 from __future__ import annotations
@@ -17,15 +17,15 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class SessionToken:
-    """The position of the last write that the client made or saw, in the log of the leader.
+    """The position in the leader's log of the last write that the client made or saw.
 
-    An LSN, an offset, a revision; 0 for a client that has seen nothing.
+    It can be an LSN, an offset or a revision, and is 0 for a new client.
     """
 
     position: int = 0
 
     def after(self, written: int) -> SessionToken:
-        """The token after a write or read at that position."""
+        """Returns the token after a write or read at this position."""
 <#if it.kept("never forget a write")>
         return SessionToken(max(self.position, written))
 <#else>
@@ -39,9 +39,9 @@ class SessionToken:
         applied: Callable[[R], int],
         read: Callable[[R], T],
     ) -> Tuple[T, SessionToken]:
-        """What the first replica says that has what this client has seen, else the leader.
+        """Reads from the first replica that has caught up with this token, or else from the leader.
 
-        `applied` says how far a replica is; it is asked before the replica is read.
+        `applied` returns a replica's applied position, and is called before the read.
         """
         for replica in replicas:
             at = applied(replica)
@@ -55,11 +55,11 @@ class SessionToken:
         return read(leader), self.after(at)
 
     def encoded(self) -> str:
-        """The token as a header or cookie carries it."""
+        """Encodes the token for a header or cookie."""
         return f"p1-{self.position}"
 
     @staticmethod
     def decoded(text: str) -> SessionToken:
-        """The token that a client sent; one that cannot be read is that of a new client."""
+        """Parses a client's token. A malformed token is treated as that of a new client."""
         match = re.fullmatch("p1-([0-9]{1,18})", text)
         return SessionToken(int(match.group(1))) if match else SessionToken()

@@ -4,7 +4,7 @@ from session_token import SessionToken
 
 
 class Copy:
-    """A store whose log grows at the leader and arrives at the others late."""
+    """One replica of a store whose followers lag behind the leader."""
 
     def __init__(self) -> None:
         self.log: list[str] = []
@@ -42,7 +42,7 @@ class SessionTokenTest(unittest.TestCase):
         self.write(SessionToken(), "2")
         self.near.log = list(self.leader.log)
         value, token = self.read(SessionToken())
-        self.near.log = []  # the next request reaches a replica that is behind
+        self.near.log = []  # the next request reaches a lagging replica
         self.assertEqual("2", value)
         self.assertEqual("2", self.read(token)[0])
 

@@ -5,15 +5,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A set that an element enters once and leaves once (2P-Set; Shapiro et al., A comprehensive study
- * of CRDTs, 2011): what was removed anywhere is gone everywhere, and cannot come back. For what has
- * an identity of its own and ends for good: sessions, orders, revoked keys.
+ * A set in which each element can be added once and removed once (2P-Set; Shapiro et al., A
+ * comprehensive study of CRDTs, 2011). An element that any replica removes can never be added
+ * again. Use it for unique items with a final end, such as sessions, orders or revoked keys.
  *
- * <p>Removed elements are kept as tombstones for good. Where elements come back, or are many, an
- * OR-Set is the better choice. Send whole copies, in any order and as often as you like.
+ * <p>Removed elements are kept as tombstones forever. Prefer an OR-Set if elements can return or
+ * are numerous. Replicas exchange their full state, in any order and any number of times.
  *
- * @param elements what is in it
- * @param removed what was in it
+ * @param elements the current elements
+ * @param removed the tombstones
  */
 public record TwoPhaseSet<E>(Set<E> elements, Set<E> removed) {
   public TwoPhaseSet {
@@ -23,17 +23,17 @@ public record TwoPhaseSet<E>(Set<E> elements, Set<E> removed) {
     removed = Collections.unmodifiableSet(new HashSet<>(removed));
   }
 
-  /** No elements yet. */
+  /** Returns the initial state, without elements. */
   public static <E> TwoPhaseSet<E> empty() {
     return new TwoPhaseSet<>(Set.of(), Set.of());
   }
 
-  /** The copy after an element was added; the same copy if it was removed before. */
+  /** Returns the set with the element added, or unchanged if it was removed earlier. */
   public TwoPhaseSet<E> add(E element) {
     return new TwoPhaseSet<>(union(elements, Set.of(element)), removed);
   }
 
-  /** The copy after an element was removed for good; the same copy where it is not in it. */
+  /** Returns the set with the element removed permanently, or unchanged if it is absent. */
   public TwoPhaseSet<E> remove(E element) {
 <#if it.kept("remove only what was seen")>
     if (!elements.contains(element)) {
@@ -49,7 +49,7 @@ public record TwoPhaseSet<E>(Set<E> elements, Set<E> removed) {
 </#if>
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public TwoPhaseSet<E> merge(TwoPhaseSet<E> other) {
 <#if it.kept("keep what either has")>
     Set<E> all = union(elements, other.elements);

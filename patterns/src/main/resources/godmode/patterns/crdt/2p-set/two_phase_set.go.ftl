@@ -1,28 +1,30 @@
-// Package twophaseset is a set that an element enters once and leaves once (2P-Set; Shapiro et al.,
-// A comprehensive study of CRDTs, 2011). What was removed anywhere is gone everywhere, and cannot
-// come back. For what has an identity of its own and ends for good: sessions, orders, revoked keys.
-// Removed elements are kept as tombstones; where elements come back, or are many, an OR-Set is the
-// better choice. Send whole copies, in any order and as often as you like.
+// Package twophaseset implements a set in which each element can be added once and removed once
+// (2P-Set; Shapiro et al., A comprehensive study of CRDTs, 2011). An element that any replica
+// removes can never be added again. Use it for unique items with a final end, such as sessions,
+// orders or revoked keys.
+//
+// Removed elements are kept as tombstones forever. Prefer an OR-Set if elements can return or are
+// numerous. Replicas exchange their full state, in any order and any number of times.
 package twophaseset
 
-// Set is every element that was ever added, and whether it was removed since; nil is empty. Its
-// methods change no copy.
+// Set maps every element ever added to whether it has been removed. A nil Set is empty. Methods do
+// not modify a Set.
 type Set[E comparable] map[E]bool
 
-// Contains says whether an element is in it.
+// Contains reports whether the element is in the set.
 func (s Set[E]) Contains(element E) bool {
 	isRemoved, isAdded := s[element]
 	return isAdded && !isRemoved
 }
 
-// Add gives the copy after an element was added; without effect if it was removed before.
+// Add returns the set with the element added, or unchanged if it was removed earlier.
 func (s Set[E]) Add(element E) Set[E] {
 	next := s.Merge(nil)
 	next[element] = s[element]
 	return next
 }
 
-// Remove gives the copy after an element was removed for good; the same where it is not in it.
+// Remove returns the set with the element removed permanently, or unchanged if it is absent.
 func (s Set[E]) Remove(element E) Set[E] {
 	next := s.Merge(nil)
 <#if it.kept("remove only what was seen")>
@@ -38,7 +40,7 @@ func (s Set[E]) Remove(element E) Set[E] {
 	return next
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (s Set[E]) Merge(other Set[E]) Set[E] {
 	merged := Set[E]{}
 	for element, isRemoved := range s {

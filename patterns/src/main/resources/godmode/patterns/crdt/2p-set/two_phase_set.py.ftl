@@ -1,9 +1,11 @@
-"""A set that an element enters once and leaves once (2P-Set).
+"""A set in which each element can be added once and removed once (2P-Set).
 
-Shapiro et al., A comprehensive study of CRDTs, 2011. What was removed anywhere is gone everywhere,
-and cannot come back. For what has an identity of its own and ends for good: sessions, orders,
-revoked keys. Removed elements are kept as tombstones; where elements come back, or are many, an
-OR-Set is the better choice. Send whole copies, in any order and as often as you like.
+See Shapiro et al., A comprehensive study of CRDTs, 2011. An element that any replica removes can
+never be added again. Use it for unique items with a final end, such as sessions, orders or revoked
+keys.
+
+Removed elements are kept as tombstones forever. Prefer an OR-Set if elements can return or are
+numerous. Replicas exchange their full state, in any order and any number of times.
 """
 
 from __future__ import annotations
@@ -16,22 +18,22 @@ E = TypeVar("E", bound=Hashable)
 
 @dataclass(frozen=True)
 class TwoPhaseSet(Generic[E]):
-    """What was ever added, and what of it was removed."""
+    """All elements ever added, and those of them that were removed."""
 
     added: FrozenSet[E] = frozenset()
     removed: FrozenSet[E] = frozenset()
 
     @property
     def elements(self) -> FrozenSet[E]:
-        """What is in it."""
+        """The current elements."""
         return self.added - self.removed
 
     def add(self, element: E) -> TwoPhaseSet[E]:
-        """The copy after an element was added; without effect if it was removed before."""
+        """Returns the set with the element added, or unchanged if it was removed earlier."""
         return TwoPhaseSet(self.added | {element}, self.removed)
 
     def remove(self, element: E) -> TwoPhaseSet[E]:
-        """The copy after an element was removed for good; the same copy where it is not in it."""
+        """Returns the set with the element removed permanently, or unchanged if it is absent."""
 <#if it.kept("remove only what was seen")>
         if element not in self.added:
             return self
@@ -43,7 +45,7 @@ class TwoPhaseSet(Generic[E]):
 </#if>
 
     def merge(self, other: TwoPhaseSet[E]) -> TwoPhaseSet[E]:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
 <#if it.kept("keep what either has")>
         return TwoPhaseSet(self.added | other.added, self.removed | other.removed)
 <#else>

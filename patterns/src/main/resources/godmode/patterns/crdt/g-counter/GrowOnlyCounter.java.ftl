@@ -5,35 +5,36 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A counter that every replica increments without asking (G-Counter; Shapiro et al., 2011). Send
- * copies in any order and as often as you like; merged copies count every increment once.
+ * A counter that each replica increments without coordination (G-Counter; Shapiro et al., 2011).
+ * Replicas exchange their state in any order and any number of times; merging counts each increment
+ * once.
  *
- * <p>A replica increments its own copy only, one increment after another, and keeps that copy over
- * a restart: one that forgets what it counted reuses numbers that others have seen.
+ * <p>Each replica must increment only its own copy, serialize its increments, and persist the copy
+ * across restarts. A replica that loses its count reuses numbers that others have already seen.
  *
- * @param counts what each replica counted; a replica that counted nothing is absent
+ * @param counts the count per replica; replicas without increments are absent
  */
 public record GrowOnlyCounter(SortedMap<String, Long> counts) {
   public GrowOnlyCounter {
     counts = Collections.unmodifiableSortedMap(new TreeMap<>(counts));
   }
 
-  /** Nothing counted yet. */
+  /** Returns a counter with the value 0. */
   public static GrowOnlyCounter zero() {
     return new GrowOnlyCounter(new TreeMap<>());
   }
 
-  /** The copy of this replica after an increment. */
+  /** Returns this replica's state after an increment. */
   public GrowOnlyCounter increment(String replica, long by) {
     if (by < 1) {
-      throw new IllegalArgumentException("an increment by " + by + "; 1 or more");
+      throw new IllegalArgumentException("the increment must be at least 1: " + by);
     }
     SortedMap<String, Long> changed = new TreeMap<>(counts);
     changed.merge(replica, by, Math::addExact);
     return new GrowOnlyCounter(changed);
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public GrowOnlyCounter merge(GrowOnlyCounter other) {
     SortedMap<String, Long> all = new TreeMap<>(counts);
 <#if it.kept("the highest of each replica")>
@@ -44,7 +45,7 @@ public record GrowOnlyCounter(SortedMap<String, Long> counts) {
     return new GrowOnlyCounter(all);
   }
 
-  /** The sum over all replicas. */
+  /** Returns the sum over all replicas. */
   public long value() {
     return counts.values().stream().reduce(0L, Math::addExact);
   }

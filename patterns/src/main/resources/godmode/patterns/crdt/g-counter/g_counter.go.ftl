@@ -1,24 +1,25 @@
-// Package gcounter is a counter that every replica increments without asking (G-Counter; Shapiro et
-// al., 2011). Send copies in any order and as often as you like; merged copies count every
-// increment once. A replica increments its own copy only, and keeps that copy over a restart.
+// Package gcounter implements a counter that each replica increments without coordination
+// (G-Counter; Shapiro et al., 2011). Replicas exchange their state in any order and any number of
+// times; merging counts each increment once. Each replica must increment only its own copy and
+// persist it across restarts.
 package gcounter
 
 import "fmt"
 
-// Counter is what each replica counted; nil counts nothing. Its methods change no copy.
+// Counter holds the count per replica. A nil Counter is zero. Methods do not modify a Counter.
 type Counter map[string]int
 
-// Increment gives the copy of this replica after an increment by 1 or more.
+// Increment returns this replica's state after an increment by 1 or more.
 func (c Counter) Increment(replica string, by int) (Counter, error) {
 	if by < 1 {
-		return nil, fmt.Errorf("gcounter: an increment by %d; 1 or more", by)
+		return nil, fmt.Errorf("gcounter: the increment must be at least 1: %d", by)
 	}
 	next := c.Merge(nil)
 	next[replica] += by
 	return next, nil
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (c Counter) Merge(other Counter) Counter {
 	merged := Counter{}
 	for replica, count := range c {
@@ -36,7 +37,7 @@ func (c Counter) Merge(other Counter) Counter {
 	return merged
 }
 
-// Value is the sum over all replicas.
+// Value returns the sum over all replicas.
 func (c Counter) Value() (sum int) {
 	for _, count := range c {
 		sum += count

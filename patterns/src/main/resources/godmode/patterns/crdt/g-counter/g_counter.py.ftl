@@ -1,7 +1,7 @@
-"""A counter that every replica increments without asking (G-Counter; Shapiro et al., 2011).
+"""A counter that each replica increments without coordination (G-Counter; Shapiro et al., 2011).
 
-Send copies in any order and as often as you like; merged copies count every increment once. A
-replica increments its own copy only, and keeps that copy over a restart.
+Replicas exchange their state in any order and any number of times; merging counts each increment
+once. Each replica must increment only its own copy and persist it across restarts.
 """
 
 from __future__ import annotations
@@ -12,18 +12,18 @@ from typing import Mapping
 
 @dataclass(frozen=True)
 class GrowOnlyCounter:
-    """What each replica counted."""
+    """The count per replica."""
 
     counts: Mapping[str, int] = field(default_factory=dict)
 
     def increment(self, replica: str, by: int = 1) -> GrowOnlyCounter:
-        """The copy of this replica after an increment."""
+        """Returns this replica's state after an increment."""
         if by < 1:
-            raise ValueError(f"an increment by {by}; 1 or more")
+            raise ValueError(f"the increment must be at least 1: {by}")
         return GrowOnlyCounter({**self.counts, replica: self.counts.get(replica, 0) + by})
 
     def merge(self, other: GrowOnlyCounter) -> GrowOnlyCounter:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
         merged = dict(self.counts)
         for replica, count in other.counts.items():
 <#if it.kept("the highest of each replica")>
@@ -35,5 +35,5 @@ class GrowOnlyCounter:
 
     @property
     def value(self) -> int:
-        """The sum over all replicas."""
+        """Returns the sum over all replicas."""
         return sum(self.counts.values())

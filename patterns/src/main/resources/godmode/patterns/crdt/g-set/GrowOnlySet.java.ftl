@@ -5,35 +5,36 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A set that every replica adds to without asking, and that nothing leaves (G-Set; Shapiro et al.,
- * A comprehensive study of CRDTs, 2011). It never shrinks: for what ends, use one set for each day
- * or each order, and drop it whole.
+ * A grow-only set that each replica adds to without coordination (G-Set; Shapiro et al., A
+ * comprehensive study of CRDTs, 2011). Elements cannot be removed: for data that expires, use one
+ * set per day or per order, and delete the whole set.
  *
- * <p>Send whole copies, or only what is new: both merge, in any order and as often as you like.
+ * <p>Replicas exchange their full state or only the new elements, in any order and any number of
+ * times.
  */
 public record GrowOnlySet<E>(Set<E> elements) {
   public GrowOnlySet {
     elements = Collections.unmodifiableSet(new HashSet<>(elements));
   }
 
-  /** No elements yet. */
+  /** Returns the initial state, without elements. */
   public static <E> GrowOnlySet<E> empty() {
     return new GrowOnlySet<>(Set.of());
   }
 
-  /** The copy after an element was added. */
+  /** Returns the set with the element added. */
   public GrowOnlySet<E> add(E element) {
     return merge(new GrowOnlySet<>(Set.of(element)));
   }
 
-  /** What is not in the other copy: all that its replica must be sent. */
+  /** Returns the delta to send to another replica: the elements that it lacks. */
   public GrowOnlySet<E> without(GrowOnlySet<E> other) {
     Set<E> left = new HashSet<>(elements);
     left.removeAll(other.elements);
     return new GrowOnlySet<>(left);
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public GrowOnlySet<E> merge(GrowOnlySet<E> other) {
 <#if it.kept("keep what either has")>
     Set<E> all = new HashSet<>(elements);

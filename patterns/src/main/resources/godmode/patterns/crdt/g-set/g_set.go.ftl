@@ -1,13 +1,15 @@
-// Package gset is a set that every replica adds to without asking, and that nothing leaves (G-Set;
-// Shapiro et al., A comprehensive study of CRDTs, 2011). It never shrinks: for what ends, use one
-// set for each day or each order, and drop it whole. Send whole copies, or only what is new: both
-// merge, in any order and as often as you like.
+// Package gset implements a grow-only set that each replica adds to without coordination (G-Set;
+// Shapiro et al., A comprehensive study of CRDTs, 2011). Elements cannot be removed: for data that
+// expires, use one set per day or per order, and delete the whole set.
+//
+// Replicas exchange their full state or only the new elements, in any order and any number of
+// times.
 package gset
 
-// Set is what is in it; nil is empty. Its methods change no copy.
+// Set holds the elements. A nil Set is empty. Methods do not modify a Set.
 type Set[E comparable] map[E]struct{}
 
-// Add gives the copy after an element was added.
+// Add returns the set with the element added.
 func (s Set[E]) Add(element E) Set[E] {
 	next := Set[E]{element: {}}
 	for held := range s {
@@ -16,13 +18,13 @@ func (s Set[E]) Add(element E) Set[E] {
 	return next
 }
 
-// Contains says whether an element is in it.
+// Contains reports whether the element is in the set.
 func (s Set[E]) Contains(element E) bool {
 	_, isIn := s[element]
 	return isIn
 }
 
-// Without gives what is not in the other copy: all that its replica must be sent.
+// Without returns the delta to send to another replica: the elements that it lacks.
 func (s Set[E]) Without(other Set[E]) Set[E] {
 	left := Set[E]{}
 	for held := range s {
@@ -33,7 +35,7 @@ func (s Set[E]) Without(other Set[E]) Set[E] {
 	return left
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (s Set[E]) Merge(other Set[E]) Set[E] {
 	merged := s.Without(nil)
 <#if it.kept("keep what either has")>

@@ -1,8 +1,9 @@
-"""A set that every replica adds to without asking, and that nothing leaves (G-Set).
+"""A grow-only set that each replica adds to without coordination (G-Set).
 
-Shapiro et al., A comprehensive study of CRDTs, 2011. It never shrinks: for what ends, use one set
-for each day or each order, and drop it whole. Send whole copies, or only what is new: both merge,
-in any order and as often as you like.
+See Shapiro et al., A comprehensive study of CRDTs, 2011. Elements cannot be removed: for data that
+expires, use one set per day or per order, and delete the whole set.
+
+Replicas exchange their full state or only the new elements, in any order and any number of times.
 """
 
 from __future__ import annotations
@@ -15,20 +16,20 @@ E = TypeVar("E", bound=Hashable)
 
 @dataclass(frozen=True)
 class GrowOnlySet(Generic[E]):
-    """What is in it."""
+    """The current elements."""
 
     elements: FrozenSet[E] = frozenset()
 
     def add(self, element: E) -> GrowOnlySet[E]:
-        """The copy after an element was added."""
+        """Returns the set with the element added."""
         return GrowOnlySet(self.elements | {element})
 
     def without(self, other: GrowOnlySet[E]) -> GrowOnlySet[E]:
-        """What is not in the other copy: all that its replica must be sent."""
+        """Returns the delta to send to another replica: the elements that it lacks."""
         return GrowOnlySet(self.elements - other.elements)
 
     def merge(self, other: GrowOnlySet[E]) -> GrowOnlySet[E]:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
 <#if it.kept("keep what either has")>
         return GrowOnlySet(self.elements | other.elements)
 <#else>

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A map of which the write with the highest stamp stays for each key, on every replica (LWW-Map).
- * Of concurrent writes of one key one is lost without a word. A removal takes away the writes that
- * its replica has seen; one that it has not seen stays. Removed keys leave nothing behind but a
- * number for each replica (Bieniusa et al., An optimized conflict-free replicated set, 2012).
+ * A map in which the write with the highest timestamp wins for each key (LWW-Map). Of two
+ * concurrent writes to a key, one is silently lost. A removal deletes only the writes that its
+ * replica has seen, so a concurrent write survives it. Removed keys need no tombstones, only a
+ * counter per replica (Bieniusa et al., An optimized conflict-free replicated set, 2012).
  *
- * <p>Send whole copies, in any order and as often as you like. A replica changes its own copy only,
- * one change after another, and keeps that copy over a restart.
+ * <p>Replicas exchange their full state, in any order and any number of times. Each replica must
+ * update only its own copy, serialize its updates, and persist the copy across restarts.
  *
- * @param writes of each key that no other has replaced, the latest first
- * @param seen how many writes of each replica this copy has heard of, replaced ones too
+ * @param writes per key, the writes that were not replaced, latest first
+ * @param seen the number of writes seen per replica, including replaced ones
  */
 public record LastWriterWinsMap<K, V>(
     Map<K, List<LastWriterWinsMap.Written<V>>> writes, Map<String, Long> seen) {
@@ -36,7 +36,7 @@ public record LastWriterWinsMap<K, V>(
   /**
    * The n-th write of a replica.
    *
-   * @param time in the milliseconds of whoever wrote, or later
+   * @param time the writer's clock in milliseconds, or later
    */
   public record Written<V>(String replica, long number, long time, V value) {}
 
@@ -45,15 +45,15 @@ public record LastWriterWinsMap<K, V>(
     seen = Map.copyOf(seen);
   }
 
-  /** No keys yet. */
+  /** Returns an empty map. */
   public static <K, V> LastWriterWinsMap<K, V> empty() {
     return new LastWriterWinsMap<>(Map.of(), Map.of());
   }
 
   /**
-   * The copy of this replica after a write.
+   * Returns this replica's state after a write.
    *
-   * @param nowMillis what its clock shows; the stamp is above all of this key that were seen here
+   * @param nowMillis the local time; the timestamp is raised above all that were seen for this key
    */
   public LastWriterWinsMap<K, V> put(String replica, long nowMillis, K key, V value) {
     long number = seen.getOrDefault(replica, 0L) + 1;
@@ -70,26 +70,26 @@ public record LastWriterWinsMap<K, V>(
     return new LastWriterWinsMap<>(changed, counted);
   }
 
-  /** The copy after a key was removed. */
+  /** Returns the map with the key removed. */
   public LastWriterWinsMap<K, V> remove(K key) {
     Map<K, List<Written<V>>> left = new HashMap<>(writes);
     left.remove(key);
     return new LastWriterWinsMap<>(left, seen);
   }
 
-  /** What was written last under this key. */
+  /** Returns the latest value of a key. */
   public Optional<V> value(K key) {
     return Optional.ofNullable(writes.get(key)).map(its -> its.get(0).value());
   }
 
-  /** Every key with what was written last under it. */
+  /** Returns the latest value of every key. */
   public Map<K, V> values() {
     Map<K, V> all = new HashMap<>();
     writes.forEach((key, its) -> all.put(key, its.get(0).value()));
     return all;
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public LastWriterWinsMap<K, V> merge(LastWriterWinsMap<K, V> other) {
     Map<K, List<Written<V>>> all = new HashMap<>();
     Set<K> keys = new HashSet<>(writes.keySet());
@@ -114,7 +114,7 @@ public record LastWriterWinsMap<K, V>(
     return new LastWriterWinsMap<>(all, counted);
   }
 
-  /** Whether a write that is not held here was replaced or removed; else it has not arrived. */
+  /** Whether a write that is missing here was replaced or removed, rather than not received. */
   private boolean dropped(Written<V> write) {
 <#if it.kept("remember what was removed")>
     return write.number() <= seen.getOrDefault(write.replica(), 0L);

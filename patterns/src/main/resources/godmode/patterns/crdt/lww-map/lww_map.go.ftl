@@ -1,32 +1,34 @@
-// Package lwwmap is a map of which the write with the highest stamp stays for each key, on every
-// replica (LWW-Map). Of concurrent writes of one key one is lost without a word. A removal takes
-// away the writes that its replica has seen; one that it has not seen stays. Removed keys leave
-// nothing behind but a number for each replica (Bieniusa et al., An optimized conflict-free
-// replicated set, 2012). Send whole copies, in any order and as often as you like. A replica
-// changes its own copy only, and keeps it over a restart.
+// Package lwwmap implements a map in which the write with the highest timestamp wins for each key
+// (LWW-Map). Of two concurrent writes to a key, one is silently lost. A removal deletes only the
+// writes that its replica has seen, so a concurrent write survives it. Removed keys need no
+// tombstones, only a counter per replica (Bieniusa et al., An optimized conflict-free replicated
+// set, 2012).
+//
+// Replicas exchange their full state, in any order and any number of times. Each replica must
+// update only its own copy and persist it across restarts.
 package lwwmap
 
-// Write is the number of a write among those of its replica.
+// Write identifies a write by its replica and its sequence number on that replica.
 type Write struct {
 	Replica string
 	Number  int
 }
 
-// Written is what a write wrote; the time is in milliseconds of whoever wrote, or later.
+// Written is the content of a write. Time is the writer's clock in milliseconds, or later.
 type Written[K comparable, V any] struct {
 	Key   K
 	Value V
 	Time  int64
 }
 
-// Map is the writes that none has replaced, and how many of each replica were seen. Its methods
-// change no copy.
+// Map holds the writes that were not replaced, and the number of writes seen per replica. Methods
+// do not modify a Map.
 type Map[K comparable, V any] struct {
 	Writes map[Write]Written[K, V]
 	Seen   map[string]int
 }
 
-// Put gives the copy of this replica after a write, when its clock shows this time.
+// Put returns this replica's state after a write at the local time nowMillis.
 func (m Map[K, V]) Put(replica string, nowMillis int64, key K, value V) Map[K, V] {
 	time := nowMillis
 <#if it.kept("stamp above what was seen")>
@@ -42,7 +44,7 @@ func (m Map[K, V]) Put(replica string, nowMillis int64, key K, value V) Map[K, V
 	return next
 }
 
-// Remove gives the copy after a key was removed.
+// Remove returns the map with the key removed.
 func (m Map[K, V]) Remove(key K) Map[K, V] {
 	next := m.Merge(Map[K, V]{})
 	for write, written := range m.Writes {
@@ -53,7 +55,7 @@ func (m Map[K, V]) Remove(key K) Map[K, V] {
 	return next
 }
 
-// Values gives every key with what was written last under it.
+// Values returns the latest value of every key.
 func (m Map[K, V]) Values() map[K]V {
 	last := map[K]Write{}
 	for write, written := range m.Writes {
@@ -79,7 +81,7 @@ func (m Map[K, V]) isLater(one, other Write) bool {
 	return time > otherTime
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (m Map[K, V]) Merge(other Map[K, V]) Map[K, V] {
 	merged := Map[K, V]{map[Write]Written[K, V]{}, map[string]int{}}
 	merged.take(m, other)
@@ -87,8 +89,7 @@ func (m Map[K, V]) Merge(other Map[K, V]) Map[K, V] {
 	return merged
 }
 
-// take takes what one copy holds: what the other has seen and does not hold was replaced or removed
-// there.
+// take adds the entries of one, except those that other has seen and since replaced or removed.
 func (m Map[K, V]) take(one, other Map[K, V]) {
 	for write, written := range one.Writes {
 <#if it.kept("remember what was removed")>

@@ -1,9 +1,11 @@
-"""A map of which the write with the highest stamp stays for each key, on every replica (LWW-Map).
+"""A map in which the write with the highest timestamp wins for each key (LWW-Map).
 
-Of concurrent writes of one key one is lost without a word. A removal takes away the writes that its
-replica has seen; one that it has not seen stays. Removed keys leave nothing behind but a number for
-each replica (Bieniusa et al., 2012). Send whole copies, in any order and as often as you like. A
-replica changes its own copy only, and keeps it over a restart.
+Of two concurrent writes to a key, one is silently lost. A removal deletes only the writes that its
+replica has seen, so a concurrent write survives it. Removed keys need no tombstones, only a counter
+per replica (Bieniusa et al., 2012).
+
+Replicas exchange their full state, in any order and any number of times. Each replica must update
+only its own copy and persist it across restarts.
 """
 
 from __future__ import annotations
@@ -13,7 +15,7 @@ from typing import Any, Hashable, Mapping, NamedTuple
 
 
 class Written(NamedTuple):
-    """What a write wrote; the time is in milliseconds of whoever wrote, or later."""
+    """The content of a write. `time` is the writer's clock in milliseconds, or later."""
 
     key: Hashable
     value: Any
@@ -22,13 +24,13 @@ class Written(NamedTuple):
 
 @dataclass(frozen=True)
 class LastWriterWinsMap:
-    """Writes (replica, number) that none has replaced, and how many of each replica were seen."""
+    """The current writes, keyed by (replica, number), and the number seen per replica."""
 
     writes: Mapping[tuple[str, int], Written] = field(default_factory=dict)
     seen: Mapping[str, int] = field(default_factory=dict)
 
     def put(self, replica: str, now_millis: int, key: Hashable, value: Any) -> LastWriterWinsMap:
-        """The copy of this replica after a write, when its clock shows `now_millis`."""
+        """Returns this replica's state after a write at the local time `now_millis`."""
         number = self.seen.get(replica, 0) + 1
         time = now_millis
 <#if it.kept("stamp above what was seen")>
@@ -42,14 +44,14 @@ class LastWriterWinsMap:
         )
 
     def remove(self, key: Hashable) -> LastWriterWinsMap:
-        """The copy after a key was removed."""
+        """Returns the map with the key removed."""
         return LastWriterWinsMap(
             {at: write for at, write in self.writes.items() if write.key != key}, self.seen
         )
 
     @property
     def values(self) -> Mapping[Hashable, Any]:
-        """Every key with what was written last under it."""
+        """Returns the latest value of every key."""
 <#if it.kept("break ties alike everywhere")>
         ordered = sorted(self.writes.items(), key=lambda each: (each[1].time, each[0]))
 <#else>
@@ -58,7 +60,7 @@ class LastWriterWinsMap:
         return {write.key: write.value for _, write in ordered}
 
     def merge(self, other: LastWriterWinsMap) -> LastWriterWinsMap:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
         return LastWriterWinsMap(
             {**self._kept(other), **other._kept(self)},
             {
@@ -68,7 +70,7 @@ class LastWriterWinsMap:
         )
 
     def _kept(self, other: LastWriterWinsMap) -> Mapping[tuple[str, int], Written]:
-        """A write that the other copy has seen and does not hold was replaced or removed there."""
+        """Omits the writes that the other replica has seen and since replaced or removed."""
 <#if it.kept("remember what was removed")>
         return {
             at: write

@@ -27,7 +27,7 @@ func shows(t *testing.T, value string, shown texts) {
 
 func TestOfConcurrentWritesAllReplicasShowTheSame(t *testing.T) {
 	left, right := start.Put("a", 200, "x", "left"), start.Put("b", 200, "x", "right")
-	for i := 0; i < 100; i++ { // a map of Go has another order each time
+	for i := 0; i < 100; i++ { // Go randomizes map iteration order
 		shows(t, "right", left.Merge(right))
 		shows(t, "right", right.Merge(left))
 	}

@@ -3,20 +3,21 @@ package ${it.packageName()};
 import java.util.Optional;
 
 /**
- * A value of which the write with the highest stamp stays on every replica (LWW-Register). Of
- * concurrent writes one is lost without a word: use it only where any of them will do.
+ * A register in which the write with the highest timestamp wins (LWW-Register). Of two concurrent
+ * writes, one is silently lost, so use it only if either value is acceptable.
  *
- * <p>A write is stamped above every write that its replica has seen, however late its clock is.
+ * <p>A write gets a higher timestamp than every write that its replica has seen, even if the local
+ * clock is behind.
  *
  * @param written empty before the first write
  */
 public record LastWriterWinsRegister<V>(
     Optional<LastWriterWinsRegister.Written<V>> written) {
   /**
-   * One write.
+   * A timestamped write.
    *
-   * @param time in the milliseconds of whoever wrote, or later
-   * @param replica decides between writes of one time
+   * @param time the writer's clock in milliseconds, or later
+   * @param replica breaks ties between equal timestamps
    */
   public record Written<V>(V value, long time, String replica) {
     boolean beats(Written<V> other) {
@@ -31,15 +32,15 @@ public record LastWriterWinsRegister<V>(
     }
   }
 
-  /** Nothing written yet. */
+  /** Returns the state before the first write. */
   public static <V> LastWriterWinsRegister<V> empty() {
     return new LastWriterWinsRegister<>(Optional.empty());
   }
 
   /**
-   * The copy of this replica after a write.
+   * Returns this replica's state after a write.
    *
-   * @param nowMillis what its clock shows
+   * @param nowMillis the local time
    */
   public LastWriterWinsRegister<V> write(String replica, long nowMillis, V value) {
 <#if it.kept("stamp above what was seen")>
@@ -52,7 +53,7 @@ public record LastWriterWinsRegister<V>(
         .merge(this);
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public LastWriterWinsRegister<V> merge(LastWriterWinsRegister<V> other) {
     if (written.isEmpty()) {
       return other;
@@ -61,7 +62,7 @@ public record LastWriterWinsRegister<V>(
     return theirs ? other : this;
   }
 
-  /** What was written last. */
+  /** Returns the latest value. */
   public Optional<V> value() {
     return written.map(Written::value);
   }

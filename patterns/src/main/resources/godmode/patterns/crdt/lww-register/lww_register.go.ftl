@@ -1,18 +1,20 @@
-// Package lwwregister is a value of which the write with the highest stamp stays on every replica
-// (LWW-Register). Of concurrent writes one is lost without a word: use it only where any of them
-// will do. A write is stamped above every write that its replica has seen, however late its clock
-// is.
+// Package lwwregister implements a register in which the write with the highest timestamp wins
+// (LWW-Register). Of two concurrent writes, one is silently lost, so use it only if either value is
+// acceptable.
+//
+// A write gets a higher timestamp than every write that its replica has seen, even if the local
+// clock is behind.
 package lwwregister
 
-// Register is the last write: its value, its time in milliseconds, and who wrote; no replica where
-// nobody has. Its methods change no copy.
+// Register holds the latest write: its value, its time in milliseconds, and its replica, which is
+// empty before the first write. Methods do not modify a Register.
 type Register[V any] struct {
 	Value   V
 	Time    int64
 	Replica string
 }
 
-// Write gives the copy of this replica after a write, when its clock shows this time.
+// Write returns this replica's state after a write at the local time nowMillis.
 func (r Register[V]) Write(replica string, nowMillis int64, value V) Register[V] {
 	time := nowMillis
 <#if it.kept("stamp above what was seen")>
@@ -23,7 +25,7 @@ func (r Register[V]) Write(replica string, nowMillis int64, value V) Register[V]
 	return r.Merge(Register[V]{value, time, replica})
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (r Register[V]) Merge(other Register[V]) Register[V] {
 	if other.Replica == "" {
 		return r

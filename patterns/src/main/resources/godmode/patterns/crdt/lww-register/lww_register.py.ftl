@@ -1,7 +1,9 @@
-"""A value of which the write with the highest stamp stays on every replica (LWW-Register).
+"""A register in which the write with the highest timestamp wins (LWW-Register).
 
-Of concurrent writes one is lost without a word: use it only where any of them will do. A write is
-stamped above every write that its replica has seen, however late its clock is.
+Of two concurrent writes, one is silently lost, so use it only if either value is acceptable.
+
+A write gets a higher timestamp than every write that its replica has seen, even if the local clock
+is behind.
 """
 
 from __future__ import annotations
@@ -12,14 +14,14 @@ from typing import Any
 
 @dataclass(frozen=True)
 class LastWriterWinsRegister:
-    """The last write: its value, its time in milliseconds, and who wrote; no replica for none."""
+    """The latest write: its value, time in milliseconds, and replica (empty if never written)."""
 
     value: Any = None
     time: int = -1
     replica: str = ""
 
     def write(self, replica: str, now_millis: int, value: Any) -> LastWriterWinsRegister:
-        """The copy of this replica after a write, when its clock shows `now_millis`."""
+        """Returns this replica's state after a write at the local time `now_millis`."""
 <#if it.kept("stamp above what was seen")>
         time = max(now_millis, self.time + 1)
 <#else>
@@ -28,7 +30,7 @@ class LastWriterWinsRegister:
         return self.merge(LastWriterWinsRegister(value, time, replica))
 
     def merge(self, other: LastWriterWinsRegister) -> LastWriterWinsRegister:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
 <#if it.kept("break ties alike everywhere")>
         return max(self, other, key=lambda write: (write.time, write.replica))
 <#else>

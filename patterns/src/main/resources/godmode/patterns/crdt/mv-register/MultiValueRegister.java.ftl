@@ -8,14 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A value that loses no concurrent write (MV-Register; Shapiro et al., 2011). After a partition it
- * may have several values; whoever reads them decides, and writes what is to stay.
+ * A register that keeps all concurrent writes (MV-Register; Shapiro et al., 2011). After a
+ * partition it may hold several values; the reader resolves the conflict and writes the result.
  *
- * <p>Send whole copies, in any order and as often as you like. A replica changes its own copy only,
- * one write after another, and keeps that copy over a restart.
+ * <p>Replicas exchange their full state, in any order and any number of times. Each replica must
+ * update only its own copy, serialize its updates, and persist the copy across restarts.
  *
- * @param writes the value of each write that no other has replaced
- * @param seen how many writes of each replica this copy has heard of, replaced ones too
+ * @param writes the value of each write that was not replaced
+ * @param seen the number of writes seen per replica, including replaced ones
  */
 public record MultiValueRegister<V>(
     SortedMap<MultiValueRegister.Write, V> writes, Map<String, Long> seen) {
@@ -33,12 +33,12 @@ public record MultiValueRegister<V>(
     seen = Map.copyOf(seen);
   }
 
-  /** Nothing written yet. */
+  /** Returns the state before the first write. */
   public static <V> MultiValueRegister<V> empty() {
     return new MultiValueRegister<>(new TreeMap<>(), Map.of());
   }
 
-  /** The copy of this replica after a write, which replaces every value that it shows. */
+  /** Returns this replica's state after a write, which replaces all its current values. */
   public MultiValueRegister<V> write(String replica, V value) {
     long number = seen.getOrDefault(replica, 0L) + 1;
 <#if it.kept("replace what was seen")>
@@ -52,12 +52,12 @@ public record MultiValueRegister<V>(
     return new MultiValueRegister<>(changed, counted);
   }
 
-  /** Every value that no write has replaced, in the same order on all replicas. */
+  /** Returns the current values, in the same order on all replicas. */
   public List<V> values() {
     return List.copyOf(writes.values());
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public MultiValueRegister<V> merge(MultiValueRegister<V> other) {
     SortedMap<Write, V> all = new TreeMap<>();
     keep(this, other, all);
@@ -67,7 +67,7 @@ public record MultiValueRegister<V>(
     return new MultiValueRegister<>(all, counted);
   }
 
-  /** A write that the other copy has heard of and does not hold was replaced there. */
+  /** Keeps the writes of one replica, except those that the other has seen and replaced. */
   private static <V> void keep(
       MultiValueRegister<V> one, MultiValueRegister<V> other, SortedMap<Write, V> out) {
     one.writes.forEach(

@@ -1,23 +1,25 @@
-// Package mvregister is a value that loses no concurrent write (MV-Register; Shapiro et al., 2011).
-// After a partition it may have several values; whoever reads them decides, and writes what is to
-// stay. Send whole copies, in any order and as often as you like. A replica changes its own copy
-// only, one write after another, and keeps that copy over a restart.
+// Package mvregister implements a register that keeps all concurrent writes (MV-Register; Shapiro
+// et al., 2011). After a partition it may hold several values; the reader resolves the conflict and
+// writes the result.
+//
+// Replicas exchange their full state, in any order and any number of times. Each replica must
+// update only its own copy, serialize its updates, and persist the copy across restarts.
 package mvregister
 
-// Write is the number of a write among those of its replica.
+// Write identifies a write by its replica and its sequence number on that replica.
 type Write struct {
 	Replica string
 	Number  int
 }
 
-// Register is the value of each write that no other has replaced, and how many writes of each
-// replica this copy has heard of. Its methods change no copy.
+// Register holds the value of each write that was not replaced, and the number of writes seen per
+// replica. Methods do not modify a Register.
 type Register[V any] struct {
 	Writes map[Write]V
 	Seen   map[string]int
 }
 
-// Write gives the copy of this replica after a write, which replaces every value that it shows.
+// Write returns this replica's state after a write, which replaces all its current values.
 func (r Register[V]) Write(replica string, value V) Register[V] {
 	next := r.Merge(Register[V]{})
 <#if it.kept("replace what was seen")>
@@ -28,7 +30,7 @@ func (r Register[V]) Write(replica string, value V) Register[V] {
 	return next
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (r Register[V]) Merge(other Register[V]) Register[V] {
 	merged := Register[V]{map[Write]V{}, map[string]int{}}
 	merged.take(r, other)
@@ -36,7 +38,7 @@ func (r Register[V]) Merge(other Register[V]) Register[V] {
 	return merged
 }
 
-// take takes what one copy holds: what the other has heard of and does not hold was replaced there.
+// take adds the versions of one, except those that other has seen and since replaced.
 func (r Register[V]) take(one, other Register[V]) {
 	for write, value := range one.Writes {
 <#if it.kept("remember what was replaced")>

@@ -1,8 +1,10 @@
-"""A value that loses no concurrent write (MV-Register; Shapiro et al., 2011).
+"""A register that keeps all concurrent writes (MV-Register; Shapiro et al., 2011).
 
-After a partition it may have several values; whoever reads them decides, and writes what is to
-stay. Send whole copies, in any order and as often as you like. A replica changes its own copy only,
-and keeps it over a restart.
+After a partition it may hold several values; the reader resolves the conflict and writes the
+result.
+
+Replicas exchange their full state, in any order and any number of times. Each replica must update
+only its own copy and persist it across restarts.
 """
 
 from __future__ import annotations
@@ -13,13 +15,13 @@ from typing import Any, Mapping
 
 @dataclass(frozen=True)
 class MultiValueRegister:
-    """The value of each write (replica, number) that none has replaced, and what was seen."""
+    """The current writes, keyed by (replica, number), and the number seen per replica."""
 
     writes: Mapping[tuple[str, int], Any] = field(default_factory=dict)
     seen: Mapping[str, int] = field(default_factory=dict)
 
     def write(self, replica: str, value: Any) -> MultiValueRegister:
-        """The copy of this replica after a write, which replaces every value that it shows."""
+        """Returns this replica's state after a write, which replaces all its current values."""
         number = self.seen.get(replica, 0) + 1
 <#if it.kept("replace what was seen")>
         writes = {(replica, number): value}
@@ -30,11 +32,11 @@ class MultiValueRegister:
 
     @property
     def values(self) -> list[Any]:
-        """Every value that no write has replaced, in the same order on all replicas."""
+        """Returns the current values, in the same order on all replicas."""
         return [self.writes[at] for at in sorted(self.writes)]
 
     def merge(self, other: MultiValueRegister) -> MultiValueRegister:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
 <#if it.kept("keep concurrent writes")>
         writes = {**self._kept(other), **other._kept(self)}
 <#else>
@@ -49,7 +51,7 @@ class MultiValueRegister:
         )
 
     def _kept(self, other: MultiValueRegister) -> Mapping[tuple[str, int], Any]:
-        """A write that the other copy has seen and does not hold was replaced there."""
+        """Omits the writes that the other replica has seen and since replaced."""
 <#if it.kept("remember what was replaced")>
         return {
             at: value

@@ -7,18 +7,20 @@ import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
 /**
- * A map of values that merge, such as counters or sets, whose keys come and go on every replica
- * (OR-Map). Concurrent updates of one key merge. A removal takes away the updates that its replica
- * has seen; one that it has not seen brings the value back, as its writer saw it. Removed keys
- * leave nothing behind but a number for each replica (Almeida et al., Delta state replicated data
+ * A map of mergeable values, such as counters or sets, in which each replica can add and remove
+ * keys (OR-Map). Concurrent updates of a key are merged. A removal deletes only the updates that
+ * its replica has seen; a concurrent update restores the value as its writer saw it. Removed keys
+ * need no tombstones, only a counter per replica (Almeida et al., Delta state replicated data
  * types, 2018).
  *
- * <p>Send whole copies, in any order and as often as you like. A replica changes its own copy only,
- * one change after another, and keeps that copy over a restart. Do not count again under a key that
- * was removed: a concurrent update of the old counter would hide it. Use a new key.
+ * <p>Replicas exchange their full state, in any order and any number of times. Each replica must
+ * update only its own copy, serialize its updates, and persist the copy across restarts.
  *
- * @param updates that no other has replaced
- * @param seen how many updates of each replica this copy has heard of, replaced ones too
+ * <p>Do not restart a counter under a removed key: a concurrent update of the old counter would
+ * hide the new count. Use a new key.
+ *
+ * @param updates the updates that were not replaced
+ * @param seen the number of updates seen per replica, including replaced ones
  */
 public record ObservedRemoveMap<K, V>(
     Map<ObservedRemoveMap.Change, ObservedRemoveMap.Update<K, V>> updates,
@@ -26,14 +28,15 @@ public record ObservedRemoveMap<K, V>(
   /** The n-th update of a replica. */
   public record Change(String replica, long number) {}
 
-  /** The value of a key as an update left it. */
+  /** The value of a key after an update. */
   public record Update<K, V>(K key, V value) {}
 
   /**
-   * How values merge, such as {@code new Values<>(GrowOnlyCounter.ZERO, GrowOnlyCounter::merge)}.
+   * Defines how values merge, such as {@code new Values<>(GrowOnlyCounter.ZERO,
+   * GrowOnlyCounter::merge)}.
    *
-   * @param start what a key that is not there counts as
-   * @param merge takes values in any order, and the same one twice
+   * @param start the value of an absent key
+   * @param merge must be commutative, associative and idempotent
    */
   public record Values<V>(V start, BinaryOperator<V> merge) {}
 
@@ -42,12 +45,12 @@ public record ObservedRemoveMap<K, V>(
     seen = Map.copyOf(seen);
   }
 
-  /** No keys yet. */
+  /** Returns an empty map. */
   public static <K, V> ObservedRemoveMap<K, V> empty() {
     return new ObservedRemoveMap<>(Map.of(), Map.of());
   }
 
-  /** The copy of this replica after it changed the value of a key, or gave it its first. */
+  /** Returns this replica's state after it sets or changes the value of a key. */
   public ObservedRemoveMap<K, V> update(
       String replica, K key, Values<V> values, UnaryOperator<V> change) {
     V changed = change.apply(value(key, values));
@@ -59,19 +62,19 @@ public record ObservedRemoveMap<K, V>(
     return new ObservedRemoveMap<>(all, counted);
   }
 
-  /** The copy after a key was removed. */
+  /** Returns the map with the key removed. */
   public ObservedRemoveMap<K, V> remove(K key) {
     Map<Change, Update<K, V>> left = new HashMap<>(updates);
     left.values().removeIf(update -> update.key().equals(key));
     return new ObservedRemoveMap<>(left, seen);
   }
 
-  /** The value of this key: that of its updates, merged. */
+  /** Returns the value of a key, merged from its concurrent updates. */
   public V value(K key, Values<V> values) {
     return values(values).getOrDefault(key, values.start());
   }
 
-  /** Every key with its value. */
+  /** Returns the merged value of every key. */
   public Map<K, V> values(Values<V> values) {
     Map<K, V> all = new HashMap<>();
 <#if it.kept("merge concurrent updates")>
@@ -82,7 +85,7 @@ public record ObservedRemoveMap<K, V>(
     return Collections.unmodifiableMap(all);
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public ObservedRemoveMap<K, V> merge(ObservedRemoveMap<K, V> other) {
     Map<Change, Update<K, V>> all = new HashMap<>();
     keep(this, other, all);
@@ -92,7 +95,7 @@ public record ObservedRemoveMap<K, V>(
     return new ObservedRemoveMap<>(all, counted);
   }
 
-  /** An update that the other copy has heard of and does not hold was replaced or removed there. */
+  /** Keeps the updates of one replica, except those that the other has seen and dropped. */
   private static <K, V> void keep(
       ObservedRemoveMap<K, V> one,
       ObservedRemoveMap<K, V> other,

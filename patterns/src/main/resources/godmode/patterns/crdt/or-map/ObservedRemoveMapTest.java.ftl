@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class ObservedRemoveMapTest {
-  /** Carts: of each customer a set of articles that only grows. */
+  /** Shopping carts: a grow-only set of articles per customer. */
   private static final ObservedRemoveMap.Values<Set<String>> ARTICLES =
       new ObservedRemoveMap.Values<>(Set.of(), ObservedRemoveMapTest::union);
 

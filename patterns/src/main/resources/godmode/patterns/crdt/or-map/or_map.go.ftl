@@ -1,40 +1,43 @@
-// Package ormap is a map of values that merge, such as counters or sets, whose keys come and go on
-// every replica (OR-Map). Concurrent updates of one key merge. A removal takes away the updates
-// that its replica has seen; one that it has not seen brings the value back, as its writer saw it.
-// Removed keys leave nothing behind but a number for each replica (Almeida et al., Delta state
-// replicated data types, 2018).
+// Package ormap implements a map of mergeable values, such as counters or sets, in which each
+// replica can add and remove keys (OR-Map). Concurrent updates of a key are merged. A removal
+// deletes only the updates that its replica has seen; a concurrent update restores the value as its
+// writer saw it. Removed keys need no tombstones, only a counter per replica (Almeida et al., Delta
+// state replicated data types, 2018).
 //
-// Send whole copies, in any order and as often as you like. A replica changes its own copy only,
-// and keeps it over a restart. Do not count again under a key that was removed: a concurrent update
-// of the old counter would hide it. Use a new key.
+// Replicas exchange their full state, in any order and any number of times. Each replica must
+// update only its own copy and persist it across restarts.
+//
+// Do not restart a counter under a removed key: a concurrent update of the old counter would hide
+// the new count. Use a new key.
 package ormap
 
-// Merging is a value such as a Counter of a G-Counter. Merge takes values in any order, and the
-// same one twice; it changes neither.
+// Merging is a mergeable value, such as a G-Counter. Merge must be commutative, associative and
+// idempotent, and must not modify either value.
 type Merging[V any] interface {
 	Merge(other V) V
 }
 
-// Change is the number of an update among those of its replica.
+// Change identifies an update by its replica and its sequence number on that replica.
 type Change struct {
 	Replica string
 	Number  int
 }
 
-// Update is the value of a key as an update left it.
+// Update is the value of a key after an update.
 type Update[K comparable, V Merging[V]] struct {
 	Key   K
 	Value V
 }
 
-// Map is the updates that none has replaced, and how many of each replica were seen. Its methods
-// change no copy.
+// Map holds the updates that were not replaced, and the number of updates seen per replica. Methods
+// do not modify a Map.
 type Map[K comparable, V Merging[V]] struct {
 	Updates map[Change]Update[K, V]
 	Seen    map[string]int
 }
 
-// Put gives the copy of this replica after it changed the value of a key, that of Values, to this.
+// Put returns this replica's state after it changes a key's value. Derive the new value from the
+// one that Values returns.
 func (m Map[K, V]) Put(replica string, key K, value V) Map[K, V] {
 	next := m.Remove(key)
 	next.Seen[replica]++
@@ -42,7 +45,7 @@ func (m Map[K, V]) Put(replica string, key K, value V) Map[K, V] {
 	return next
 }
 
-// Remove gives the copy after a key was removed.
+// Remove returns the map with the key removed.
 func (m Map[K, V]) Remove(key K) Map[K, V] {
 	next := Map[K, V]{map[Change]Update[K, V]{}, map[string]int{}}
 	for change, update := range m.Updates {
@@ -56,7 +59,7 @@ func (m Map[K, V]) Remove(key K) Map[K, V] {
 	return next
 }
 
-// Values gives every key with its value: that of its updates, merged.
+// Values returns the value of every key, merged from its concurrent updates.
 func (m Map[K, V]) Values() map[K]V {
 	values := map[K]V{}
 	for _, update := range m.Updates {
@@ -71,7 +74,7 @@ func (m Map[K, V]) Values() map[K]V {
 	return values
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (m Map[K, V]) Merge(other Map[K, V]) Map[K, V] {
 	merged := Map[K, V]{map[Change]Update[K, V]{}, map[string]int{}}
 	merged.take(m, other)
@@ -79,8 +82,7 @@ func (m Map[K, V]) Merge(other Map[K, V]) Map[K, V] {
 	return merged
 }
 
-// take takes what one copy holds: what the other has seen and does not hold was replaced or removed
-// there.
+// take adds the entries of one, except those that other has seen and since replaced or removed.
 func (m Map[K, V]) take(one, other Map[K, V]) {
 	for change, update := range one.Updates {
 		_, stays := other.Updates[change]

@@ -1,12 +1,14 @@
-"""A map of values that merge, such as counters or sets, whose keys come and go (OR-Map).
+"""A map of mergeable values, such as counters or sets, with removable keys (OR-Map).
 
-Concurrent updates of one key merge. A removal takes away the updates that its replica has seen; one
-that it has not seen brings the value back, as its writer saw it. Removed keys leave nothing behind
-but a number for each replica (Almeida et al., Delta state replicated data types, 2018).
+Concurrent updates of a key are merged. A removal deletes only the updates that its replica has
+seen; a concurrent update restores the value as its writer saw it. Removed keys need no tombstones,
+only a counter per replica (Almeida et al., Delta state replicated data types, 2018).
 
-Send whole copies, in any order and as often as you like. A replica changes its own copy only, and
-keeps it over a restart. Do not count again under a key that was removed: a concurrent update of the
-old counter would hide it. Use a new key.
+Replicas exchange their full state, in any order and any number of times. Each replica must update
+only its own copy and persist it across restarts.
+
+Do not restart a counter under a removed key: a concurrent update of the old counter would hide the
+new count. Use a new key.
 """
 
 from __future__ import annotations
@@ -18,7 +20,7 @@ Merge = Callable[[Any, Any], Any]
 
 
 class Update(NamedTuple):
-    """The value of a key as an update left it."""
+    """The value of a key after an update."""
 
     key: Hashable
     value: Any
@@ -26,9 +28,9 @@ class Update(NamedTuple):
 
 @dataclass(frozen=True)
 class ObservedRemoveMap:
-    """Updates (replica, number) that none has replaced, and how many of each replica were seen.
+    """The current updates, keyed by (replica, number), and the number seen per replica.
 
-    `merge_values` takes two values in any order, and the same one twice: `GrowOnlyCounter.merge`.
+    `merge_values` must be commutative, associative and idempotent, like `GrowOnlyCounter.merge`.
     """
 
     merge_values: Merge
@@ -36,7 +38,7 @@ class ObservedRemoveMap:
     seen: Mapping[str, int] = field(default_factory=dict)
 
     def update(self, replica: str, key: Hashable, value: Any) -> ObservedRemoveMap:
-        """The copy of this replica after it changed `values[key]` to this."""
+        """Returns this replica's state after it changes `values[key]` to `value`."""
         number = self.seen.get(replica, 0) + 1
         return ObservedRemoveMap(
             self.merge_values,
@@ -45,13 +47,13 @@ class ObservedRemoveMap:
         )
 
     def remove(self, key: Hashable) -> ObservedRemoveMap:
-        """The copy after a key was removed."""
+        """Returns the map with the key removed."""
         left = {at: update for at, update in self.updates.items() if update.key != key}
         return ObservedRemoveMap(self.merge_values, left, self.seen)
 
     @property
     def values(self) -> Mapping[Hashable, Any]:
-        """Every key with its value: that of its updates, merged."""
+        """The value of every key, merged from its concurrent updates."""
         all_values: dict[Hashable, Any] = {}
         for key, value in self.updates.values():
 <#if it.kept("merge concurrent updates")>
@@ -62,7 +64,7 @@ class ObservedRemoveMap:
         return all_values
 
     def merge(self, other: ObservedRemoveMap) -> ObservedRemoveMap:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
         return ObservedRemoveMap(
             self.merge_values,
             {**self._kept(other), **other._kept(self)},
@@ -73,7 +75,7 @@ class ObservedRemoveMap:
         )
 
     def _kept(self, other: ObservedRemoveMap) -> Mapping[tuple[str, int], Update]:
-        """An update that the other copy has seen and does not hold was replaced or removed."""
+        """Omits the updates that the other replica has seen and since replaced or removed."""
 <#if it.kept("remember what was removed")>
         return {
             at: update

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// articles only grow.
+// articles is a grow-only set.
 type articles map[string]bool
 
 func (a articles) Merge(other articles) articles {
@@ -18,7 +18,7 @@ func (a articles) Merge(other articles) articles {
 	return merged
 }
 
-// carts are those of each customer.
+// carts maps customers to their articles.
 type carts = Map[string, articles]
 
 var start = with(carts{}, "a", "ann", "tea")

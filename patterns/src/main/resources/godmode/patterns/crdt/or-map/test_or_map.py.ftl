@@ -6,7 +6,7 @@ from or_map import ObservedRemoveMap
 def with_article(
     carts: ObservedRemoveMap, replica: str, customer: str, article: str
 ) -> ObservedRemoveMap:
-    """Carts: of each customer a set of articles that only grows."""
+    """Shopping carts: a grow-only set of articles per customer."""
     cart = carts.values.get(customer, frozenset())
     return carts.update(replica, customer, cart | {article})
 

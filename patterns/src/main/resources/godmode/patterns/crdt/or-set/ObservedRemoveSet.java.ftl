@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A set that every replica adds to and removes from without asking (OR-Set; Bieniusa et al., 2012).
- * A removal takes away the additions that its replica has seen; one that it has not seen stays.
- * Removed elements leave nothing behind but a number for each replica.
+ * A set that each replica adds to and removes from without coordination (OR-Set; Bieniusa et al.,
+ * 2012). A removal deletes only the additions that its replica has seen, so a concurrent addition
+ * wins. Removed elements need no tombstones, only a counter per replica.
  *
- * <p>Send whole copies, in any order and as often as you like. A replica changes its own copy only,
- * one change after another, and keeps that copy over a restart.
+ * <p>Replicas exchange their full state, in any order and any number of times. Each replica must
+ * update only its own copy, serialize its updates, and persist the copy across restarts.
  *
- * @param additions the element that each addition put in
- * @param seen how many additions of each replica this copy has heard of, removed ones too
+ * @param additions the element of each addition
+ * @param seen the number of additions seen per replica, including removed ones
  */
 public record ObservedRemoveSet<E>(
     Map<ObservedRemoveSet.Addition, E> additions, Map<String, Long> seen) {
@@ -27,12 +27,12 @@ public record ObservedRemoveSet<E>(
     seen = Map.copyOf(seen);
   }
 
-  /** No elements yet. */
+  /** Returns the initial state, without elements. */
   public static <E> ObservedRemoveSet<E> empty() {
     return new ObservedRemoveSet<>(Map.of(), Map.of());
   }
 
-  /** The copy of this replica after it added an element. */
+  /** Returns this replica's state after it adds an element. */
   public ObservedRemoveSet<E> add(String replica, E element) {
     Map<Addition, E> changed = new HashMap<>(additions);
     changed.values().removeIf(element::equals);
@@ -43,19 +43,19 @@ public record ObservedRemoveSet<E>(
     return new ObservedRemoveSet<>(changed, counted);
   }
 
-  /** The copy after an element was removed. */
+  /** Returns the set with the element removed. */
   public ObservedRemoveSet<E> remove(E element) {
     Map<Addition, E> changed = new HashMap<>(additions);
     changed.values().removeIf(element::equals);
     return new ObservedRemoveSet<>(changed, seen);
   }
 
-  /** What is in it. */
+  /** The current elements. */
   public Set<E> elements() {
     return Collections.unmodifiableSet(new HashSet<>(additions.values()));
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public ObservedRemoveSet<E> merge(ObservedRemoveSet<E> other) {
     Map<Addition, E> all = new HashMap<>();
     keep(this, other, all);
@@ -65,7 +65,7 @@ public record ObservedRemoveSet<E>(
     return new ObservedRemoveSet<>(all, counted);
   }
 
-  /** An addition that the other copy has heard of and does not hold was removed there. */
+  /** Keeps the additions of one replica, except those that the other has seen and removed. */
   private static <E> void keep(
       ObservedRemoveSet<E> one, ObservedRemoveSet<E> other, Map<Addition, E> out) {
     one.additions.forEach(

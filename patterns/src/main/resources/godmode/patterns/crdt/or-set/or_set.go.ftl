@@ -1,24 +1,25 @@
-// Package orset is a set that every replica adds to and removes from without asking (OR-Set;
-// Bieniusa et al., 2012). A removal takes away the additions that its replica has seen; one that it
-// has not seen stays. Removed elements leave nothing behind but a number for each replica. Send
-// whole copies, in any order and as often as you like. A replica changes its own copy only, and
-// keeps it over a restart.
+// Package orset implements a set that each replica adds to and removes from without coordination
+// (OR-Set; Bieniusa et al., 2012). A removal deletes only the additions that its replica has seen,
+// so a concurrent addition wins. Removed elements need no tombstones, only a counter per replica.
+//
+// Replicas exchange their full state, in any order and any number of times. Each replica must
+// update only its own copy and persist it across restarts.
 package orset
 
-// Addition is the number of an addition among those of its replica.
+// Addition identifies an addition by its replica and its sequence number on that replica.
 type Addition struct {
 	Replica string
 	Number  int
 }
 
-// Set is the element of each addition, and how many additions of each replica were seen. Its
-// methods change no copy.
+// Set holds the element of each addition, and the number of additions seen per replica. Methods do
+// not modify a Set.
 type Set[E comparable] struct {
 	Additions map[Addition]E
 	Seen      map[string]int
 }
 
-// Add gives the copy of this replica after it added an element.
+// Add returns this replica's state after it adds an element.
 func (s Set[E]) Add(replica string, element E) Set[E] {
 	next := s.Remove(element)
 	next.Seen[replica]++
@@ -26,7 +27,7 @@ func (s Set[E]) Add(replica string, element E) Set[E] {
 	return next
 }
 
-// Remove gives the copy after an element was removed.
+// Remove returns the set with the element removed.
 func (s Set[E]) Remove(element E) Set[E] {
 	next := Set[E]{map[Addition]E{}, map[string]int{}}
 	for at, held := range s.Additions {
@@ -40,7 +41,7 @@ func (s Set[E]) Remove(element E) Set[E] {
 	return next
 }
 
-// Contains says whether an element is in it.
+// Contains reports whether the element is in the set.
 func (s Set[E]) Contains(element E) bool {
 	for _, held := range s.Additions {
 		if held == element {
@@ -50,7 +51,7 @@ func (s Set[E]) Contains(element E) bool {
 	return false
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (s Set[E]) Merge(other Set[E]) Set[E] {
 	merged := Set[E]{map[Addition]E{}, map[string]int{}}
 	merged.take(s, other)
@@ -58,7 +59,7 @@ func (s Set[E]) Merge(other Set[E]) Set[E] {
 	return merged
 }
 
-// take takes what one copy holds: what the other has seen and does not hold was removed there.
+// take adds the additions of one, except those that other has seen and since removed.
 func (s Set[E]) take(one, other Set[E]) {
 	for at, element := range one.Additions {
 <#if it.kept("remember what was removed")>

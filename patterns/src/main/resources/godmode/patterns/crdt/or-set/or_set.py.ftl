@@ -1,8 +1,10 @@
-"""A set that every replica adds to and removes from without asking (OR-Set; Bieniusa et al., 2012).
+"""A set that each replica adds to and removes from without coordination (OR-Set).
 
-A removal takes away the additions that its replica has seen; one that it has not seen stays.
-Removed elements leave nothing behind but a number for each replica. Send whole copies, in any order
-and as often as you like. A replica changes its own copy only, and keeps it over a restart.
+See Bieniusa et al., 2012. A removal deletes only the additions that its replica has seen, so a
+concurrent addition wins. Removed elements need no tombstones, only a counter per replica.
+
+Replicas exchange their full state, in any order and any number of times. Each replica must update
+only its own copy and persist it across restarts.
 """
 
 from __future__ import annotations
@@ -13,13 +15,13 @@ from typing import Hashable, Mapping
 
 @dataclass(frozen=True)
 class ObservedRemoveSet:
-    """The element of each addition (replica, number), and how many of each replica were seen."""
+    """The current additions, keyed by (replica, number), and the number seen per replica."""
 
     additions: Mapping[tuple[str, int], Hashable] = field(default_factory=dict)
     seen: Mapping[str, int] = field(default_factory=dict)
 
     def add(self, replica: str, element: Hashable) -> ObservedRemoveSet:
-        """The copy of this replica after it added an element."""
+        """Returns this replica's state after it adds an element."""
         number = self.seen.get(replica, 0) + 1
         kept = self.remove(element).additions
         return ObservedRemoveSet(
@@ -27,18 +29,18 @@ class ObservedRemoveSet:
         )
 
     def remove(self, element: Hashable) -> ObservedRemoveSet:
-        """The copy after an element was removed."""
+        """Returns the set with the element removed."""
         return ObservedRemoveSet(
             {at: held for at, held in self.additions.items() if held != element}, self.seen
         )
 
     @property
     def elements(self) -> frozenset[Hashable]:
-        """What is in it."""
+        """The current elements."""
         return frozenset(self.additions.values())
 
     def merge(self, other: ObservedRemoveSet) -> ObservedRemoveSet:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
         return ObservedRemoveSet(
             {**self._kept(other), **other._kept(self)},
             {
@@ -48,7 +50,7 @@ class ObservedRemoveSet:
         )
 
     def _kept(self, other: ObservedRemoveSet) -> Mapping[tuple[str, int], Hashable]:
-        """An addition that the other copy has seen and does not hold was removed there."""
+        """Omits the additions that the other replica has seen and since removed."""
 <#if it.kept("remember what was removed")>
         return {
             at: element

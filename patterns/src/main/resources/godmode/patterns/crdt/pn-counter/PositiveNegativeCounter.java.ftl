@@ -5,15 +5,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A counter that every replica raises and lowers without asking (PN-Counter; Shapiro et al., 2011).
- * Send copies in any order and as often as you like. It may go below zero: where it must not, ask
- * first, or give each replica a share that it may spend.
+ * A counter that each replica increments and decrements without coordination (PN-Counter; Shapiro
+ * et al., 2011). The value can become negative. To prevent that, coordinate before decrementing, or
+ * give each replica a quota.
  *
- * <p>A replica changes its own copy only, one change after another, and keeps that copy over a
- * restart.
+ * <p>Replicas exchange their full state, in any order and any number of times. Each replica must
+ * update only its own copy, serialize its updates, and persist the copy across restarts.
  *
- * @param added what each replica added
- * @param taken what each replica took away
+ * @param added the sum of increments per replica
+ * @param taken the sum of decrements per replica
  */
 public record PositiveNegativeCounter(
     SortedMap<String, Long> added, SortedMap<String, Long> taken) {
@@ -22,12 +22,12 @@ public record PositiveNegativeCounter(
     taken = Collections.unmodifiableSortedMap(new TreeMap<>(taken));
   }
 
-  /** Nothing counted yet. */
+  /** Returns a counter with the value 0. */
   public static PositiveNegativeCounter zero() {
     return new PositiveNegativeCounter(new TreeMap<>(), new TreeMap<>());
   }
 
-  /** The copy of this replica after it added, or took away where {@code by} is negative. */
+  /** Returns this replica's state after adding {@code by}, which may be negative. */
   public PositiveNegativeCounter add(String replica, long by) {
 <#if it.kept("count what is taken apart")>
     return by > 0
@@ -45,7 +45,7 @@ public record PositiveNegativeCounter(
     return changed;
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public PositiveNegativeCounter merge(PositiveNegativeCounter other) {
     return new PositiveNegativeCounter(highest(added, other.added), highest(taken, other.taken));
   }
@@ -61,7 +61,7 @@ public record PositiveNegativeCounter(
     return all;
   }
 
-  /** What was added, less what was taken away. */
+  /** Returns all increments minus all decrements. */
   public long value() {
     return Math.subtractExact(sum(added), sum(taken));
   }

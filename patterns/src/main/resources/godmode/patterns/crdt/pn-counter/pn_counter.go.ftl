@@ -1,15 +1,17 @@
-// Package pncounter is a counter that every replica raises and lowers without asking (PN-Counter;
-// Shapiro et al., 2011). Send copies in any order and as often as you like. It may go below zero:
-// where it must not, ask first, or give each replica a share that it may spend.
+// Package pncounter implements a counter that each replica increments and decrements without
+// coordination (PN-Counter; Shapiro et al., 2011).
+//
+// Replicas exchange their state in any order and any number of times. The value can become
+// negative. To prevent that, coordinate before decrementing, or give each replica a quota.
 package pncounter
 
-// Counter is what each replica added, and what it took away. Its methods change no copy.
+// Counter holds the increments and decrements per replica. Methods do not modify a Counter.
 type Counter struct {
 	Added map[string]int
 	Taken map[string]int
 }
 
-// Add gives the copy of this replica after it added, or took away where by is negative.
+// Add returns this replica's state after adding by, which may be negative.
 func (c Counter) Add(replica string, by int) Counter {
 	next := c.Merge(Counter{})
 <#if it.kept("count what is taken apart")>
@@ -22,12 +24,12 @@ func (c Counter) Add(replica string, by int) Counter {
 	return next
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (c Counter) Merge(other Counter) Counter {
 	return Counter{highest(c.Added, other.Added), highest(c.Taken, other.Taken)}
 }
 
-// Value is what was added, less what was taken away.
+// Value returns all increments minus all decrements.
 func (c Counter) Value() int { return sum(c.Added) - sum(c.Taken) }
 
 func highest(one, other map[string]int) map[string]int {

@@ -1,7 +1,7 @@
-"""A counter that every replica raises and lowers without asking (PN-Counter).
+"""A counter that each replica increments and decrements without coordination (PN-Counter).
 
-Send copies in any order and as often as you like. It may go below zero: where it must not, ask
-first, or give each replica a share that it may spend.
+Replicas exchange their state in any order and any number of times. The value can become negative.
+To prevent that, coordinate before decrementing, or give each replica a quota.
 """
 
 from __future__ import annotations
@@ -12,13 +12,13 @@ from typing import Mapping
 
 @dataclass(frozen=True)
 class PositiveNegativeCounter:
-    """What each replica added, and what it took away."""
+    """The sums of increments and decrements per replica."""
 
     added: Mapping[str, int] = field(default_factory=dict)
     taken: Mapping[str, int] = field(default_factory=dict)
 
     def add(self, replica: str, by: int) -> PositiveNegativeCounter:
-        """The copy of this replica after it added, or took away where `by` is negative."""
+        """Returns this replica's state after adding `by`, which may be negative."""
 <#if it.kept("count what is taken apart")>
         if by < 0:
             return PositiveNegativeCounter(self.added, _plus(self.taken, replica, -by))
@@ -26,14 +26,14 @@ class PositiveNegativeCounter:
         return PositiveNegativeCounter(_plus(self.added, replica, by), self.taken)
 
     def merge(self, other: PositiveNegativeCounter) -> PositiveNegativeCounter:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
         return PositiveNegativeCounter(
             _highest(self.added, other.added), _highest(self.taken, other.taken)
         )
 
     @property
     def value(self) -> int:
-        """What was added, less what was taken away."""
+        """Returns all increments minus all decrements."""
         return sum(self.added.values()) - sum(self.taken.values())
 
 

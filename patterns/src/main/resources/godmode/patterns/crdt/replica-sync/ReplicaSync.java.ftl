@@ -15,15 +15,15 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps the copies of a CRDT on several replicas in step: again and again each replica sends its
- * whole copy to the others over TCP, and merges what they answer (anti-entropy). Lost, late and
- * doubled messages do no harm, because merging is commutative, associative and idempotent. After a
- * partition the next round brings both sides together.
+ * Synchronizes the replicas of a CRDT (anti-entropy). Each replica periodically sends its full
+ * state to its peers over TCP and merges their responses. Lost, delayed and duplicate messages are
+ * harmless, because merging is commutative, associative and idempotent. After a partition heals,
+ * the next round reconciles both sides.
  *
- * <p>Nobody is asked who they are, and nothing is encrypted: listen in a private network only, or
- * wrap the sockets in TLS.
+ * <p>There is no authentication or encryption: listen only on a private network, or wrap the
+ * sockets in TLS.
  *
- * @param <S> the copy, immutable: {@code GrowOnlySet<String>}
+ * @param <S> the immutable state, such as {@code GrowOnlySet<String>}
  */
 public final class ReplicaSync<S> implements AutoCloseable {
   private static final int BYTES_MAX = 16 << 20;
@@ -37,11 +37,11 @@ public final class ReplicaSync<S> implements AutoCloseable {
   private S copy;
 
   /**
-   * Listens, and answers whoever sends a copy.
+   * Starts listening, and responds to peers that send their state.
    *
-   * @param at port 0 takes a free one
-   * @param writer turns a copy into bytes, and {@code reader} does the opposite
-   * @param timeout how long a replica that does not answer is waited for
+   * @param at the listen address; port 0 selects a free port
+   * @param writer serializes the state; {@code reader} deserializes it
+   * @param timeout how long to wait for a peer
    */
   public ReplicaSync(
       InetSocketAddress at,
@@ -68,17 +68,17 @@ public final class ReplicaSync<S> implements AutoCloseable {
     thread.start();
   }
 
-  /** Where it listens. */
+  /** Returns the listen address. */
   public InetSocketAddress address() {
     return (InetSocketAddress) door.getLocalSocketAddress();
   }
 
-  /** The copy of now. */
+  /** Returns the current state. */
   public synchronized S copy() {
     return copy;
   }
 
-  /** Changes the copy; the others hear of it in the next round. */
+  /** Updates the local state. Peers receive it in the next round. */
   public synchronized S change(UnaryOperator<S> change) {
     copy = change.apply(copy);
     return copy;
@@ -92,7 +92,7 @@ public final class ReplicaSync<S> implements AutoCloseable {
 </#if>
   }
 
-  /** Goes through the others again and again, with a pause after each round. */
+  /** Runs rounds in the background, with a pause after each. */
   public void start(List<InetSocketAddress> others, Duration pause) {
     run(
         "replica-sync",
@@ -109,9 +109,9 @@ public final class ReplicaSync<S> implements AutoCloseable {
   }
 
   /**
-   * Exchanges copies with each of the others once, in random order.
+   * Exchanges state with each peer once, in random order.
    *
-   * @return how many answered
+   * @return the number of peers that responded
    */
   public int round(List<InetSocketAddress> others) {
     List<InetSocketAddress> order = new ArrayList<>(others);
@@ -123,7 +123,7 @@ public final class ReplicaSync<S> implements AutoCloseable {
         answered++;
       } catch (IOException away) {
 <#if it.kept("go on when one is down")>
-        continue; // the next round tries it again
+        continue; // retried in the next round
 <#else>
         return answered;
 </#if>
@@ -155,7 +155,7 @@ public final class ReplicaSync<S> implements AutoCloseable {
         socket.setSoTimeout((int) timeout.toMillis());
         send(socket, heard(receive(socket)));
       } catch (IOException | RuntimeException strange) {
-        continue; // who sends what is no copy gets no answer
+        continue; // malformed input gets no response
       }
     }
   }
@@ -172,12 +172,12 @@ public final class ReplicaSync<S> implements AutoCloseable {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     int length = in.readInt();
     if (length < 0 || length > BYTES_MAX) {
-      throw new IOException("a copy of " + length + " bytes");
+      throw new IOException("invalid state length: " + length);
     }
     return reader.apply(in.readNBytes(length));
   }
 
-  /** Stops listening and asking. */
+  /** Stops listening and synchronizing. */
   @Override
   public void close() throws IOException {
     door.close();

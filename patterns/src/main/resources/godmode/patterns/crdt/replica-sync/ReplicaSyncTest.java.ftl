@@ -24,7 +24,7 @@ class ReplicaSyncTest {
 
   private final List<ReplicaSync<Set<String>>> replicas = new ArrayList<>();
 
-  /** A set that only grows; any CRDT will do. */
+  /** Starts a replica of a grow-only set; any CRDT would work. */
   private ReplicaSync<Set<String>> replica(String... elements) throws IOException {
     ReplicaSync<Set<String>> replica =
         new ReplicaSync<>(

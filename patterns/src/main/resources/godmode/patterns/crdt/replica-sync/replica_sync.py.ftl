@@ -1,11 +1,11 @@
-"""Keeps the copies of a CRDT on several replicas in step.
+"""Synchronizes the replicas of a CRDT (anti-entropy).
 
-Again and again each replica sends its whole copy to the others over TCP, and merges what they answer
-(anti-entropy). Lost, late and doubled messages do no harm, because merging is commutative,
-associative and idempotent. After a partition the next round brings both sides together.
+Each replica periodically sends its full state to its peers over TCP and merges their responses.
+Lost, delayed and duplicate messages are harmless, because merging is commutative, associative and
+idempotent. After a partition heals, the next round reconciles both sides.
 
-Nobody is asked who they are, and nothing is encrypted: listen in a private network only, or wrap the
-sockets in TLS.
+There is no authentication or encryption: listen only on a private network, or wrap the sockets in
+TLS.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ BYTES_MAX = 16 << 20
 
 
 class ReplicaSync(Generic[S]):
-    """One replica; it listens from the start. Port 0 takes a free one."""
+    """One replica. It starts listening immediately; port 0 selects a free port."""
 
     def __init__(
         self,
@@ -46,15 +46,15 @@ class ReplicaSync(Generic[S]):
         self._threads[0].start()
 
     def address(self) -> Address:
-        """Where it listens."""
+        """Returns the listen address."""
         return self._door.getsockname()[:2]
 
     def copy(self) -> S:
-        """The copy of now."""
+        """Returns the current state."""
         return self._copy
 
     def change(self, change: Callable[[S], S]) -> S:
-        """Changes the copy; the others hear of it in the next round."""
+        """Updates the local state. Peers receive it in the next round."""
         with self._lock:
             self._copy = change(self._copy)
             return self._copy
@@ -67,7 +67,7 @@ class ReplicaSync(Generic[S]):
 </#if>
 
     def start(self, others: List[Address], pause: float) -> None:
-        """Goes through the others again and again, with a pause after each round."""
+        """Runs rounds in the background, with a pause after each."""
 
         def loop() -> None:
             while not self._closed.wait(pause):
@@ -77,7 +77,7 @@ class ReplicaSync(Generic[S]):
         self._threads[-1].start()
 
     def round(self, others: List[Address]) -> int:
-        """Exchanges copies with each of the others once; how many answered."""
+        """Exchanges state with each peer once, and returns the number that responded."""
         answered = 0
         for other in random.sample(others, len(others)):
             try:
@@ -85,7 +85,7 @@ class ReplicaSync(Generic[S]):
                 answered += 1
             except OSError:
 <#if it.kept("go on when one is down")>
-                continue  # the next round tries it again
+                continue  # retried in the next round
 <#else>
                 return answered
 </#if>
@@ -107,10 +107,10 @@ class ReplicaSync(Generic[S]):
                     peer.settimeout(self._timeout)
                     _send(peer, self._writer(self._heard(self._reader(_receive(peer)))))
             except (OSError, ValueError):
-                continue  # who sends what is no copy gets no answer
+                continue  # malformed input gets no response
 
     def close(self) -> None:
-        """Stops listening and asking."""
+        """Stops listening and synchronizing."""
         self._closed.set()
         for thread in self._threads:
             thread.join()
@@ -124,7 +124,7 @@ def _send(peer: socket.socket, copy: bytes) -> None:
 def _receive(peer: socket.socket) -> bytes:
     (length,) = struct.unpack(">I", _exactly(peer, 4))
     if length > BYTES_MAX:
-        raise ValueError(f"a copy of {length} bytes")
+        raise ValueError(f"invalid state length: {length}")
     return _exactly(peer, length)
 
 
@@ -133,6 +133,6 @@ def _exactly(peer: socket.socket, count: int) -> bytes:
     while len(parts) < count:
         part = peer.recv(count - len(parts))
         if not part:
-            raise ConnectionError("the other side ended in the middle of a copy")
+            raise ConnectionError("the peer closed the connection in the middle of a message")
         parts += part
     return bytes(parts)

@@ -15,7 +15,7 @@ class ReplicaSyncTest(unittest.TestCase):
             replica.close()
 
     def replica(self, *elements: str) -> ReplicaSync[FrozenSet[str]]:
-        """A set that only grows; any CRDT will do."""
+        """Starts a replica of a grow-only set; any CRDT would work."""
         replica = ReplicaSync(
             ("127.0.0.1", 0),
             frozenset(elements),

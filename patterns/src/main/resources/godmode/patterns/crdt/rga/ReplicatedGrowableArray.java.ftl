@@ -16,24 +16,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A sequence that every replica edits without asking, such as a text or a list of tasks (RGA; Roh
- * et al., Replicated abstract data types, 2011). An element stands right of the one that its writer
- * saw to its left; of several inserted at one place the latest stands first. A removed element
- * leaves a tombstone, next to which others may be inserting, until {@link #collect}.
+ * A sequence, such as a text or a task list, that each replica edits without coordination (RGA; Roh
+ * et al., Replicated abstract data types, 2011). An element follows the one that its writer saw to
+ * its left; among insertions at the same position, the latest comes first. A removed element
+ * remains as a tombstone until {@link #collect}, because other replicas may be inserting next to
+ * it.
  *
- * <p>Send whole copies, in any order and as often as you like. A replica changes its own copy only,
- * one change after another, and keeps that copy over a restart. Every change copies the sequence:
- * for texts of many pages keep it in a balanced tree.
+ * <p>Replicas exchange their full state, in any order and any number of times. Each replica must
+ * update only its own copy, serialize its updates, and persist the copy across restarts. Every
+ * update copies the sequence; for long texts, use a balanced tree.
  *
- * @param rows by where they were inserted
- * @param seen the time of the last insertion of each replica that this copy has heard of
+ * @param rows the elements by insertion ID
+ * @param seen the time of the last insertion seen from each replica
  */
 public record ReplicatedGrowableArray<E>(
     SortedMap<ReplicatedGrowableArray.Insertion, ReplicatedGrowableArray.Row<E>> rows,
     Map<String, Long> seen) {
   private static final Insertion START = new Insertion(0, "");
 
-  /** What every element was inserted as, and keeps for good: a time in no unit, and by whom. */
+  /** The permanent ID of an element: a logical time and the replica that inserted it. */
   public record Insertion(long time, String replica) implements Comparable<Insertion> {
     @Override
     public int compareTo(Insertion other) {
@@ -47,10 +48,10 @@ public record ReplicatedGrowableArray<E>(
   }
 
   /**
-   * An element and where it stands.
+   * An element and its position.
    *
-   * @param after what its writer saw to its left
-   * @param element empty once it was removed
+   * @param after the element that its writer saw to its left
+   * @param element empty for a tombstone
    */
   public record Row<E>(Insertion after, Optional<E> element) {}
 
@@ -59,12 +60,12 @@ public record ReplicatedGrowableArray<E>(
     seen = Map.copyOf(seen);
   }
 
-  /** No elements yet. */
+  /** Returns the initial state, without elements. */
   public static <E> ReplicatedGrowableArray<E> empty() {
     return new ReplicatedGrowableArray<>(new TreeMap<>(), Map.of());
   }
 
-  /** The copy of this replica after it inserted; the first of these stands at {@code index}. */
+  /** Returns this replica's state after it inserts the elements at {@code index}. */
   public ReplicatedGrowableArray<E> insert(String replica, int index, List<E> elements) {
     List<Insertion> left = visible();
     Objects.checkIndex(index, left.size() + 1);
@@ -85,7 +86,7 @@ public record ReplicatedGrowableArray<E>(
     return new ReplicatedGrowableArray<>(changed, counted);
   }
 
-  /** The copy after {@code count} elements were removed, from {@code index} on. */
+  /** Returns the sequence with {@code count} elements removed, starting at {@code index}. */
   public ReplicatedGrowableArray<E> remove(int index, int count) {
     List<Insertion> left = visible();
     Objects.checkFromIndexSize(index, count, left.size());
@@ -100,7 +101,7 @@ public record ReplicatedGrowableArray<E>(
     return new ReplicatedGrowableArray<>(changed, seen);
   }
 
-  /** What is in it, from left to right. */
+  /** Returns the current elements in order. */
   public List<E> elements() {
     return visible().stream().map(at -> rows.get(at).element().orElseThrow()).toList();
   }
@@ -118,7 +119,7 @@ public record ReplicatedGrowableArray<E>(
       }
       List<Insertion> behind = followers.getOrDefault(at, List.of());
 <#if it.kept("the latest stands first")>
-      behind.forEach(next::push); // pushed last, popped first
+      behind.forEach(next::push); // the latest is pushed last, so it is visited first
 <#else>
       for (int i = behind.size() - 1; i >= 0; i--) {
         next.push(behind.get(i));
@@ -128,7 +129,7 @@ public record ReplicatedGrowableArray<E>(
     return found;
   }
 
-  /** What has seen everything that one of the two has. */
+  /** Returns the merged state of both replicas. */
   public ReplicatedGrowableArray<E> merge(ReplicatedGrowableArray<E> other) {
     SortedMap<Insertion, Row<E>> all = new TreeMap<>();
     rows.forEach(
@@ -163,11 +164,11 @@ public record ReplicatedGrowableArray<E>(
   }
 
   /**
-   * The copy without the tombstones that every replica has and nothing stands behind: no replica
-   * can insert next to them any more.
+   * Garbage-collects the tombstones that every replica has and that no element follows. No replica
+   * can insert next to those any more.
    *
-   * @param copies the last one of every replica there is; with one missing, what that one inserts
-   *     next to a dropped tombstone is never shown
+   * @param copies the latest state of every replica; if one is missing, its insertions next to a
+   *     collected tombstone never become visible
    */
   public ReplicatedGrowableArray<E> collect(Collection<ReplicatedGrowableArray<E>> copies) {
     ReplicatedGrowableArray<E> all = this;
@@ -176,7 +177,7 @@ public record ReplicatedGrowableArray<E>(
     }
     TreeMap<Insertion, Row<E>> kept = new TreeMap<>(all.rows);
     Set<Insertion> needed = new HashSet<>();
-    for (Insertion at : List.copyOf(kept.descendingKeySet())) { // followers come later in time
+    for (Insertion at : List.copyOf(kept.descendingKeySet())) { // followers have later times
 <#if it.kept("collect what all have removed")>
       boolean gone =
           kept.get(at).element().isEmpty()

@@ -1,11 +1,12 @@
-// Package rga is a sequence that every replica edits without asking, such as a text or a list of
-// tasks (RGA; Roh et al., Replicated abstract data types, 2011). An element stands right of the one
-// that its writer saw to its left; of several inserted at one place the latest stands first. A
-// removed element leaves a tombstone, next to which others may be inserting, until Collect.
+// Package rga implements a sequence, such as a text or a task list, that each replica edits without
+// coordination (RGA; Roh et al., Replicated abstract data types, 2011). An element follows the one
+// that its writer saw to its left; among insertions at the same position, the latest comes first. A
+// removed element remains as a tombstone until Collect, because other replicas may be inserting
+// next to it.
 //
-// Send whole copies, in any order and as often as you like. A replica changes its own copy only,
-// one change after another, and keeps that copy over a restart. Every change copies the sequence:
-// for texts of many pages keep it in a balanced tree.
+// Replicas exchange their full state, in any order and any number of times. Each replica must
+// update only its own copy, serialize its updates, and persist the copy across restarts. Every
+// update copies the sequence; for long texts, use a balanced tree.
 package rga
 
 import (
@@ -13,8 +14,8 @@ import (
 	"sort"
 )
 
-// Insertion is what every element was inserted as, and keeps for good: a time in no unit, and by
-// whom. The zero Insertion is the start of the sequence.
+// Insertion is the permanent ID of an element: a logical time and the replica that inserted it. The
+// zero Insertion is the start of the sequence.
 type Insertion struct {
 	Time    int64
 	Replica string
@@ -28,25 +29,25 @@ func (i Insertion) before(other Insertion) bool {
 </#if>
 }
 
-// Row is an element, what its writer saw to its left, and whether it was removed since.
+// Row holds an element, the ID that its writer saw to its left, and whether it is a tombstone.
 type Row[E any] struct {
 	After     Insertion
 	Element   E
 	IsRemoved bool
 }
 
-// Array is what was inserted, and the time of the last insertion of each replica that was heard of.
-// Its methods change no copy.
+// Array holds the inserted elements, and the time of the last insertion seen from each replica.
+// Methods do not modify an Array.
 type Array[E any] struct {
 	Rows map[Insertion]Row[E]
 	Seen map[string]int64
 }
 
-// Insert gives the copy of this replica after it inserted; the first of these stands at the index.
+// Insert returns this replica's state after it inserts the elements at index.
 func (a Array[E]) Insert(replica string, index int, elements ...E) (Array[E], error) {
 	left := a.visible()
 	if index < 0 || index > len(left) {
-		return a, fmt.Errorf("rga: an insertion at %d of %d elements", index, len(left))
+		return a, fmt.Errorf("rga: index %d out of range for %d elements", index, len(left))
 	}
 	after := Insertion{}
 	if index > 0 {
@@ -70,11 +71,11 @@ func (a Array[E]) Insert(replica string, index int, elements ...E) (Array[E], er
 	return next, nil
 }
 
-// Remove gives the copy after so many elements were removed, from the index on.
+// Remove returns the sequence with count elements removed, starting at index.
 func (a Array[E]) Remove(index, count int) (Array[E], error) {
 	left := a.visible()
 	if index < 0 || count < 0 || index > len(left)-count {
-		return a, fmt.Errorf("rga: a removal of %d from %d on, of %d", count, index, len(left))
+		return a, fmt.Errorf("rga: cannot remove %d at index %d of %d elements", count, index, len(left))
 	}
 	next := a.Merge(Array[E]{})
 	for _, at := range left[index : index+count] {
@@ -87,7 +88,7 @@ func (a Array[E]) Remove(index, count int) (Array[E], error) {
 	return next, nil
 }
 
-// Elements gives what is in it, from left to right.
+// Elements returns the current elements in order.
 func (a Array[E]) Elements() []E {
 	var elements []E
 	for _, at := range a.visible() {
@@ -111,7 +112,7 @@ func (a Array[E]) visible() []Insertion {
 			found = append(found, at)
 		}
 <#if it.kept("the latest stands first")>
-		waiting = append(waiting, followers[at]...) // the last one is taken first
+		waiting = append(waiting, followers[at]...) // the latest is visited first
 <#else>
 		for i := len(followers[at]) - 1; i >= 0; i-- {
 			waiting = append(waiting, followers[at][i])
@@ -130,7 +131,7 @@ func (a Array[E]) byTime() []Insertion {
 	return order
 }
 
-// Merge gives what has seen everything that one of the two has.
+// Merge returns the merged state of both replicas.
 func (a Array[E]) Merge(other Array[E]) Array[E] {
 	merged := Array[E]{map[Insertion]Row[E]{}, map[string]int64{}}
 	merged.take(a, other)
@@ -138,8 +139,7 @@ func (a Array[E]) Merge(other Array[E]) Array[E] {
 	return merged
 }
 
-// take takes what one copy holds: what the other has heard of and does not hold was collected
-// there.
+// take adds the rows of one, except those that other has seen and since garbage-collected.
 func (a Array[E]) take(one, other Array[E]) {
 	for at, row := range one.Rows {
 		theirs, isHeld := other.Rows[at]
@@ -161,9 +161,9 @@ func (a Array[E]) take(one, other Array[E]) {
 	}
 }
 
-// Collect gives the copy without the tombstones that every replica has and nothing stands behind:
-// no replica can insert next to them any more. It takes the last copy of every replica there is;
-// with one missing, what that one inserts next to a dropped tombstone is never shown.
+// Collect garbage-collects the tombstones that every replica has and that no element follows. No
+// replica can insert next to those any more. Pass the latest state of every replica; if one is
+// missing, its insertions next to a collected tombstone never become visible.
 func (a Array[E]) Collect(copies ...Array[E]) Array[E] {
 	merged := a.Merge(Array[E]{})
 	for _, copied := range copies {
@@ -171,7 +171,7 @@ func (a Array[E]) Collect(copies ...Array[E]) Array[E] {
 	}
 	needed := map[Insertion]bool{}
 	order := merged.byTime()
-	for i := len(order) - 1; i >= 0; i-- { // followers come later in time
+	for i := len(order) - 1; i >= 0; i-- { // followers have later times
 		at := order[i]
 		isGone := merged.Rows[at].IsRemoved
 <#if it.kept("collect what all have removed")>

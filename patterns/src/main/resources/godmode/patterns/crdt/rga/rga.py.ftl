@@ -1,11 +1,12 @@
-"""A sequence that every replica edits without asking, such as a text or a list of tasks (RGA).
+"""A sequence, such as a text or a task list, that each replica edits without coordination (RGA).
 
-Roh et al., Replicated abstract data types, 2011. An element stands right of the one that its writer
-saw to its left; of several inserted at one place the latest stands first. A removed element leaves
-a tombstone, next to which others may be inserting, until `collect`.
+See Roh et al., Replicated abstract data types, 2011. An element follows the one that its writer saw
+to its left; among insertions at the same position, the latest comes first. A removed element
+remains as a tombstone until `collect`, because other replicas may be inserting next to it.
 
-Send whole copies, in any order and as often as you like. A replica changes its own copy only, and
-keeps it over a restart. Every change copies the sequence: for texts of many pages use a tree.
+Replicas exchange their full state, in any order and any number of times. Each replica must update
+only its own copy and persist it across restarts. Every update copies the sequence; for long texts,
+use a tree.
 """
 
 from __future__ import annotations
@@ -14,13 +15,13 @@ from dataclasses import dataclass, field
 from typing import Any, Collection, Mapping, NamedTuple, Sequence, Tuple
 
 Insertion = Tuple[int, str]
-"""What every element was inserted as, and keeps for good: a time in no unit, and by whom."""
+"""The permanent ID of an element: a logical time and the replica that inserted it."""
 
 START: Insertion = (0, "")
 
 
 class Row(NamedTuple):
-    """An element, what its writer saw to its left, and whether it was removed since."""
+    """An element, the ID that its writer saw to its left, and whether it is a tombstone."""
 
     after: Insertion
     element: Any
@@ -29,16 +30,16 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True)
 class ReplicatedGrowableArray:
-    """What was inserted, and the time of the last insertion of each replica that was heard of."""
+    """The inserted elements, and the time of the last insertion seen from each replica."""
 
     rows: Mapping[Insertion, Row] = field(default_factory=dict)
     seen: Mapping[str, int] = field(default_factory=dict)
 
     def insert(self, replica: str, index: int, elements: Sequence[Any]) -> ReplicatedGrowableArray:
-        """The copy of this replica after it inserted; the first of these stands at `index`."""
+        """Returns this replica's state after it inserts the elements at `index`."""
         left = self._visible()
         if not 0 <= index <= len(left):
-            raise IndexError(f"index {index} of {len(left)} elements")
+            raise IndexError(f"index {index} out of range for {len(left)} elements")
         after = left[index - 1] if index else START
 <#if it.kept("stamp above what was seen")>
         time = max(self.seen.values(), default=0)
@@ -53,10 +54,10 @@ class ReplicatedGrowableArray:
         return ReplicatedGrowableArray(rows, {**self.seen, replica: time})
 
     def remove(self, index: int, count: int) -> ReplicatedGrowableArray:
-        """The copy after `count` elements were removed, from `index` on."""
+        """Returns the sequence with `count` elements removed, starting at `index`."""
         left = self._visible()
         if not 0 <= index <= index + count <= len(left):
-            raise IndexError(f"{count} from {index} on, of {len(left)} elements")
+            raise IndexError(f"cannot remove {count} at index {index} of {len(left)} elements")
         rows = dict(self.rows)
         for at in left[index : index + count]:
 <#if it.kept("leave a tombstone")>
@@ -68,7 +69,7 @@ class ReplicatedGrowableArray:
 
     @property
     def elements(self) -> list[Any]:
-        """What is in it, from left to right."""
+        """Returns the current elements in order."""
         return [self.rows[at].element for at in self._visible()]
 
     def _visible(self) -> list[Insertion]:
@@ -82,14 +83,14 @@ class ReplicatedGrowableArray:
             if at in self.rows and not self.rows[at].removed:
                 found.append(at)
 <#if it.kept("the latest stands first")>
-            waiting.extend(followers.get(at, []))  # the last one is taken first
+            waiting.extend(followers.get(at, []))  # the latest is visited first
 <#else>
             waiting.extend(reversed(followers.get(at, [])))
 </#if>
         return found
 
     def merge(self, other: ReplicatedGrowableArray) -> ReplicatedGrowableArray:
-        """What has seen everything that one of the two has."""
+        """Returns the merged state of both replicas."""
         rows = {}
         for at in {*self.rows, *other.rows}:
             one, two = self.rows.get(at), other.rows.get(at)
@@ -110,17 +111,17 @@ class ReplicatedGrowableArray:
         return ReplicatedGrowableArray(rows, seen)
 
     def collect(self, copies: Collection[ReplicatedGrowableArray]) -> ReplicatedGrowableArray:
-        """The copy without the tombstones that every replica has and nothing stands behind.
+        """Garbage-collects the tombstones that every replica has and that no element follows.
 
-        `copies` are the last of every replica there is; with one missing, what that one inserts
-        next to a dropped tombstone is never shown.
+        `copies` must hold the latest state of every replica. If one is missing, its insertions next
+        to a collected tombstone never become visible.
         """
         merged = self
         for copy in copies:
             merged = merged.merge(copy)
         rows = dict(merged.rows)
         needed = set()
-        for at in sorted(rows, reverse=True):  # followers come later in time
+        for at in sorted(rows, reverse=True):  # followers have later times
 <#if it.kept("collect what all have removed")>
             gone = rows[at].removed and all(copy._has_removed(at) for copy in copies)
 <#else>

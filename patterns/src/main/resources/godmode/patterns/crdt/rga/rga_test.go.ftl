@@ -40,7 +40,7 @@ func reads(t *testing.T, expected string, copied text) {
 
 func TestBothSidesOfAPartitionKeepWhatTheyTypedAndInOnePiece(t *testing.T) {
 	left, right := insert(start, "a", 1, "123"), insert(start, "b", 1, "xyz")
-	for i := 0; i < 100; i++ { // a map of Go has another order each time
+	for i := 0; i < 100; i++ { // Go randomizes map iteration order
 		reads(t, "axyz123bc", left.Merge(right))
 		reads(t, "axyz123bc", right.Merge(left))
 	}

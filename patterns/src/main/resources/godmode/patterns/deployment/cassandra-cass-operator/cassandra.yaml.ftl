@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("cassandra")>
-# Cassandra with ${it.members()} nodes in ${it.racks()?size} racks, for cass-operator: with three copies of each row, and reads and writes at
-# LOCAL_QUORUM, ${parts.spared()} may be away. The operator makes the budget by itself.
+# Cassandra with ${it.members()} nodes in ${it.racks()?size} racks, for cass-operator. With
+# replication factor 3 and reads and writes at LOCAL_QUORUM, it tolerates the loss of
+# ${parts.spared()}. The operator creates the PodDisruptionBudget.
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
 metadata:
@@ -16,7 +17,7 @@ spec:
   size: 1
 </#if>
   managementApiAuth:
-    insecure: {} # certificates where others share the network
+    insecure: {} # use certificates on a shared network
 <@parts.racks indent=2 />
   allowMultipleNodesPerWorker: false
   resources:

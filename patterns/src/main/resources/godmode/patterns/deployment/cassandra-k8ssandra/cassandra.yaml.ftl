@@ -1,7 +1,9 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("cassandra")>
-# Cassandra with ${it.members()} nodes in ${it.racks()?size} racks, for the operator of K8ssandra: with three copies of each row, and reads and writes
-# at LOCAL_QUORUM, ${parts.spared()} may be away. More datacenters go below the first. The operator makes the budget by itself.
+# Cassandra with ${it.members()} nodes in ${it.racks()?size} racks, for the K8ssandra operator. With
+# replication factor 3 and reads and writes at LOCAL_QUORUM, it tolerates the loss of
+# ${parts.spared()}. Add further datacenters below the first. The operator creates the
+# PodDisruptionBudget.
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
 metadata:
@@ -10,7 +12,7 @@ spec:
   cassandra:
     serverType: cassandra
     serverVersion: 5.0.4
-    softPodAntiAffinity: false # one node of the cluster on each node
+    softPodAntiAffinity: false # at most one Cassandra pod per Kubernetes node
     resources:
       requests: {cpu: "1", memory: 4Gi}
       limits: {memory: 4Gi}

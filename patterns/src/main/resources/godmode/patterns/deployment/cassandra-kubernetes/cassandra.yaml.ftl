@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("cassandra")>
-# Cassandra with ${it.members()} nodes: with three copies of each row, and reads and writes at LOCAL_QUORUM, one of them may be
-# away. The topology is that of one data centre; a rack is not told.
+# Cassandra with ${it.members()} nodes. With replication factor 3 and reads and writes at
+# LOCAL_QUORUM, it tolerates the loss of one node. It uses a single datacenter and configures no
+# racks.
 <@parts.headless name=name ports={"cql": 9042, "peer": 7000} />
 <@parts.budget name />
 apiVersion: apps/v1
@@ -15,7 +16,7 @@ spec:
 <#else>
   replicas: 1
 </#if>
-  podManagementPolicy: OrderedReady # nodes join one after the other
+  podManagementPolicy: OrderedReady # nodes must join one at a time
   selector:
     matchLabels: {app.kubernetes.io/name: ${name}}
   template:
@@ -38,7 +39,7 @@ spec:
           ports:
             - {name: cql, containerPort: 9042}
             - {name: peer, containerPort: 7000}
-          startupProbe: # a node that joins streams its share first
+          startupProbe: # a joining node first streams its data
             tcpSocket: {port: cql}
             periodSeconds: 10
             failureThreshold: 180

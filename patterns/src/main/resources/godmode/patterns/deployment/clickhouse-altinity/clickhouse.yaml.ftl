@@ -1,9 +1,10 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("clickhouse")>
-# ClickHouse with ${it.members()} replicas of one shard, and as many Keepers, for the operator of Altinity: an insert is answered when a
-# majority has it, and both go on without ${it.spare()} of them. Only tables with a replicated engine have copies:
+# ClickHouse with ${it.members()} replicas of one shard and as many Keepers, for the Altinity
+# operator. An insert is acknowledged once a majority has it. ClickHouse and Keeper each tolerate
+# the loss of ${it.spare()} of their members. Only tables with a replicated engine are replicated:
 #   CREATE TABLE … ON CLUSTER '{cluster}' (…) ENGINE = ReplicatedMergeTree ORDER BY …
-# The operator makes the budgets by itself.
+# The operator creates the PodDisruptionBudgets.
 apiVersion: clickhouse-keeper.altinity.com/v1
 kind: ClickHouseKeeperInstallation
 metadata:
@@ -51,7 +52,7 @@ spec:
     zookeeper:
       nodes: [{host: keeper-${name}-keeper, port: 2181}]
     profiles:
-      default/insert_quorum: auto # else an insert is answered when one replica has it
+      default/insert_quorum: auto # by default, one replica acknowledges an insert
     clusters:
       - name: main
 <#if it.kept("a copy on each server")>

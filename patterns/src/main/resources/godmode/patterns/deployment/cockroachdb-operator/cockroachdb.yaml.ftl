@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("cockroachdb")>
-# This operator ("public operator") runs versions up to v27.2; a newer one replaces it.
-# CockroachDB with ${it.members()} nodes: each range has three copies, and one of the nodes that hold it may be away.
+# CockroachDB with ${it.members()} nodes. Each range has three replicas and tolerates the loss of
+# one. This operator (the "public operator") supports versions up to v27.2 and is being replaced by
+# a newer one.
 apiVersion: crdb.cockroachlabs.com/v1alpha1
 kind: CrdbCluster
 metadata:

@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("consul")>
-# Consul with ${it.members()} servers: it goes on without ${it.spare()} of them, and stops before it tells two truths.
-# No ACLs and no TLS here; use both where others share the network.
+# Consul with ${it.members()} servers. It tolerates the loss of ${it.spare()} of them; without a
+# quorum, it becomes unavailable rather than inconsistent. ACLs and TLS are disabled; enable both on
+# a shared network.
 <@parts.headless name=name ports={"http": 8500, "rpc": 8300, "serf": 8301} />
 <#if it.kept("a budget for disruptions")>
 <@parts.budget name />
@@ -17,7 +18,7 @@ spec:
 <#else>
   replicas: ${it.members() - 1}
 </#if>
-  podManagementPolicy: Parallel # the servers elect nobody before all are there for the first time
+  podManagementPolicy: Parallel # the first election needs all servers
   selector:
     matchLabels: {app.kubernetes.io/name: ${name}}
   template:
@@ -48,7 +49,7 @@ spec:
             - {name: http, containerPort: 8500}
             - {name: rpc, containerPort: 8300}
             - {name: serf, containerPort: 8301}
-          readinessProbe: # a server that knows no leader answers nobody
+          readinessProbe: # a server without a leader cannot serve requests
             exec: {command: [sh, -c, "wget -q -O - http://127.0.0.1:8500/v1/status/leader | grep ':'"]}
           livenessProbe:
             tcpSocket: {port: http}

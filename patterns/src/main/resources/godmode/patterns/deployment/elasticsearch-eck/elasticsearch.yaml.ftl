@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("elasticsearch")>
-# Elasticsearch with ${it.members()} nodes that may all become master, for Elastic's operator: it goes on without ${it.spare()} of them.
-# An index needs a replica (number_of_replicas: 1) to outlive a node.
+# Elasticsearch with ${it.members()} master-eligible nodes, for the Elastic operator (ECK). It
+# tolerates the loss of ${it.spare()} of them. An index needs a replica (number_of_replicas: 1) to
+# survive the loss of a node.
 apiVersion: elasticsearch.k8s.elastic.co/v1
 kind: Elasticsearch
 metadata:

@@ -1,5 +1,5 @@
-# etcd with ${it.members()} members on one machine, for local work: settings as in production, so that a member can be stopped to
-# see what happens. All copies share the machine's disk.
+# etcd with ${it.members()} members on one machine, to run locally. The settings match production,
+# so you can stop a member to test failures. All replicas share the machine's disk.
 <#assign name = it.name("etcd")>
 name: ${name}
 services:
@@ -19,7 +19,7 @@ services:
       - --initial-cluster=<#list 1..it.members() as m>${name}-${m}=http://${name}-${m}:2380<#sep>,</#list>
       - --initial-cluster-token=${name}
       - --initial-cluster-state=new
-      - --auto-compaction-retention=1h # else old revisions fill the store, until it refuses writes
+      - --auto-compaction-retention=1h # otherwise old revisions exhaust the quota
 <#if it.kept("a volume for each member")>
     volumes: [${name}-${n}:/var/lib/etcd]
 </#if>

@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("etcd")>
-# etcd with ${it.members()} members: it goes on without ${it.spare()} of them, and stops before it tells two truths.
-# Peers and clients speak plain HTTP here; use certificates where others share the network.
+# etcd with ${it.members()} members. It tolerates the loss of ${it.spare()} of them; without a
+# quorum, it becomes unavailable rather than inconsistent. Peers and clients use plain HTTP; use TLS
+# on a shared network.
 <@parts.headless name=name ports={"client": 2379, "peer": 2380} />
 <#if it.kept("a budget for disruptions")>
 <@parts.budget name />
@@ -17,7 +18,7 @@ spec:
 <#else>
   replicas: ${it.members() - 1}
 </#if>
-  podManagementPolicy: Parallel # the first member cannot be ready without a majority
+  podManagementPolicy: Parallel # the first member cannot become ready without a quorum
   selector:
     matchLabels: {app.kubernetes.io/name: ${name}}
   template:
@@ -44,7 +45,7 @@ spec:
             - --initial-cluster=<#list 0..<it.members() as n>${name}-${n}=http://${name}-${n}.${name}:2380<#sep>,</#list>
             - --initial-cluster-token=${name}
             - --initial-cluster-state=new
-            - --auto-compaction-retention=1h # else old revisions fill the store, until it refuses writes
+            - --auto-compaction-retention=1h # otherwise old revisions exhaust the quota
             - --listen-metrics-urls=http://0.0.0.0:2381
           ports:
             - {name: client, containerPort: 2379}
@@ -53,7 +54,7 @@ spec:
             httpGet: {path: /readyz, port: 2381}
           livenessProbe:
             httpGet: {path: /livez, port: 2381}
-            failureThreshold: 8 # a slow disk is no reason to lose a member
+            failureThreshold: 8 # do not restart a member because of a slow disk
           resources:
             requests: {cpu: 250m, memory: 512Mi}
             limits: {memory: 1Gi}

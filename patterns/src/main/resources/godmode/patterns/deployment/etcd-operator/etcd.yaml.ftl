@@ -1,5 +1,6 @@
 <#assign name = it.name("etcd")>
-# etcd with ${it.members()} members, for the operator of the etcd project: it goes on without ${it.spare()} of them.
+# etcd with ${it.members()} members, for the etcd project's operator. It tolerates the loss of
+# ${it.spare()} of them.
 apiVersion: operator.etcd.io/v1alpha1
 kind: EtcdCluster
 metadata:
@@ -18,7 +19,7 @@ spec:
     - --heartbeat-interval=500 # milliseconds
 </#if>
     - --election-timeout=1000
-    - --auto-compaction-retention=1h # else old revisions fill the store, until it refuses writes
+    - --auto-compaction-retention=1h # otherwise old revisions exhaust the quota
   storageSpec:
     accessModes: ReadWriteOnce
     volumeSizeRequest: 8Gi

@@ -1,6 +1,7 @@
 <#assign name = it.name("foundationdb")>
-# FoundationDB with ${it.members()} storage servers in three zones, for its operator: each item and each commit is in two zones, a coordinator
-# is in each, and a zone may be away. Pods read the zone of their node, and need the rights for that.
+# FoundationDB with ${it.members()} storage servers in three zones, for the FoundationDB operator.
+# Data and commits are stored in two zones and each zone has a coordinator, so the cluster tolerates
+# the loss of a zone. Pods need permission to read the zone of their node.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -34,14 +35,14 @@ metadata:
   name: ${name}-nodes
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: ${name}-nodes}
 subjects:
-  - {kind: ServiceAccount, name: ${name}, namespace: default} # where this file is applied
+  - {kind: ServiceAccount, name: ${name}, namespace: default} # change to your namespace
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: ${name}
 spec:
-  minAvailable: ${it.members() + 3} # of ${it.members()} storage and 4 log servers: a drain takes one at a time
+  minAvailable: ${it.members() + 3} # of ${it.members()} storage and 4 log servers
   selector:
     matchLabels: {foundationdb.org/fdb-cluster-name: ${name}}
     matchExpressions:
@@ -80,7 +81,7 @@ spec:
           topologySpreadConstraints:
             - maxSkew: 1
               topologyKey: topology.kubernetes.io/zone
-              minDomains: 3 # with fewer zones than that, a server waits
+              minDomains: 3 # with fewer zones, a pod stays pending
               whenUnsatisfiable: DoNotSchedule
               labelSelector:
                 matchLabels: {foundationdb.org/fdb-cluster-name: ${name}}
@@ -88,7 +89,7 @@ spec:
           containers:
             - name: foundationdb
               env:
-                - {name: ENABLE_NODE_WATCH, value: "true"} # tells the zone
+                - {name: ENABLE_NODE_WATCH, value: "true"} # reads the node's zone
               resources:
                 requests: {cpu: "1", memory: 8Gi}
                 limits: {memory: 8Gi}

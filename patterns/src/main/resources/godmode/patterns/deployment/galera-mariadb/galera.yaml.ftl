@@ -1,6 +1,7 @@
 <#assign name = it.name("mariadb")>
-# MariaDB with Galera on ${it.members()} nodes, for the operator of MariaDB: a commit is on all nodes that are there, and the cluster
-# goes on without ${it.spare()} of them. The operator makes the password of root.
+# MariaDB Galera with ${it.members()} nodes, for the MariaDB operator. Commits are replicated to all
+# available nodes, and the cluster tolerates the loss of ${it.spare()} of them. The operator
+# generates the root password.
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: MariaDB
 metadata:

@@ -1,6 +1,6 @@
 <#assign name = it.name("mysql")>
-# MySQL with Galera on ${it.members()} nodes, for Percona's operator: a commit is on all nodes that are there, and the cluster goes on
-# without ${it.spare()} of them.
+# MySQL with Galera on ${it.members()} nodes, for the Percona operator. Commits are replicated to
+# all available nodes, and the cluster tolerates the loss of ${it.spare()} of them.
 apiVersion: pxc.percona.com/v1
 kind: PerconaXtraDBCluster
 metadata:

@@ -1,14 +1,15 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("hazelcast")>
-# Hazelcast with ${it.members()} members, for its operator, which runs Hazelcast Enterprise only: each entry has a backup in another zone, and of two sides
-# that do not see each other the smaller one refuses to read and write. The licence is in a secret that is made once:
+# Hazelcast with ${it.members()} members, for the Hazelcast operator, which requires Hazelcast
+# Enterprise. Each entry has a backup in another zone. During a network partition, the minority side
+# rejects reads and writes. Create the license secret once:
 #   kubectl create secret generic ${name}-license --from-literal=license-key=…
 <@parts.budget name=name labels="app.kubernetes.io/name: hazelcast, app.kubernetes.io/instance: ${name}" />
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: ${name}
-  annotations: {hazelcast.com/custom-config-overwrite: "true"} # also beside resources of the kind Map
+  annotations: {hazelcast.com/custom-config-overwrite: "true"} # applies even with Map resources
 data:
   hazelcast: |
     split-brain-protection:
@@ -25,7 +26,7 @@ data:
 </#if>
         protect-on: READ_WRITE
     map:
-      default: # every map that has no settings of its own
+      default: # for all maps without their own settings
         backup-count: 1
         split-brain-protection-ref: majority
 ---

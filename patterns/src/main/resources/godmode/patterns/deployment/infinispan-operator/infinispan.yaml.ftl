@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("infinispan")>
-# Infinispan with ${it.members()} members, for its operator: each entry is on two of them, and of two sides that do not see each other the smaller one
-# refuses what it cannot know.
+# Infinispan with ${it.members()} members, for the Infinispan operator. Each entry is stored on two
+# members. During a network partition, the minority side rejects requests that it cannot serve
+# consistently.
 <@parts.budget name=name labels="app: infinispan-pod, clusterName: ${name}" />
 apiVersion: infinispan.org/v1
 kind: Infinispan
@@ -17,7 +18,7 @@ spec:
     topologySpreadConstraints:
 <@parts.constraints labels="app: infinispan-pod, clusterName: ${name}" indent=6 />
 ---
-# One cache, as a pattern for yours.
+# An example cache; copy it for your own.
 apiVersion: infinispan.org/v2alpha1
 kind: Cache
 metadata:

@@ -1,6 +1,6 @@
 <#assign name = it.name("kafka")>
-# Kafka with ${it.members()} brokers on one machine, for local work: settings as in production, so that a broker can be
-# stopped to see what happens. All copies share the machine's disk.
+# Kafka with ${it.members()} brokers on one machine, to run locally. The settings match production,
+# so you can stop a broker to test failures. All replicas share the machine's disk.
 name: ${name}
 x-broker: &broker
   image: apache/kafka:4.3.1

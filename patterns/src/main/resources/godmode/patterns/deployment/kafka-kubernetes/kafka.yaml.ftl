@@ -1,8 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("kafka")>
-# Kafka with ${it.members()} brokers that are controllers, too: an acknowledged record is on two of three copies, and one
-# broker may be away without stopping a producer. Large clusters have controllers of their own.
-# Brokers and clients speak in plain text here; use TLS and SASL where others share the network.
+# Kafka with ${it.members()} brokers that also act as controllers. An acknowledged record is on two
+# of three replicas, and producers continue if one broker is down. Use dedicated controllers for
+# large clusters. Traffic is unencrypted; use TLS and SASL on a shared network.
 <@parts.headless name=name ports={"client": 9092, "controller": 9093} />
 <#if it.kept("a budget for disruptions")>
 <@parts.budget name />
@@ -12,7 +12,7 @@ kind: ConfigMap
 metadata:
   name: ${name}
 data:
-  CLUSTER_ID: 4L6g3nShT-eMCtK--X86sw # any, but one's own: kafka-storage.sh random-uuid
+  CLUSTER_ID: 4L6g3nShT-eMCtK--X86sw # generate your own: kafka-storage.sh random-uuid
   KAFKA_PROCESS_ROLES: broker,controller
   KAFKA_CONTROLLER_QUORUM_VOTERS: <#list 0..<it.members() as n>${n}@${name}-${n}.${name}:9093<#sep>,</#list>
   KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
@@ -51,7 +51,7 @@ spec:
 <#else>
   replicas: ${it.members() - 1}
 </#if>
-  podManagementPolicy: Parallel # the first controller cannot be ready without a majority
+  podManagementPolicy: Parallel # the first controller cannot become ready without a quorum
   selector:
     matchLabels: {app.kubernetes.io/name: ${name}}
   template:
@@ -62,7 +62,7 @@ spec:
 <@parts.spread "app.kubernetes.io/name: ${name}" />
 </#if>
       securityContext: {runAsUser: 1000, fsGroup: 1000}
-      terminationGracePeriodSeconds: 120 # a broker hands its partitions over before it goes
+      terminationGracePeriodSeconds: 120 # time to transfer partition leadership on shutdown
       containers:
         - name: kafka
           image: apache/kafka:4.3.1
@@ -77,7 +77,7 @@ spec:
           ports:
             - {name: client, containerPort: 9092}
             - {name: controller, containerPort: 9093}
-          startupProbe: # a broker that was killed reads its log first
+          startupProbe: # log recovery after a crash takes time
             tcpSocket: {port: client}
             failureThreshold: 60
           readinessProbe:

@@ -1,7 +1,7 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("kafka")>
-# Kafka with ${it.members()} brokers, for the Strimzi operator: an acknowledged record is on two of three copies, and
-# one broker may be away without stopping a producer.
+# Kafka with ${it.members()} brokers, for the Strimzi operator. An acknowledged record is on two of
+# three replicas, and producers continue if one broker is down.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool
 metadata:
@@ -16,7 +16,7 @@ spec:
       - {id: 0, type: persistent-claim, size: 100Gi, deleteClaim: false, kraftMetadata: shared}
   template:
     pod:
-      terminationGracePeriodSeconds: 120 # a broker hands its partitions over before it goes
+      terminationGracePeriodSeconds: 120 # time to transfer partition leadership on shutdown
 <@parts.spread "strimzi.io/cluster: ${name}" />
 ---
 apiVersion: kafka.strimzi.io/v1
@@ -26,7 +26,7 @@ metadata:
 spec:
   kafka:
     version: 4.3.1
-    rack: {topologyKey: topology.kubernetes.io/zone} # copies of a partition in different zones
+    rack: {topologyKey: topology.kubernetes.io/zone} # spreads a partition's replicas over zones
     listeners:
       - {name: tls, port: 9093, type: internal, tls: true}
     config:
@@ -53,7 +53,7 @@ spec:
     topicOperator: {}
     userOperator: {}
 ---
-# One topic, as a pattern for yours. Producers need acks=all, which is the default since 3.0.
+# An example topic; copy it for your own. Producers need acks=all, the default since Kafka 3.0.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
 metadata:

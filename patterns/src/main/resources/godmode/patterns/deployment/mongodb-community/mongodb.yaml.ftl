@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("mongodb")>
-# A replica set of MongoDB with ${it.members()} members that all hold data, for the community operator: it takes writes without ${it.spare()}
-# of them. The password of the first user is a secret that is made once:
+# A MongoDB replica set with ${it.members()} data-bearing members, for the community operator. It
+# still accepts writes after losing ${it.spare()} of them. Create the secret with the first user's
+# password once:
 #   kubectl create secret generic ${name}-admin --from-literal=password=$(openssl rand -hex 24)
 <#if it.kept("a budget for disruptions")>
 apiVersion: policy/v1
@@ -9,7 +10,7 @@ kind: PodDisruptionBudget
 metadata:
   name: ${name}
 spec:
-  maxUnavailable: 1 # a drain takes one member at a time
+  maxUnavailable: 1 # a node drain evicts one member at a time
   selector:
     matchLabels: {app: ${name}-svc}
 ---

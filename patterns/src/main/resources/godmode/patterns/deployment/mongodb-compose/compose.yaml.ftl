@@ -1,4 +1,5 @@
-# A replica set of MongoDB with ${it.members()} members on one machine, for local work: it takes writes without ${it.spare()} of them. No passwords.
+# A MongoDB replica set with ${it.members()} members on one machine, to run locally. It still
+# accepts writes after losing ${it.spare()} of them. Authentication is disabled.
 <#assign name = it.name("mongodb")>
 name: ${name}
 services:

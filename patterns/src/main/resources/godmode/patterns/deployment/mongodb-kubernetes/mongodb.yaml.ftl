@@ -1,7 +1,7 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("mongodb")>
-# A replica set of MongoDB with ${it.members()} members that all hold data: it takes writes without ${it.spare()} of them.
-# Members know each other by a key that is made once:
+# A MongoDB replica set with ${it.members()} data-bearing members. It still accepts writes after
+# losing ${it.spare()} of them. Members authenticate each other with a shared key; create it once:
 #   kubectl create secret generic ${name}-key --from-literal=key=$(openssl rand -base64 90 | tr -d '\n')
 <@parts.headless name=name ports={"mongodb": 27017} />
 <#if it.kept("a budget for disruptions")>
@@ -30,7 +30,7 @@ spec:
 </#if>
       securityContext: {runAsUser: 999, fsGroup: 999}
       initContainers:
-        - name: key # mongod wants the file to be readable by its owner alone
+        - name: key # mongod requires a key file that only its owner can read
           image: mongo:8.0
           command: [sh, -c, "install -m 400 /secret/key /key/key"]
           volumeMounts:
@@ -49,7 +49,7 @@ spec:
           readinessProbe:
             exec: {command: [mongosh, --quiet, --eval, "db.adminCommand('ping').ok"]}
             timeoutSeconds: 5
-          startupProbe: # recovery from the journal takes as long as it takes: up to an hour here
+          startupProbe: # allows up to an hour for journal recovery
             exec: {command: [mongosh, --quiet, --eval, "db.adminCommand('ping').ok"]}
             timeoutSeconds: 5
             periodSeconds: 10
@@ -78,7 +78,8 @@ spec:
 <@parts.claims "50Gi" />
 </#if>
 ---
-# Which members there are, told once: kubectl exec ${name}-0 -- mongosh /initiate/initiate.js
+# Initiate the replica set once:
+#   kubectl exec ${name}-0 -- mongosh /initiate/initiate.js
 apiVersion: v1
 kind: ConfigMap
 metadata:

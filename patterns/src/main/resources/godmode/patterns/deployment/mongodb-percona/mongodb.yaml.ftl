@@ -1,6 +1,7 @@
 <#assign name = it.name("mongodb")>
-# A replica set of MongoDB with ${it.members()} members that all hold data, for Percona's operator: it takes writes without ${it.spare()} of
-# them. Passwords are in the secret ${name}-users, which the operator makes.
+# A MongoDB replica set with ${it.members()} data-bearing members, for the Percona operator. It
+# still accepts writes after losing ${it.spare()} of them. The operator stores generated passwords
+# in the secret ${name}-users.
 apiVersion: psmdb.percona.com/v1
 kind: PerconaServerMongoDB
 metadata:

@@ -1,8 +1,10 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("mysql")>
-# MySQL with Group Replication on ${it.members()} members, for the operator of MySQL (InnoDB Cluster): a commit is sent to a majority before
-# it is answered, and the group goes on without ${it.spare()} of them. Clients write to port 6446 of the service ${name}, where the router knows
-# the primary. The operator makes the budget by itself. The password of root is in a secret that is made once:
+# MySQL Group Replication (InnoDB Cluster) with ${it.members()} members, for the MySQL operator. A
+# commit is sent to a majority before it is acknowledged, and the group tolerates the loss of
+# ${it.spare()} of them. Clients write to port 6446 of the service ${name}, which the router
+# forwards to the primary. The operator creates the PodDisruptionBudget. Create the secret with the
+# root password once:
 #   kubectl create secret generic ${name}-root --from-literal=rootUser=root --from-literal=rootHost=% \
 #     --from-literal=rootPassword=$(openssl rand -hex 24)
 apiVersion: mysql.oracle.com/v2

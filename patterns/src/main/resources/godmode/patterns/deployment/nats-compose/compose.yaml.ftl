@@ -1,5 +1,6 @@
-# NATS with JetStream on ${it.members()} servers on one machine, for local work: settings as in production, so that a server can be
-# stopped to see what happens. Make streams with --replicas=3. All copies share the machine's disk.
+# NATS JetStream with ${it.members()} servers on one machine, to run locally. The settings match
+# production, so you can stop a server to test failures. Create streams with --replicas=3. All
+# replicas share the machine's disk.
 <#assign name = it.name("nats")>
 name: ${name}
 services:

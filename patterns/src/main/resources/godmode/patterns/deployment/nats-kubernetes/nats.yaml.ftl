@@ -1,7 +1,7 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("nats")>
-# NATS with JetStream on ${it.members()} servers: the cluster goes on without ${it.spare()} of them, and so does a stream that is made
-# with --replicas=3.
+# NATS JetStream with ${it.members()} servers. The cluster tolerates the loss of ${it.spare()} of
+# them. Create streams with --replicas=3, so that they tolerate the loss of one server.
 <@parts.headless name=name ports={"client": 4222, "cluster": 6222, "monitor": 8222} />
 <#if it.kept("a budget for disruptions")>
 <@parts.budget name />
@@ -16,7 +16,7 @@ data:
     http_port: 8222
     jetstream {
       store_dir: /data
-      sync_interval: always # an acknowledged message is on the disk; the default is every two minutes
+      sync_interval: always # fsync before acknowledging; the default is every two minutes
     }
     cluster {
       name: ${name}
@@ -39,7 +39,7 @@ spec:
 <#else>
   replicas: ${it.members() - 1}
 </#if>
-  podManagementPolicy: Parallel # the first server cannot be ready without a majority
+  podManagementPolicy: Parallel # the first server cannot become ready without a quorum
   selector:
     matchLabels: {app.kubernetes.io/name: ${name}}
   template:
@@ -61,7 +61,7 @@ spec:
             - {name: client, containerPort: 4222}
             - {name: cluster, containerPort: 6222}
             - {name: monitor, containerPort: 8222}
-          startupProbe: # until the server has caught up with its streams
+          startupProbe: # waits until the server has caught up on its streams
             httpGet: {path: /healthz, port: monitor}
             failureThreshold: 90
           readinessProbe:

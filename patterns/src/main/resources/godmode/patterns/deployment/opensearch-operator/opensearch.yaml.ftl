@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("opensearch")>
-# OpenSearch with ${it.members()} nodes that may all become cluster manager, for its operator: it goes on without ${it.spare()} of them. An index
-# needs a replica (number_of_replicas: 1) to outlive a node.
+# OpenSearch with ${it.members()} cluster-manager-eligible nodes, for the OpenSearch operator. It
+# tolerates the loss of ${it.spare()} of them. An index needs a replica (number_of_replicas: 1) to
+# survive the loss of a node.
 apiVersion: opensearch.org/v1
 kind: OpenSearchCluster
 metadata:
@@ -10,7 +11,7 @@ spec:
   general:
     serviceName: ${name}
     version: 3.2.0
-    drainDataNodes: true # shards move away before a node is restarted
+    drainDataNodes: true # moves shards off a node before it restarts
   security:
     tls:
       transport: {generate: true, perNode: true}

@@ -1,5 +1,6 @@
-# PostgreSQL with ${it.members()} members under Patroni, and three of etcd, on one machine, for local work: stop the primary, and a
-# standby that has every commit takes over. The passwords are for local work only.
+# PostgreSQL with ${it.members()} Patroni members and three etcd members on one machine, to run
+# locally. If you stop the primary, a standby that has every commit is promoted. Do not use these
+# passwords anywhere else.
 <#assign name = it.name("patroni")>
 name: ${name}
 x-patroni: &patroni

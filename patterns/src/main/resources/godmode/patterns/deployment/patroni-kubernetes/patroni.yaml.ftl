@@ -1,23 +1,24 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("patroni")>
-# PostgreSQL with ${it.members()} members, each under Patroni, which elects the primary by the API of Kubernetes: a commit is on two
-# members, and a failover goes to one of those. Passwords are in a secret that is made once:
+# PostgreSQL with ${it.members()} members, managed by Patroni, which elects the primary through the
+# Kubernetes API. Each commit is on two members, and a failover promotes only one of those. Create
+# the secret with the passwords once:
 #   kubectl create secret generic ${name} --from-literal=superuser=$(openssl rand -hex 24) \
 #     --from-literal=standby=$(openssl rand -hex 24) --from-literal=admin=$(openssl rand -hex 24)
-# Clients write to the service ${name}: its only endpoint is the primary, which Patroni enters.
+# Clients write to the service ${name}; Patroni sets its only endpoint to the primary.
 apiVersion: v1
 kind: Service
 metadata:
   name: ${name}
   labels: {application: spilo, cluster-name: ${name}}
-spec: # without a selector
+spec: # no selector: Patroni manages the endpoints
   ports:
     - {name: postgresql, port: 5432}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: ${name}-config # keeps what Patroni writes down of the cluster
+  name: ${name}-config # preserves the cluster state that Patroni stores
   labels: {application: spilo, cluster-name: ${name}}
 spec:
   clusterIP: None
@@ -28,7 +29,7 @@ metadata:
   name: ${name}-members
   labels: {application: spilo, cluster-name: ${name}}
 spec:
-  clusterIP: None # a name for each member
+  clusterIP: None # gives each member a DNS name
   publishNotReadyAddresses: true
   selector: {application: spilo, cluster-name: ${name}}
   ports:
@@ -40,7 +41,7 @@ kind: PodDisruptionBudget
 metadata:
   name: ${name}
 spec:
-  maxUnavailable: 1 # a drain takes one member at a time
+  maxUnavailable: 1 # a node drain evicts one member at a time
   selector:
     matchLabels: {application: spilo, cluster-name: ${name}}
 ---

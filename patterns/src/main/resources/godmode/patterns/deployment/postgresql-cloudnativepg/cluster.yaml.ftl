@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("postgresql")>
-# PostgreSQL with ${it.members()} instances, for the CloudNativePG operator: a commit is on two of them, and one standby may be away
-# without stopping a commit. A standby is promoted only where no acknowledged commit can be missing.
+# PostgreSQL with ${it.members()} instances, for the CloudNativePG operator. Each commit is on two
+# instances, and commits continue if one standby is down. A standby is promoted only if it is
+# certain to have every acknowledged commit.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
@@ -19,7 +20,7 @@ spec:
 <#else>
       number: ${it.members() - 1}
 </#if>
-      dataDurability: required # preferred would go on without a standby
+      dataDurability: required # "preferred" would commit without a standby
       failoverQuorum: true
 </#if>
   affinity:
@@ -37,7 +38,7 @@ spec:
         matchLabels: {cnpg.io/cluster: ${name}}
   enablePDB: true
   storage: {size: 50Gi}
-  walStorage: {size: 10Gi} # a full log must not fill the data's disk
+  walStorage: {size: 10Gi} # keeps a growing WAL from filling the data volume
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 2Gi}

@@ -1,7 +1,7 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("postgresql")>
-# PostgreSQL with ${it.members()} instances, for Crunchy's operator, which runs Patroni in each: a commit is on two of them, and a
-# failover goes to one of those.
+# PostgreSQL with ${it.members()} instances, for the Crunchy Data operator, which uses Patroni. Each
+# commit is on two instances, and a failover promotes only one of those.
 apiVersion: postgres-operator.crunchydata.com/v1beta1
 kind: PostgresCluster
 metadata:
@@ -25,7 +25,7 @@ spec:
     syncPeriodSeconds: 10
     dynamicConfiguration:
       synchronous_mode: ${it.kept("commits that are on two members")?c}
-      synchronous_mode_strict: true # without a standby no commit, rather than one that is on one disk
+      synchronous_mode_strict: true # block commits while no standby is available
       failsafe_mode: true
 <#if !it.kept("commits that are on the disk")>
       postgresql: {parameters: {fsync: "off"}}

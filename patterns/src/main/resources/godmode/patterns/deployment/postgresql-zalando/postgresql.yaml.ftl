@@ -1,7 +1,8 @@
 <#assign name = it.name("postgresql")>
-# PostgreSQL with ${it.members()} instances, for Zalando's operator, which runs Patroni in each: a commit is on two of them, and a
-# failover goes to one of those. The operator spreads instances over nodes and zones where it is configured so
-# (enable_pod_antiaffinity), and makes a budget for the primary by itself.
+# PostgreSQL with ${it.members()} instances, for the Zalando operator, which uses Patroni. Each
+# commit is on two instances, and a failover promotes only one of those. The operator spreads
+# instances over nodes and zones only if configured to (enable_pod_antiaffinity), and creates a
+# PodDisruptionBudget for the primary.
 apiVersion: acid.zalan.do/v1
 kind: postgresql
 metadata:
@@ -13,9 +14,9 @@ spec:
     version: "17"
   patroni:
     synchronous_mode: ${it.kept("commits that are on two members")?c}
-    synchronous_mode_strict: true # without a standby no commit, rather than one that is on one disk
+    synchronous_mode_strict: true # block commits while no standby is available
     synchronous_node_count: 1
-    failsafe_mode: true # the primary stays while it reaches every member, even without the Kubernetes API
+    failsafe_mode: true # keep the primary without the Kubernetes API while it reaches all members
 <#if it.kept("a lease that outlasts the retries")>
     ttl: 30
 <#else>

@@ -1,5 +1,6 @@
-# RabbitMQ with ${it.members()} members and quorum queues on one machine, for local work: settings as in production, so that a member
-# can be stopped to see what happens. The secret that members share is for local work only.
+# RabbitMQ with ${it.members()} members and quorum queues on one machine, to run locally. The
+# settings match production, so you can stop a member to test failures. Do not use this Erlang
+# cookie anywhere else.
 <#assign name = it.name("rabbitmq")>
 name: ${name}
 services:
@@ -10,7 +11,7 @@ services:
     restart: unless-stopped
     hostname: ${name}-${n}
     entrypoint: [sh, -c]
-    command: # Erlang wants the file to be readable by its owner alone
+    command: # Erlang requires a cookie file that only its owner can read
       - |
         printf local-work-only > /var/lib/rabbitmq/.erlang.cookie
         chown rabbitmq:rabbitmq /var/lib/rabbitmq/.erlang.cookie

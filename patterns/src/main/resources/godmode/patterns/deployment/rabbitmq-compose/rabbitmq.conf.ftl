@@ -4,5 +4,5 @@ cluster_formation.peer_discovery_backend = classic_config
 cluster_formation.classic_config.nodes.${n} = rabbit@${name}-${n}
 </#list>
 default_queue_type = quorum
-# Publishers wait before the disk is full; the default of 50 MB is too late.
+# Block publishers before the disk is full; the default of 50 MB is too low.
 disk_free_limit.absolute = 2GB

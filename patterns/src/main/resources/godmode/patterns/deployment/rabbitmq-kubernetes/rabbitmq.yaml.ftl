@@ -1,7 +1,7 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("rabbitmq")>
-# RabbitMQ with ${it.members()} members and quorum queues: it goes on without ${it.spare()} of them. The members know each other
-# by a secret that is made once:
+# RabbitMQ with ${it.members()} members and quorum queues. It tolerates the loss of ${it.spare()} of
+# them. Members authenticate each other with a shared cookie; create it once:
 #   kubectl create secret generic ${name}-cookie --from-literal=cookie=$(openssl rand -hex 32)
 <@parts.headless name=name ports={"amqp": 5672, "management": 15672, "epmd": 4369, "peer": 25672} />
 <#if it.kept("a budget for disruptions")>
@@ -19,9 +19,9 @@ data:
 </#list>
     default_queue_type = quorum
     quorum_queue.initial_cluster_size = 3
-    # Publishers wait before the disk is full; the default of 50 MB is too late.
+    # Block publishers before the disk is full; the default of 50 MB is too low.
     disk_free_limit.absolute = 2GB
-    # A container may not show its limit to the broker.
+    # The broker may not detect the container's memory limit.
     vm_memory_high_watermark.absolute = 800MB
   enabled_plugins: |
     [rabbitmq_management,rabbitmq_prometheus].
@@ -37,7 +37,7 @@ spec:
 <#else>
   replicas: ${it.members() - 1}
 </#if>
-  podManagementPolicy: Parallel # members wait for each other after all were stopped
+  podManagementPolicy: Parallel # members wait for each other after a full shutdown
   selector:
     matchLabels: {app.kubernetes.io/name: ${name}}
   template:
@@ -48,9 +48,9 @@ spec:
 <@parts.spread "app.kubernetes.io/name: ${name}" />
 </#if>
       securityContext: {runAsUser: 999, runAsGroup: 999, fsGroup: 999}
-      terminationGracePeriodSeconds: 600 # queues get a new leader before a member goes
+      terminationGracePeriodSeconds: 600 # time to transfer queue leadership on shutdown
       initContainers:
-        - name: cookie # Erlang wants the file to be readable by its owner alone
+        - name: cookie # Erlang requires a cookie file that only its owner can read
           image: rabbitmq:4.3-management
           command: [sh, -c, "install -m 600 /secret/cookie /var/lib/rabbitmq/.erlang.cookie"]
           volumeMounts:
@@ -71,7 +71,7 @@ spec:
             exec: {command: [rabbitmq-diagnostics, --quiet, check_port_connectivity]}
             timeoutSeconds: 10
             periodSeconds: 15
-          livenessProbe: # asks the node alone, never the cluster
+          livenessProbe: # checks only this node, never the cluster
             exec: {command: [rabbitmq-diagnostics, --quiet, ping]}
             timeoutSeconds: 10
             periodSeconds: 30

@@ -1,6 +1,7 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("rabbitmq")>
-# RabbitMQ with ${it.members()} members and quorum queues, for the cluster operator: it goes on without ${it.spare()} of them.
+# RabbitMQ with ${it.members()} members and quorum queues, for the cluster operator. It tolerates
+# the loss of ${it.spare()} of them.
 <#if it.kept("a budget for disruptions")>
 <@parts.budget name />
 </#if>
@@ -18,7 +19,7 @@ spec:
     additionalConfig: |
       default_queue_type = quorum
       quorum_queue.initial_cluster_size = 3
-      # Publishers wait before the disk is full; the default of 50 MB is too late.
+      # Block publishers before the disk is full; the default of 50 MB is too low.
       disk_free_limit.absolute = 2GB
   persistence: {storage: 20Gi}
   resources:

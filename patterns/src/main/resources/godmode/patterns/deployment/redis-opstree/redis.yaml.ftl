@@ -1,7 +1,8 @@
 <#assign name = it.name("redis")>
-# Redis with a primary and two replicas, for Opstree's operator, and ${it.members()} Sentinels that promote a replica when ${it.members() - it.spare()} of them
-# agree. Replication is asynchronous: a failover may lose the last writes. A primary that no replica hears stops
-# taking writes.
+# Redis with a primary, two replicas and ${it.members()} Sentinels, for the Opstree operator. A
+# replica is promoted when ${it.members() - it.spare()} Sentinels agree. Replication is
+# asynchronous, so a failover may lose the latest writes. A primary that reaches no replica rejects
+# writes.
 apiVersion: v1
 kind: ConfigMap
 metadata:

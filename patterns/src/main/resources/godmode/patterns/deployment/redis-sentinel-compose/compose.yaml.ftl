@@ -1,5 +1,6 @@
-# Redis with a primary, two replicas and ${it.members()} Sentinels on one machine, for local work: stop the primary, and ${it.members() - it.spare()} Sentinels
-# promote a replica. A primary that no replica hears stops taking writes.
+# Redis with a primary, two replicas and ${it.members()} Sentinels on one machine, to run locally.
+# If you stop the primary, a quorum of ${it.members() - it.spare()} Sentinels promotes a replica. A
+# primary that reaches no replica rejects writes.
 <#assign name = it.name("redis")>
 name: ${name}
 services:
@@ -39,7 +40,7 @@ services:
     restart: unless-stopped
     hostname: ${name}-sentinel-${n}
     depends_on: [${name}-1]
-    command: # a Sentinel writes into its configuration what it has learned
+    command: # Sentinel stores its state in its configuration file
       - sh
       - -c
       - |

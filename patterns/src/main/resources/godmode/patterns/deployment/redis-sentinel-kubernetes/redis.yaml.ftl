@@ -1,9 +1,10 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("redis")>
 <#assign sentinel = name + "-sentinel">
-# Redis with a primary and two replicas, and ${it.members()} Sentinels that promote a replica when ${it.members() - it.spare()} of them agree.
-# Replication is asynchronous: a failover may lose the last writes. A primary that no replica hears stops taking writes.
-# Servers, Sentinels and clients speak in plain text and without a password here.
+# Redis with a primary, two replicas and ${it.members()} Sentinels. A replica is promoted when
+# ${it.members() - it.spare()} Sentinels agree. Replication is asynchronous, so a failover may lose
+# the latest writes. A primary that reaches no replica rejects writes. Traffic is unencrypted, and
+# there is no password.
 <@parts.headless name=name ports={"redis": 6379} />
 <@parts.headless name=sentinel ports={"sentinel": 26379} />
 <@parts.budget name />
@@ -53,12 +54,12 @@ spec:
         - name: redis
           image: redis:8.10
           command: [sh, -c]
-          args: # whom the Sentinels hold for the primary; the first member where none of them knows
+          args: # follow the primary that the Sentinels report, or else the first member
             - |
               known=$(redis-cli -h ${sentinel} -p 26379 sentinel get-master-addr-by-name primary | head -n 1)
               primary=$(echo "$known" | grep "^${name}-" || echo ${name}-0.${name})
               self=$HOSTNAME.${name}
-              # Redis refuses writes before the container reaches its limit.
+              # maxmemory makes Redis reject writes before it reaches the container's limit.
               set -- /etc/redis/redis.conf --maxmemory 768mb --replica-announce-ip "$self"
               [ "$primary" = "$self" ] || set -- "$@" --replicaof "$primary" 6379
               exec redis-server "$@"
@@ -109,7 +110,7 @@ spec:
         - name: sentinel
           image: redis:8.10
           command: [sh, -c]
-          args: # a Sentinel writes into its configuration what it has learned
+          args: # Sentinel stores its state in its configuration file
             - |
               [ -f /data/sentinel.conf ] || cp /etc/redis/sentinel.conf /data/sentinel.conf
               exec redis-sentinel /data/sentinel.conf --sentinel announce-ip "$HOSTNAME.${sentinel}"

@@ -1,8 +1,9 @@
 <#assign name = it.name("redis")>
-# Spotahome no longer maintains this operator: prefer redis-opstree for a new cluster.
-# Redis with a primary and two replicas, for Spotahome's operator, and ${it.members()} Sentinels that promote a replica when a majority
-# agrees. Replication is asynchronous: a failover may lose the last writes. A primary that no replica hears stops
-# taking writes.
+# Spotahome no longer maintains this operator; prefer redis-opstree for new clusters.
+#
+# Redis with a primary, two replicas and ${it.members()} Sentinels, for the Spotahome operator. A
+# replica is promoted when a majority of the Sentinels agrees. Replication is asynchronous, so a
+# failover may lose the latest writes. A primary that reaches no replica rejects writes.
 apiVersion: databases.spotahome.com/v1
 kind: RedisFailover
 metadata:

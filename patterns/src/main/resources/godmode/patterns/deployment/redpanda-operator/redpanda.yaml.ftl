@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("redpanda")>
-# Redpanda with ${it.members()} brokers, for its operator: an acknowledged record is on two of three copies, each in a zone of its own, and
-# a broker may be away without stopping a producer. Certificates come from cert-manager, which must be there.
+# Redpanda with ${it.members()} brokers, for the Redpanda operator. An acknowledged record is on two
+# of three replicas, each in a different zone, and producers continue if one broker is down.
+# Requires cert-manager for certificates.
 apiVersion: cluster.redpanda.com/v1alpha2
 kind: Redpanda
 metadata:

@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("scylladb")>
-# ScyllaDB with ${it.members()} nodes in ${it.racks()?size} racks, for its operator: with three copies of each row, and reads and writes at
-# LOCAL_QUORUM, ${parts.spared()} may be away. The operator makes the budget by itself.
+# ScyllaDB with ${it.members()} nodes in ${it.racks()?size} racks, for the ScyllaDB operator. With
+# replication factor 3 and reads and writes at LOCAL_QUORUM, it tolerates the loss of
+# ${parts.spared()}. The operator creates the PodDisruptionBudget.
 apiVersion: scylla.scylladb.com/v1
 kind: ScyllaCluster
 metadata:
@@ -9,13 +10,13 @@ metadata:
 spec:
   version: 2026.1.3
   agentVersion: 3.10.1
-  developerMode: false # the checks of disks and memory are there for production
+  developerMode: false # keeps the production checks of disks and memory
   datacenter:
     name: dc1
 <#if it.racks()[0].zone()?has_content>
     racks:
 <#else>
-    racks: # give each a nodeAffinity with a zone of yours
+    racks: # add a nodeAffinity with one of your zones to each rack
 </#if>
 <#list it.racks() as rack>
 <#if it.kept("as many nodes as copies") || rack?is_first>

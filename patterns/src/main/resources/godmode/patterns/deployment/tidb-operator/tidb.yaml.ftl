@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("tidb")>
-# TiDB for version 1 of its operator: ${it.members()} stores of TiKV with three copies of each row, and ${it.members()} members of PD, which know where those
-# are. A commit is on two copies, and a zone may be away.
+# TiDB for version 1 of the TiDB operator: ${it.members()} TiKV stores with three replicas of each
+# row, and ${it.members()} PD members, which track their placement. Each commit is on two replicas,
+# and the cluster tolerates the loss of a zone.
 <#list ["pd", "tikv", "tidb"] as part>
 <#if part != "pd" || it.kept("a budget for disruptions")>
 <@parts.budget name="${name}-${part}" labels="app.kubernetes.io/instance: ${name}, app.kubernetes.io/component: ${part}" />
@@ -18,13 +19,13 @@ spec:
   enableDynamicConfiguration: true
   configUpdateStrategy: RollingUpdate
 <#if it.kept("one member on each node")>
-  topologySpreadConstraints: # each is enforced
+  topologySpreadConstraints: # all are hard constraints
     - topologyKey: topology.kubernetes.io/zone
 <#if it.zones() gt 0>
-      minDomains: ${it.zones()} # with fewer zones than that, a member waits
+      minDomains: ${it.zones()} # with fewer zones, a pod stays pending
 </#if>
     - topologyKey: kubernetes.io/hostname
-      minDomains: 3 # else two nodes would do, and one of them would hold a majority
+      minDomains: 3 # with only two nodes, one would hold a majority
 <#else>
   topologySpreadConstraints:
     - {topologyKey: topology.kubernetes.io/zone, maxSkew: 5}
@@ -37,7 +38,7 @@ spec:
 <#else>
     replicas: ${it.members() - 1}
 </#if>
-    maxFailoverCount: 0 # a member that is away comes back with its volume
+    maxFailoverCount: 0 # a failed member returns with its volume and is not replaced
     requests: {cpu: 500m, memory: 2Gi, storage: 20Gi}
     limits: {memory: 2Gi}
     config: |
@@ -47,7 +48,7 @@ spec:
 <#else>
       max-replicas = 1
 </#if>
-      location-labels = ["topology.kubernetes.io/zone", "kubernetes.io/hostname"] # one copy in each zone
+      location-labels = ["topology.kubernetes.io/zone", "kubernetes.io/hostname"] # one per zone
   tikv:
     baseImage: pingcap/tikv
     replicas: ${it.members()}
@@ -55,7 +56,7 @@ spec:
     requests: {cpu: "2", memory: 8Gi, storage: 100Gi}
     limits: {memory: 8Gi}
     config: {}
-  tidb: # keeps nothing
+  tidb: # stateless
     baseImage: pingcap/tidb
     replicas: 2
     requests: {cpu: "1", memory: 4Gi}

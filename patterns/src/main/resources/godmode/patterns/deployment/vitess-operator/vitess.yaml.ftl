@@ -1,17 +1,18 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("vitess")>
 <#assign image = "vitess/lite:v24.0.0-mysql80">
-# Vitess with one shard on ${it.members()} tablets in ${it.racks()?size} cells, for the operator of PlanetScale: a commit is on two of them before it is answered, and
-# without the primary VTOrc, of which each cell has one, promotes one that has every commit.
-# The users of MySQL are made by a script that comes with Vitess (config/init_db.sql), from a secret:
+# Vitess with one shard on ${it.members()} tablets in ${it.racks()?size} cells, for the PlanetScale
+# operator. A commit is on two tablets before it is acknowledged. If the primary fails, VTOrc (one
+# per cell) promotes a tablet that has every commit. The MySQL users are created by a script that
+# ships with Vitess (config/init_db.sql); store it in a secret:
 #   kubectl create secret generic ${name}-users --from-file=init_db.sql
-# A tablet that has lost its volume comes back from a backup: add spec.backup with a place for them.
+# A tablet that loses its volume is restored from a backup, so add spec.backup with a location.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: ${name}
 spec:
-  minAvailable: ${it.members() - 1} # a drain takes one tablet at a time; tablets have no maxUnavailable
+  minAvailable: ${it.members() - 1} # one eviction at a time; tablets do not support maxUnavailable
   selector:
     matchLabels: {planetscale.com/cluster: ${name}, planetscale.com/component: vttablet}
 ---
@@ -55,7 +56,7 @@ spec:
                   mysqld:
                     resources: {requests: {cpu: "1", memory: 4Gi}, limits: {memory: 4Gi}}
 <#if cell.zone()?has_content>
-                  affinity: # the field "zone" of a cell asks for a label that nodes no longer have
+                  affinity: # a cell's "zone" field uses a label that nodes no longer have
                     nodeAffinity:
                       requiredDuringSchedulingIgnoredDuringExecution:
                         nodeSelectorTerms:

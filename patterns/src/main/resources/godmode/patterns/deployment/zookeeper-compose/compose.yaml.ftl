@@ -1,5 +1,5 @@
-# ZooKeeper with ${it.members()} members on one machine, for local work: settings as in production, so that a member can be stopped
-# to see what happens. All copies share the machine's disk.
+# ZooKeeper with ${it.members()} members on one machine, to run locally. The settings match
+# production, so you can stop a member to test failures. All replicas share the machine's disk.
 <#assign name = it.name("zookeeper")>
 name: ${name}
 services:
@@ -13,7 +13,7 @@ services:
       ZOO_MY_ID: ${n}
       ZOO_SERVERS: <#list 1..it.members() as m>server.${m}=${name}-${m}:2888:3888;2181<#sep> </#list>
       ZOO_4LW_COMMANDS_WHITELIST: ruok,srvr
-      ZOO_AUTOPURGE_PURGEINTERVAL: 24 # hours; else logs grow until the disk is full
+      ZOO_AUTOPURGE_PURGEINTERVAL: 24 # hours; otherwise logs fill the disk
 <#if it.kept("a volume for each member")>
     volumes: ["${name}-${n}:/data", "${name}-${n}-log:/datalog"]
 </#if>

@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("zookeeper")>
-# ZooKeeper with ${it.members()} members: it goes on without ${it.spare()} of them, and stops before it tells two truths.
-# Members and clients speak in plain text here; use TLS where others share the network.
+# ZooKeeper with ${it.members()} members. It tolerates the loss of ${it.spare()} of them; without a
+# quorum, it becomes unavailable rather than inconsistent. Traffic is unencrypted; use TLS on a
+# shared network.
 <@parts.headless name=name ports={"client": 2181, "peer": 2888, "election": 3888} />
 <#if it.kept("a budget for disruptions")>
 <@parts.budget name />
@@ -17,7 +18,7 @@ spec:
 <#else>
   replicas: ${it.members() - 1}
 </#if>
-  podManagementPolicy: Parallel # the first member cannot be ready without a majority
+  podManagementPolicy: Parallel # the first member cannot become ready without a quorum
   selector:
     matchLabels: {app.kubernetes.io/name: ${name}}
   template:
@@ -38,7 +39,7 @@ spec:
 </#list>
             - {name: ZOO_CFG_EXTRA, value: quorumListenOnAllIPs=true} # a member's own name may not resolve yet
             - {name: ZOO_4LW_COMMANDS_WHITELIST, value: "ruok,srvr"}
-            - {name: ZOO_AUTOPURGE_PURGEINTERVAL, value: "24"} # hours; else logs grow until the disk is full
+            - {name: ZOO_AUTOPURGE_PURGEINTERVAL, value: "24"} # hours; otherwise logs fill the disk
           command: [bash, -c]
           args:
             - export ZOO_MY_ID=$((${r"${HOSTNAME##*-}"} + 1)) && exec /docker-entrypoint.sh zkServer.sh start-foreground
@@ -46,13 +47,13 @@ spec:
             - {name: client, containerPort: 2181}
             - {name: peer, containerPort: 2888}
             - {name: election, containerPort: 3888}
-          readinessProbe: # a member without a majority serves nobody
+          readinessProbe: # a member without a quorum cannot serve requests
             exec: {command: [bash, -c, "echo srvr | nc -w 2 localhost 2181 | grep Mode"]}
             timeoutSeconds: 3
           livenessProbe:
             exec: {command: [bash, -c, "echo ruok | nc -w 2 localhost 2181 | grep imok"]}
             timeoutSeconds: 3
-            failureThreshold: 8 # a slow disk is no reason to lose a member
+            failureThreshold: 8 # do not restart a member because of a slow disk
           resources:
             requests: {cpu: 250m, memory: 1Gi}
             limits: {memory: 1Gi}

@@ -1,5 +1,6 @@
 <#assign name = it.name("zookeeper")>
-# ZooKeeper with ${it.members()} members, for Pravega's operator: it goes on without ${it.spare()} of them.
+# ZooKeeper with ${it.members()} members, for the Pravega operator. It tolerates the loss of
+# ${it.spare()} of them.
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata:
@@ -11,7 +12,7 @@ spec:
   replicas: ${it.members() - 1}
 </#if>
 <#if it.kept("a budget for disruptions")>
-  maxUnavailableReplicas: 1 # a drain takes one member at a time
+  maxUnavailableReplicas: 1 # a node drain evicts one member at a time
 <#else>
   maxUnavailableReplicas: ${it.members() - it.spare()}
 </#if>
@@ -26,7 +27,7 @@ spec:
   storageType: ephemeral
 </#if>
   config:
-    autoPurgePurgeInterval: 24 # hours; else logs grow until the disk is full
+    autoPurgePurgeInterval: 24 # hours; otherwise logs fill the disk
     quorumListenOnAllIPs: true
   pod:
     resources:

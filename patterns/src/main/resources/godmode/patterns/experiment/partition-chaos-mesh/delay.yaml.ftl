@@ -1,6 +1,7 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("etcd")>
-# All that one member sends comes late: nobody should take it for dead, and clients should not wait for it.
+# Delays all packets that one member sends. Expected: the member is not declared dead, and clients
+# do not wait for it.
 <@parts.network name="${name}-delay" action="delay" />
   delay:
     latency: 300ms

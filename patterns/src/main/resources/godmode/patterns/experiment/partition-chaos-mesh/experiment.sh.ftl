@@ -1,15 +1,17 @@
 <#assign name = it.name("etcd")>
 #!/bin/sh
-# One fault in the network of ${name}, for up to a minute: looks, asks, puts it there with Chaos Mesh, takes it away and looks again.
+# Injects one network fault into ${name} with Chaos Mesh, for up to a minute. The script checks the
+# cluster, asks for confirmation, injects the fault, removes it, and checks again.
 #   CONTEXT=kind-shop NAMESPACE=shop sh experiment.sh one-member
-# The faults are one-member, halves, one-way, delay and loss, each in its file. CHECK is a command of yours that must succeed
-# before, meanwhile and afterwards: a write and a read by a client. What is still there:
+# The faults are one-member, halves, one-way, delay and loss, each in its own file. Set CHECK to a
+# command, such as a client write and read, that must succeed before, during and after the fault. To
+# list and remove leftover faults:
 #   kubectl -n NAMESPACE get networkchaos
 #   kubectl -n NAMESPACE delete -f one-member.yaml
 set -eu
 <#noparse>
-: "${CONTEXT:?say in CONTEXT which cluster is meant, as kubectl config get-contexts names it}"
-: "${NAMESPACE:?say in NAMESPACE where the members are}"
+: "${CONTEXT:?set CONTEXT to the target cluster, as listed by kubectl config get-contexts}"
+: "${NAMESPACE:?set NAMESPACE to the namespace of the members}"
 fault=${1:-}
 CHECK=${CHECK:-true}
 </#noparse>
@@ -25,7 +27,7 @@ on() {
   kubectl --context "$CONTEXT" -n "$NAMESPACE" "$@"
 }
 
-# As many members are ready as there should be.
+# Succeeds if all members are ready.
 whole() {
   states=$(on get pods -l app.kubernetes.io/name=${name} \
     -o 'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 1
@@ -36,7 +38,7 @@ checked() {
   sh -c "$CHECK"
 }
 
-# Waits until Chaos Mesh has undone it.
+# Removes the fault, and waits until Chaos Mesh has reverted it.
 heal() {
   on delete --ignore-not-found --timeout=120s -f "$manifest"
 }
@@ -44,18 +46,18 @@ heal() {
 case $fault in
   one-member | halves | one-way | delay | loss) ;;
   *)
-    echo 'say which: one-member, halves, one-way, delay or loss' >&2
+    echo 'specify a fault: one-member, halves, one-way, delay or loss' >&2
     exit 2
     ;;
 esac
 <#if it.kept("refuses another cluster")>
 [ "$(kubectl config current-context)" = "$CONTEXT" ] ||
-  fail "kubectl does not point to $CONTEXT; nothing was done"
+  fail "the current kubectl context is not $CONTEXT; nothing was done"
 </#if>
 <#if it.kept("a whole cluster before it starts")>
 whole || fail 'not all ${it.members()} members of ${name} are ready; nothing was done'
 there=$(on get networkchaos -o name)
-[ -z "$there" ] || fail "another fault is there, nothing was done: $there"
+[ -z "$there" ] || fail "another fault is active, nothing was done: $there"
 checked || fail 'CHECK fails before the experiment; nothing was done'
 </#if>
 <#if it.kept("asks before it starts")>
@@ -71,9 +73,9 @@ trap 'exit 130' INT TERM HUP
 on apply -f "$manifest"
 <#if it.kept("waits until the fault is there")>
 on wait --for=condition=AllInjected --timeout=30s "networkchaos/${name}-$fault" ||
-  fail 'the fault is not there; kubectl describe networkchaos says why'
+  fail 'the fault was not injected; run kubectl describe networkchaos for details'
 </#if>
-sleep 20 & # it lasts 60 s from when it was created, and 30 may be gone: the check below is still under it
+sleep 20 & # the fault lasts 60 s and up to 30 s have passed, so the next check runs during it
 wait $!
 held=yes
 <#if it.kept("what must hold meanwhile")>
@@ -87,9 +89,9 @@ trap - EXIT
 tries=60
 until whole && checked; do
   tries=$((tries - 1))
-  [ "$tries" -gt 0 ] || fail '${name} is not whole again after two minutes'
+  [ "$tries" -gt 0 ] || fail '${name} has not recovered after two minutes'
   sleep 2
 done
 </#if>
-[ "$held" = yes ] || fail "CHECK failed under $fault"
-echo "$fault: held, and healed"
+[ "$held" = yes ] || fail "CHECK failed during $fault"
+echo "$fault: passed, and the cluster has recovered"

@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("etcd")>
-# ${it.spare()} of ${it.members()} members are cut off from the rest: the larger side must go on, the smaller one must stop.
-# Without a namespace here, both sides are in the one of the experiment: kubectl -n NAMESPACE.
+# Isolates ${it.spare()} of ${it.members()} members from the rest. Expected: the majority side
+# continues and the minority side stops. Both selectors default to the experiment's namespace
+# (kubectl -n NAMESPACE).
 <@parts.network name="${name}-halves" action="partition" />
   direction: both
 <#if it.kept("an end of its own")>

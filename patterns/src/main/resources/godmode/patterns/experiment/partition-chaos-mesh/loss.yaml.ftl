@@ -1,6 +1,7 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("etcd")>
-# A tenth of what one member sends is lost: time-outs and retries must not make it worse.
+# Drops 10% of the packets that one member sends. Expected: timeouts and retries do not amplify the
+# problem.
 <@parts.network name="${name}-loss" action="loss" />
   loss:
     loss: "10"

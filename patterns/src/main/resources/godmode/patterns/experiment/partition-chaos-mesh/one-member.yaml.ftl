@@ -1,8 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("etcd")>
-# ${name}-0 is cut off from the others: they must go on, and it must neither take writes nor give stale reads away as fresh.
-# Put the leader there to see an election.
-# Without a namespace here, both sides are in the one of the experiment: kubectl -n NAMESPACE.
+# Isolates ${name}-0 from the others. Expected: they continue, and it neither accepts writes nor
+# serves stale reads as current. Make it the leader first to trigger an election. Both selectors
+# default to the experiment's namespace (kubectl -n NAMESPACE).
 <@parts.network name="${name}-one-member" action="partition" />
   direction: both
 <#if it.kept("an end of its own")>

@@ -1,7 +1,8 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("etcd")>
-# What ${name}-0 sends to the others is lost, and what they send arrives: it must not disturb them again and again.
-# Without a namespace here, both sides are in the one of the experiment: kubectl -n NAMESPACE.
+# Drops the packets that ${name}-0 sends to the others, but not those that it receives. Expected: it
+# does not repeatedly disrupt them. Both selectors default to the experiment's namespace (kubectl -n
+# NAMESPACE).
 <@parts.network name="${name}-one-way" action="partition" />
   direction: to
 <#if it.kept("an end of its own")>

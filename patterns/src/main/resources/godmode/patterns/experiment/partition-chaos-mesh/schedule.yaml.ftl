@@ -1,15 +1,16 @@
 <#import "../parts.ftl" as parts>
 <#assign name = it.name("etcd")>
-# One member is cut off for a minute, once a week while people are there to see it. For a cluster that has passed experiment.sh:
-#   kubectl -n NAMESPACE apply -f schedule.yaml       starts it
-#   kubectl -n NAMESPACE get networkchaos,schedule    shows it
-#   kubectl -n NAMESPACE delete -f schedule.yaml      ends it, and a run that is under way
+# Isolates one member for a minute, once a week during working hours. Use it only for a cluster that
+# has passed experiment.sh:
+#   kubectl -n NAMESPACE apply -f schedule.yaml       starts the schedule
+#   kubectl -n NAMESPACE get networkchaos,schedule    shows its status
+#   kubectl -n NAMESPACE delete -f schedule.yaml      stops it, including a run in progress
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Schedule
 metadata:
   name: ${name}-weekly
 spec:
-  schedule: "0 10 * * 2" # Tuesdays at ten, in the time zone of the controller
+  schedule: "0 10 * * 2" # Tuesdays at 10:00 in the controller's time zone
   historyLimit: 3
 <#if it.kept("one run at a time")>
   concurrencyPolicy: Forbid

@@ -1,6 +1,7 @@
-# etcd with ${it.members()} members on one machine, each in a network of its own. Where a member looks for another one, it finds its
-# proxy (Toxiproxy), which knows the way and can lose or delay what passes. experiment.sh does that, and undoes it.
-# Clients use localhost:${23790 + 1} to ${23790 + it.members()}, which are proxies, too.
+# etcd with ${it.members()} members on one machine, each in its own network. Members reach each
+# other only through proxies (Toxiproxy), which can drop or delay traffic. experiment.sh injects and
+# removes these faults. Clients connect through proxies too, on localhost:${23790 + 1} to
+# ${23790 + it.members()}.
 <#assign name = it.name("etcd")>
 name: ${name}-partition
 services:
@@ -41,7 +42,7 @@ services:
 </#if>
 </#list>
 </#list>
-configs: # with content, which Compose has since 2.23.1
+configs: # inline content requires Compose 2.23.1 or later
 <#list 1..it.members() as n>
   proxy-${n}:
     content: |

@@ -1,14 +1,15 @@
 <#assign name = it.name("etcd")>
 <#assign last = it.members()>
 #!/bin/sh
-# One fault between the ${last} members of ${name} in compose.yaml: looks, asks, puts it there, takes it away and looks again.
-#   sh experiment.sh one-member    1 is cut off from the others
-#   sh experiment.sh halves        1 to ${it.spare()} are cut off from the rest
-#   sh experiment.sh one-way       what 1 sends to the others is lost
-#   sh experiment.sh clients       clients are cut off from 1
-#   sh experiment.sh delay         what 1 and the others send to each other comes late
-#   sh experiment.sh heal          takes away what a killed script left there
-# DURATION is how many seconds it lasts, 10 to 600; 60 where nothing is said.
+# Injects one network fault between the ${last} members of ${name} in compose.yaml. The script
+# checks the cluster, asks for confirmation, injects the fault, removes it, and checks again.
+#   sh experiment.sh one-member    isolates member 1
+#   sh experiment.sh halves        isolates members 1 to ${it.spare()} from the rest
+#   sh experiment.sh one-way       drops the traffic from member 1 to the others
+#   sh experiment.sh clients       blocks clients from member 1
+#   sh experiment.sh delay         delays the traffic between member 1 and the others
+#   sh experiment.sh heal          removes faults that a killed script left behind
+# DURATION is the length of the fault in seconds, from 10 to 600 (default: 60).
 set -eu
 <#noparse>
 fault=${1:-}
@@ -28,7 +29,7 @@ toxiproxy() {
   docker compose exec -T "$beside" /toxiproxy-cli "$@" </dev/null
 }
 
-# add MEMBER PROXY STREAM; with a time-out of 0 data is dropped and the connection stays.
+# add MEMBER PROXY STREAM; a timeout of 0 drops data but keeps the connection open.
 add() {
   case $fault in
     delay) toxiproxy "$1" toxic add -n "experiment-$3" -t latency -a latency=300 -a jitter=100 "--$3" "$2" ;;
@@ -36,12 +37,12 @@ add() {
   esac
 }
 
-# remove MEMBER PROXY STREAM; what was never added is no failure, what is left is found by clean.
+# remove MEMBER PROXY STREAM; ignores errors, because the final check detects leftover toxics.
 remove() {
   toxiproxy "$1" toxic remove -n "experiment-$3" "$2" >/dev/null 2>&1 || true
 }
 
-# one_way WHAT FROM TO: all that FROM sends to TO, on the connections of either.
+# one_way WHAT FROM TO: all traffic from FROM to TO, whichever side opened the connection.
 one_way() {
   "$1" "$2" "$2-to-$3" upstream
   "$1" "$3" "$3-to-$2" downstream
@@ -59,7 +60,7 @@ clients() {
   "$1" "$2" "clients-of-$2" downstream
 }
 
-# touched add|remove: every stream that the fault is on.
+# touched add|remove: runs the action on every stream that the fault affects.
 touched() {
   case $fault in
     one-member | delay)
@@ -85,12 +86,12 @@ touched() {
   esac
 }
 
-# A member answers what needs a majority: etcdctl reads a key for it.
+# Succeeds if the member can serve a quorum read, which etcdctl's health check performs.
 answers() {
   docker compose exec -T "${name}-$1" etcdctl endpoint health </dev/null >/dev/null 2>&1
 }
 
-# All members answer, and no proxy has a toxic or is switched off.
+# Succeeds if all members respond and no proxy has a toxic or is disabled.
 whole() {
   for one in <#list 1..last as n>${n}<#sep> </#list>; do
     answers "$one" || return 1
@@ -103,7 +104,7 @@ whole_again() {
   tries=60
   until whole; do
     tries=$((tries - 1))
-    [ "$tries" -gt 0 ] || fail '${name} is not whole again; look at docker compose logs, and try heal'
+    [ "$tries" -gt 0 ] || fail '${name} has not recovered; check docker compose logs, and try heal'
     sleep 1
   done
 }
@@ -115,16 +116,16 @@ heal() {
 case $fault in
   one-member | halves | one-way | clients | delay | heal) ;;
   *)
-    echo 'say which: one-member, halves, one-way, clients, delay or heal' >&2
+    echo 'specify a fault: one-member, halves, one-way, clients, delay or heal' >&2
     exit 2
     ;;
 esac
 <#if it.kept("an end")>
 case $DURATION in
-  '' | *[!0-9]* | ????*) fail "DURATION is $DURATION; write 10 to 600 seconds" ;;
+  '' | *[!0-9]* | ????*) fail "DURATION is $DURATION; use 10 to 600 seconds" ;;
 esac
 if [ "$DURATION" -lt 10 ] || [ "$DURATION" -gt 600 ]; then
-  fail "DURATION is $DURATION; write 10 to 600 seconds"
+  fail "DURATION is $DURATION; use 10 to 600 seconds"
 fi
 </#if>
 <#if it.kept("refuses a Docker elsewhere")>
@@ -139,7 +140,7 @@ if [ "$fault" = heal ]; then
   exit 0
 fi
 <#if it.kept("a whole cluster before it starts")>
-whole || fail 'a member does not answer, or a fault is there already; nothing was done'
+whole || fail 'a member does not respond, or a fault is already active; nothing was done'
 </#if>
 <#if it.kept("asks before it starts")>
 printf '%s of ${name} for %s s. Type yes to start: ' "$fault" "$DURATION"
@@ -156,9 +157,9 @@ sleep "$DURATION" &
 wait $!
 held=yes
 <#if it.kept("what must hold meanwhile")>
-answers ${last} || held='the majority does not answer'
+answers ${last} || held='the majority side does not respond'
 case $fault in
-  one-member | halves) if answers 1; then held='both sides answer'; fi ;;
+  one-member | halves) if answers 1; then held='both sides serve quorum reads'; fi ;;
 esac
 </#if>
 heal
@@ -169,4 +170,4 @@ trap - EXIT
 whole_again
 </#if>
 [ "$held" = yes ] || fail "$fault: $held"
-echo "$fault: held, and healed"
+echo "$fault: passed, and the cluster has recovered"

@@ -21,13 +21,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Two questions with different answers. {@code /livez}: would a restart help? Yes when this process
- * makes no progress; no when somebody else is down, because then all instances would restart, and
- * come back to the same fault. {@code /readyz}: should requests come here? Not before what every
- * request needs is there, and not any more once this process is about to stop.
+ * Liveness and readiness endpoints.
  *
- * <p>Ask only what every request needs: a database that all instances share takes all of them out
- * at once. What some requests can do without belongs behind a circuit breaker.
+ * <p>{@code /livez} fails if this process makes no progress, because a restart can fix that. It
+ * ignores dependencies: an outage would restart all instances, and they would face the same fault.
+ *
+ * <p>{@code /readyz} fails while a required dependency is unavailable, and once shutdown has begun.
+ * Check only dependencies that every request needs, because a shared database takes all instances
+ * out of service at once. Put optional dependencies behind a circuit breaker instead.
  */
 public final class HealthEndpoints {
   private final Map<String, Callable<Boolean>> needed;
@@ -40,9 +41,9 @@ public final class HealthEndpoints {
   private volatile boolean stopping;
 
   /**
-   * @param needed asks what every request needs, by name; each ends when it is interrupted
-   * @param checkMax how long all of it may take; shorter than the timeout of the probe
-   * @param silenceMax how long the work of this process may make no {@link #progress}
+   * @param needed checks of the required dependencies, by name; each must stop when interrupted
+   * @param checkMax the time limit for all checks; keep it below the probe timeout
+   * @param silenceMax the maximum time between calls of {@link #progress}
    */
   public HealthEndpoints(
       Map<String, Callable<Boolean>> needed, Duration checkMax, Duration silenceMax) {
@@ -61,7 +62,7 @@ public final class HealthEndpoints {
     this.progressNanos = nanoTime.getAsLong();
   }
 
-  /** Listens, on a port of its own that is not open to the world. */
+  /** Starts the endpoints. Use a dedicated port that is not public. */
   public HttpServer listen(InetSocketAddress address) throws IOException {
     HttpServer server = HttpServer.create(address, 0);
     server.setExecutor(threads);
@@ -71,14 +72,15 @@ public final class HealthEndpoints {
     return server;
   }
 
-  /** The work goes on: call it from the loop that must not stand still, such as a consumer's. */
+  /** Records progress. Call it from the main work loop, such as a consumer's poll loop. */
   public void progress() {
     progressNanos = nanoTime.getAsLong();
   }
 
   /**
-   * Not ready from here on. Call it when the process is told to stop, go on serving until load
-   * balancers have noticed (a few probes), then take no more requests and end those that run.
+   * Makes readiness fail from now on. Call it on the shutdown signal and keep serving for a few
+   * probes, until load balancers have noticed. Then stop accepting requests and finish those in
+   * flight.
    */
   public void stopping() {
     stopping = true;

@@ -45,7 +45,7 @@ class HealthEndpointsTest {
     server.stop(0);
   }
 
-  /** What a probe with a timeout of two seconds sees. */
+  /** Returns the response that a probe with a two-second timeout gets. */
   private String get(String path) throws Exception {
     URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(2)).build();

@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * A lock in etcd, over its JSON gateway: a key that is created where there is none, with a lease
- * that etcd ends when nobody keeps it alive. The fencing token is the revision at which the key was
- * created; revisions of etcd only grow.
+ * A lock in etcd, using its JSON gateway. The lock is a key that is created only if absent,
+ * attached to a lease that expires unless it is kept alive. The fencing token is the key's create
+ * revision; etcd revisions only increase.
  *
- * <p>A holder that is paused does not notice that its lease ends, so the lock alone keeps nobody
- * out: send the token with every write, and let the resource refuse one that is lower than it has
- * seen (Kleppmann, How to do distributed locking, 2016; etcd documentation, etcd versus other
- * key-value stores, "Notes on the usage of lock and lease").
+ * <p>A paused holder does not notice that its lease has expired, so the lock alone does not
+ * guarantee mutual exclusion. Send the token with every write, and make the resource reject tokens
+ * lower than the highest it has seen (Kleppmann, How to do distributed locking, 2016; etcd
+ * documentation, etcd versus other key-value stores, "Notes on the usage of lock and lease").
  */
 public final class EtcdLock {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,9 +34,9 @@ public final class EtcdLock {
   private final LongSupplier nanoTime;
 
   /**
-   * @param http with the certificates that etcd asks for
-   * @param etcd for instance {@code https://etcd:2379}
-   * @param lease in whole seconds; longer than a pause of a healthy process
+   * @param http a client with the certificates that etcd requires
+   * @param etcd the endpoint, such as {@code https://etcd:2379}
+   * @param lease in whole seconds; longer than any pause of a healthy process
    */
   public EtcdLock(HttpClient http, URI etcd, Duration lease) {
     this(http, etcd, lease, System::nanoTime);
@@ -44,7 +44,7 @@ public final class EtcdLock {
 
   EtcdLock(HttpClient http, URI etcd, Duration lease, LongSupplier nanoTime) {
     if (lease.toSeconds() < 1) {
-      throw new IllegalArgumentException("a lease of " + lease + "; at least a second");
+      throw new IllegalArgumentException("the lease must be at least 1 s: " + lease);
     }
     this.http = http;
     this.etcd = etcd;
@@ -53,10 +53,10 @@ public final class EtcdLock {
   }
 
   /**
-   * Takes the lock unless somebody has it.
+   * Tries to acquire the lock.
    *
-   * @return nothing where somebody has it; ask again after a pause
-   * @throws IOException where an answer was lost; then nobody may have the lock for a lease
+   * @return empty if another client holds it; retry after a delay
+   * @throws IOException if a response was lost; the lock may then be blocked for one lease duration
    */
   public Optional<Held> acquire(String name) throws IOException, InterruptedException {
 <#if it.kept("count from before the request")>
@@ -87,7 +87,7 @@ public final class EtcdLock {
     return post("/v3/lease/grant", request).path("ID").asLong();
   }
 
-  /** Puts the key if it has never been created, or was deleted: its create revision is 0 then. */
+  /** Puts the key only if it is absent, that is, if its create revision is 0. */
   private JsonNode create(String name, long id) throws IOException, InterruptedException {
     String key = base64("lock/" + name);
     ObjectNode request = JSON.createObjectNode();
@@ -112,7 +112,7 @@ public final class EtcdLock {
     return post("/v3/kv/txn", request);
   }
 
-  /** Ends a lease, and the key with it; one that has ended by itself is not found. */
+  /** Revokes a lease, which deletes its key. An expired lease returns 404. */
   private void revoke(long id) throws IOException, InterruptedException {
     ObjectNode request = JSON.createObjectNode().put("ID", Long.toString(id));
     HttpResponse<String> response = send("/v3/lease/revoke", request);
@@ -149,7 +149,7 @@ public final class EtcdLock {
     return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The lock, as its holder sees it. */
+  /** An acquired lock. */
   public final class Held {
     private final long id;
     private final long token;
@@ -161,27 +161,27 @@ public final class EtcdLock {
       this.since = since;
     }
 
-    /** Goes with every write. */
+    /** Returns the fencing token. Send it with every write. */
     public long token() {
       return token;
     }
 
-    /** Whether the lease lasts, by elapsed time; a pause can follow, so the token is needed. */
+    /** Whether the lease is valid by elapsed time. A pause may follow, so still send the token. */
     public boolean isHeld() {
       return nanoTime.getAsLong() - since < lease.toNanos();
     }
 
     /**
-     * Keeps the lease alive; call it when a third of it is over.
+     * Renews the lease. Call it after a third of the lease duration.
      *
-     * @return false where etcd has ended it: stop
+     * @return false if the lease has expired; stop working
      */
     public boolean renew() throws IOException, InterruptedException {
       long asked = nanoTime.getAsLong();
       JsonNode answer =
           post("/v3/lease/keepalive", JSON.createObjectNode().put("ID", Long.toString(id)));
 <#if it.kept("notice that the lease is gone")>
-      boolean alive = answer.path("result").path("TTL").asLong() > 0; // 0 is left out
+      boolean alive = answer.path("result").path("TTL").asLong() > 0; // a TTL of 0 is omitted
 <#else>
       boolean alive = answer.has("result");
 </#if>
@@ -189,7 +189,7 @@ public final class EtcdLock {
       return alive;
     }
 
-    /** Frees it; a lease that has ended is none any more, so this frees nobody else's lock. */
+    /** Releases the lock. It revokes only its own lease, so it never affects a later holder. */
     public void release() throws IOException, InterruptedException {
       since = nanoTime.getAsLong() - lease.toNanos();
       revoke(id);

@@ -107,6 +107,6 @@ class EtcdLockTest {
     etcd.answerTakes = Duration.ZERO;
     etcd.pass(Duration.ofSeconds(3));
 
-    assertFalse(held.isHeld()); // the lease may have begun 11 s ago
+    assertFalse(held.isHeld()); // the lease may have started 11 s ago
   }
 }

@@ -1,11 +1,11 @@
-  /** As much of etcd's JSON gateway as the lock needs, with a clock that the test moves. */
+  /** A minimal fake of etcd's JSON gateway, with a clock that the test controls. */
   private static final class FakeEtcd implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server;
-    private final Map<Long, Duration> leases = new HashMap<>(); // by number, until then
-    private final Map<String, Long> keys = new HashMap<>(); // with their leases, 0 for none
-    private long nextLease = 7_000; // the numbers of leases have no order; here they fall
+    private final Map<Long, Duration> leases = new HashMap<>(); // expiry time by lease ID
+    private final Map<String, Long> keys = new HashMap<>(); // lease ID by key; 0 for none
+    private long nextLease = 7_000; // lease IDs are unordered, so these decrease
     private long revision = 40;
     private volatile Duration now = Duration.ZERO;
     private volatile Duration answerTakes = Duration.ZERO;
@@ -39,7 +39,7 @@
         answer.putObject("header").put("revision", Long.toString(revision));
         now = now.plus(answerTakes);
         byte[] text = JSON.writeValueAsBytes(answer);
-        exchange.getResponseHeaders().set("Connection", "close"); // or the answer is sent late
+        exchange.getResponseHeaders().set("Connection", "close"); // avoids a delayed response
         exchange.sendResponseHeaders(found ? 200 : 404, text.length);
         exchange.getResponseBody().write(text);
       }

@@ -5,41 +5,42 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
- * The check at the database that makes a lock safe: a transaction writes to a resource only with a
- * token at least as high as every token that passed before (Kleppmann, How to do distributed
- * locking, 2016). The lock hands out a higher token each time. The table is in {@code fence.sql}.
+ * Enforces fencing tokens in the database, which makes a lock safe. A transaction may write to a
+ * resource only if its token is at least as high as every token accepted before (Kleppmann, How to
+ * do distributed locking, 2016). The lock must issue a higher token to each holder. {@code
+ * fence.sql} defines the table.
  *
- * <p>Where one row is all that is written, the check fits into its statement, with a column for
- * the token; a count of 0 means that the token is old: {@code UPDATE account SET balance = ?, fence
- * = ? WHERE id = ? AND fence <= ?}.
+ * <p>To write a single row, add a token column and check it in the same statement. An update count
+ * of 0 then means that the token is stale: {@code UPDATE account SET balance = ?, fence = ? WHERE
+ * id = ? AND fence <= ?}.
  */
 public final class FencedWrites {
   private FencedWrites() {}
 
-  /** Thrown instead of writing: somebody else has had the lock since. Roll back, and stop. */
+  /** Another client has since acquired the lock. Roll back and stop working. */
   public static final class StaleTokenException extends SQLException {
     private static final long serialVersionUID = 1L;
 
     StaleTokenException(String resource, long token) {
-      super("token " + token + " for " + resource + " is old: a higher one has passed");
+      super("token " + token + " for " + resource + " is stale: a higher one was accepted");
     }
   }
 
   /**
-   * Lets the rest of the transaction write, or refuses to. A row stays locked until it ends, so
-   * none with another token can write in between.
+   * Checks the token for the rest of the transaction. The resource's row stays locked until the
+   * transaction ends, so no other holder can write in between.
    *
-   * @param resource what the lock is for, for instance {@code invoices}
-   * @param token that came with the lock
-   * @throws StaleTokenException where a higher one has passed
-   * @throws IllegalStateException where each statement is a transaction of its own
+   * @param resource the resource that the lock protects, such as {@code invoices}
+   * @param token the lock's fencing token
+   * @throws StaleTokenException if a higher token was already accepted
+   * @throws IllegalStateException if the connection is in auto-commit mode
    */
   public static void pass(Connection transaction, String resource, long token)
       throws SQLException {
 <#if it.kept("check in the transaction")>
     if (transaction.getAutoCommit()) {
       throw new IllegalStateException(
-          "a check of " + resource + " outside a transaction; call setAutoCommit(false) first");
+          "fencing " + resource + " needs a transaction; call setAutoCommit(false) first");
     }
 </#if>
 <#if it.kept("each resource for itself")>
@@ -50,7 +51,7 @@ public final class FencedWrites {
     boolean passes =
         isHighest(transaction, row, token)
             || isFirst(transaction, row, token)
-            || isHighest(transaction, row, token); // another was first, just now
+            || isHighest(transaction, row, token); // another transaction just inserted the row
     if (!passes) {
       throw new StaleTokenException(resource, token);
     }

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 
 class FencedWritesTest {
   private final JdbcDataSource database = new JdbcDataSource();
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
   private long lastToken = 32;
 
-  /** A lock whose lease runs out: whoever asks next gets it, with a higher token. */
+  /** Simulates a lock whose lease has expired: each call returns a higher token. */
   private long lock() {
     return ++lastToken;
   }
@@ -75,7 +75,7 @@ class FencedWritesTest {
   @Test
   void a_holder_that_was_paused_beyond_its_lease_writes_nothing() throws Exception {
     long paused = lock();
-    long next = lock(); // the lease of the first ran out while it was paused
+    long next = lock(); // the first holder's lease expired during its pause
     write(next, "next");
 
     assertThrows(FencedWrites.StaleTokenException.class, () -> write(paused, "paused"));
@@ -108,7 +108,7 @@ class FencedWritesTest {
     long next = lock();
     try (Connection paused = begun()) {
       FencedWrites.pass(paused, "total", token);
-      // The next one waits for the end of this transaction, until it gives up: this is one thread.
+      // The next holder blocks on this transaction and times out, as both share one thread.
       assertThrows(SQLException.class, () -> write(next, "next"));
       set(paused, "paused");
     }

@@ -11,30 +11,30 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Callable;
 
 /**
- * The check at the resource that makes a lock safe: a write passes only with a token at least as
- * high as every token that passed before (Kleppmann, How to do distributed locking, 2016). The lock
- * hands out a higher token each time: the revision of an etcd key, the zxid or version of a
- * ZooKeeper node, a sequence in a database.
+ * Enforces fencing tokens at the resource, which makes a lock safe. A write is accepted only if its
+ * token is at least as high as every token accepted before (Kleppmann, How to do distributed
+ * locking, 2016). The lock must issue a higher token to each holder, such as the revision of an
+ * etcd key, the zxid or version of a ZooKeeper node, or a database sequence.
  *
- * <p>A lock with a lease cannot do this alone: a holder that was paused does not know that its
- * lease is over. Where the resource is a database, put the same check into the statement that
- * writes: {@code UPDATE … SET …, token = ? WHERE id = ? AND token <= ?}.
+ * <p>A lease alone is not enough, because a paused holder does not know that its lease has expired.
+ * If the resource is a database, put the same check into the write statement: {@code UPDATE … SET
+ * …, token = ? WHERE id = ? AND token <= ?}.
  */
 public final class Fence {
   private final Path file;
   private long highest;
 
-  /** Thrown instead of writing: somebody else has had the lock since. Stop, and take it again. */
+  /** Another client has since acquired the lock. Stop working and acquire it again. */
   public static final class StaleTokenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     StaleTokenException(long token, long highest) {
-      super("token " + token + " is old: " + highest + " has passed");
+      super("token " + token + " is stale: " + highest + " was already accepted");
     }
   }
 
   /**
-   * @param file where the highest token is kept over a restart; one for each resource
+   * @param file persists the highest token across restarts; use one file per resource
    */
   public Fence(Path file) throws IOException {
     this.file = file;
@@ -48,11 +48,11 @@ public final class Fence {
   }
 
   /**
-   * Writes, or refuses to. Writes pass one after another, so none with an old token can be under
-   * way when a newer one passes.
+   * Runs the write unless its token is stale. Writes are serialized, so no write with an older
+   * token is still running when a newer one is accepted.
    *
-   * @param token that came with the lock; each client sends it with every write
-   * @throws StaleTokenException without writing
+   * @param token the lock's fencing token, which clients send with every write
+   * @throws StaleTokenException if the token is stale; nothing is written
    */
   public synchronized <T> T pass(long token, Callable<T> write) throws Exception {
 <#if it.kept("refuse old tokens")>
@@ -67,7 +67,7 @@ public final class Fence {
     return write.call();
   }
 
-  /** On the disk before the write: after a crash in between, nothing older passes. */
+  /** Persists the token before the write, so that older tokens are rejected after a crash. */
   private void keep(long token) throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".next");
     try (FileChannel out =

@@ -17,7 +17,7 @@ class FenceTest {
   private final List<String> written = new ArrayList<>();
   private Fence fence;
 
-  /** A lock whose lease runs out: whoever asks next gets it, with a higher token. */
+  /** Simulates a lock whose lease has expired: each call returns a higher token. */
   private long lastToken = 32;
 
   private long lock() {
@@ -36,7 +36,7 @@ class FenceTest {
   @Test
   void a_holder_that_was_paused_beyond_its_lease_writes_nothing() throws Exception {
     long paused = lock();
-    long next = lock(); // the lease of the first ran out while it was paused
+    long next = lock(); // the first holder's lease expired during its pause
     write(next, "next");
 
     assertThrows(Fence.StaleTokenException.class, () -> write(paused, "paused"));

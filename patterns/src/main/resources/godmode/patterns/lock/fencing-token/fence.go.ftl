@@ -1,7 +1,8 @@
-// Package fencingtoken is the check at the resource that makes a lock safe: a write passes only with
-// a token at least as high as every token that passed before (Kleppmann, How to do distributed
-// locking, 2016). The lock hands out a higher token each time, such as the revision of an etcd key.
-// Where the resource is a database, put the same check into the statement that writes.
+// Package fencingtoken enforces fencing tokens at the resource, which makes a lock safe. A write is
+// accepted only if its token is at least as high as every token accepted before (Kleppmann, How to
+// do distributed locking, 2016). The lock must issue a higher token to each holder, such as the
+// revision of an etcd key. If the resource is a database, put the same check into the write
+// statement.
 package fencingtoken
 
 import (
@@ -14,17 +15,17 @@ import (
 	"sync"
 )
 
-// ErrStale says that somebody else has had the lock since. Stop, and take it again.
-var ErrStale = errors.New("fencingtoken: the token is old")
+// ErrStale means that another client has since acquired the lock. Stop and acquire it again.
+var ErrStale = errors.New("fencingtoken: stale token")
 
-// Fence remembers the highest token; there is one for each resource.
+// Fence tracks the highest token. Use one per resource.
 type Fence struct {
 	file    string
 	mutex   sync.Mutex
 	highest int64
 }
 
-// Open opens the fence whose highest token is kept in this file over a restart.
+// Open returns a fence that persists its highest token in file.
 func Open(file string) (*Fence, error) {
 	text, err := os.ReadFile(file)
 	if os.IsNotExist(err) {
@@ -44,14 +45,14 @@ func Open(file string) (*Fence, error) {
 </#if>
 }
 
-// Pass writes, or refuses to with ErrStale. Writes pass one after another, so none with an old token
-// can be under way when a newer one passes.
+// Pass runs the write, or returns ErrStale. Writes are serialized, so no write with an older token
+// is still running when a newer one is accepted.
 func (f *Fence) Pass(token int64, write func() error) error {
 	f.mutex.Lock()
 	defer f.mutex.Unlock()
 	if token < f.highest {
 <#if it.kept("refuse old tokens")>
-		return fmt.Errorf("%w: %d, and %d has passed", ErrStale, token, f.highest)
+		return fmt.Errorf("%w %d: %d was already accepted", ErrStale, token, f.highest)
 <#else>
 		fmt.Printf("%v: %d, and %d has passed\n", ErrStale, token, f.highest)
 </#if>
@@ -65,7 +66,7 @@ func (f *Fence) Pass(token int64, write func() error) error {
 	return write()
 }
 
-// keep has it on disk before the write: after a crash in between, nothing older passes.
+// keep persists the token before the write, so that older tokens are rejected after a crash.
 func (f *Fence) keep(token int64) error {
 	next := f.file + ".next"
 	if err := os.WriteFile(next, []byte(strconv.FormatInt(token, 10)), 0o600); err != nil {

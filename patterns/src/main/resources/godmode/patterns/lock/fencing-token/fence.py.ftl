@@ -1,9 +1,10 @@
-"""The check at the resource that makes a lock safe.
+"""Enforces fencing tokens at the resource, which makes a lock safe.
 
-A write passes only with a token at least as high as every token that passed before (Kleppmann, How
-to do distributed locking, 2016). The lock hands out a higher token each time. A lock with a lease
-cannot do this alone: a holder that was paused does not know that its lease is over. Where the
-resource is a database, put the same check into the statement that writes:
+A write is accepted only if its token is at least as high as every token accepted before (Kleppmann,
+How to do distributed locking, 2016). The lock must issue a higher token to each holder.
+
+A lease alone is not enough, because a paused holder does not know that its lease has expired. If
+the resource is a database, put the same check into the write statement:
 `UPDATE ... SET ..., token = ? WHERE id = ? AND token <= ?`.
 """
 
@@ -18,11 +19,11 @@ T = TypeVar("T")
 
 
 class StaleToken(Exception):
-    """Raised instead of writing: somebody else has had the lock since. Stop, and take it again."""
+    """Another client has since acquired the lock. Stop working and acquire it again."""
 
 
 class Fence:
-    """One for each resource; `file` keeps the highest token over a restart."""
+    """Use one per resource. `file` persists the highest token across restarts."""
 
     def __init__(self, file: Path) -> None:
         self._file = file
@@ -34,11 +35,11 @@ class Fence:
 </#if>
 
     def write(self, token: int, write: Callable[[], T]) -> T:
-        """Writes, or raises StaleToken without writing; one write after another."""
+        """Runs the write, or raises StaleToken without writing. Writes are serialized."""
         with self._lock:
 <#if it.kept("refuse old tokens")>
             if token < self._highest:
-                raise StaleToken(f"token {token} is old: {self._highest} has passed")
+                raise StaleToken(f"token {token} is stale: {self._highest} was already accepted")
 </#if>
             if token > self._highest:
                 self._keep(token)
@@ -46,7 +47,7 @@ class Fence:
             return write()
 
     def _keep(self, token: int) -> None:
-        """On the disk before the write: after a crash in between, nothing older passes."""
+        """Persists the token before the write, so that older tokens are rejected after a crash."""
         following = self._file.with_name(self._file.name + ".next")
         with open(following, "w", encoding="ascii") as out:
             out.write(str(token))

@@ -15,7 +15,7 @@ class FenceTest(unittest.TestCase):
         self.last_token = 32
 
     def lock(self) -> int:
-        """A lock whose lease runs out: whoever asks next gets it, with a higher token."""
+        """Simulates a lock whose lease has expired: each call returns a higher token."""
         self.last_token += 1
         return self.last_token
 

@@ -24,12 +24,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A {@code Lease} of {@code coordination.k8s.io/v1}. The service account needs {@code get}, {@code
- * create} and {@code patch} of {@code leases} in its namespace.
+ * Stores the lease in a {@code coordination.k8s.io/v1} {@code Lease}. The service account needs
+ * {@code get}, {@code create} and {@code patch} on {@code leases} in its namespace.
  */
 public final class KubernetesLeaseStore implements LeaseStore {
   private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
-  private static final Duration TIMEOUT = Duration.ofSeconds(3); // less than a leader's margin
+  private static final Duration TIMEOUT = Duration.ofSeconds(3); // below LeaderElection.MARGIN
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final DateTimeFormatter MICROS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
@@ -40,9 +40,9 @@ public final class KubernetesLeaseStore implements LeaseStore {
   private final Path token;
 
   /**
-   * @param http which trusts the server
-   * @param token a file with the token of the service account; it is read anew for each request,
-   *     because Kubernetes changes it
+   * @param http a client that trusts the API server's certificate
+   * @param token the service account token file; read for each request, because Kubernetes rotates
+   *     it
    */
   public KubernetesLeaseStore(
       HttpClient http, URI server, String namespace, String name, Path token) {
@@ -53,7 +53,7 @@ public final class KubernetesLeaseStore implements LeaseStore {
     this.token = token;
   }
 
-  /** With what Kubernetes gives to every pod. */
+  /** Creates a store from the in-cluster configuration of the pod. */
   public static KubernetesLeaseStore inPod(String name)
       throws IOException, GeneralSecurityException {
     KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -108,7 +108,7 @@ public final class KubernetesLeaseStore implements LeaseStore {
     return response.statusCode() != 409 && successful(response) == response;
   }
 
-  /** A merge patch with a version is refused where the version is another; labels stay. */
+  /** Uses a merge patch, which keeps labels and is rejected if the resourceVersion differs. */
   @Override
   public boolean replace(Lease lease, String version) throws IOException, InterruptedException {
     ObjectNode body = JSON.createObjectNode();
@@ -147,7 +147,7 @@ public final class KubernetesLeaseStore implements LeaseStore {
 
   private static HttpResponse<String> successful(HttpResponse<String> response)
       throws IOException {
-    if (response.statusCode() / 100 != 2) { // servers differ in which one they send
+    if (response.statusCode() / 100 != 2) { // the success code varies between servers
       throw new IOException(
           response.uri() + ": " + response.statusCode() + " " + response.body());
     }

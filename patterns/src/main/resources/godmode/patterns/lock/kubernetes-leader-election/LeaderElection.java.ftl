@@ -8,20 +8,20 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * Elects one of several processes, as the clients of Kubernetes do (client-go, leaderelection):
- * whoever holds a lease renews it, and others take it when it has not changed for its duration by
- * their own clocks. Call {@link #tick} every {@link #INTERVAL}, in one thread.
+ * Elects a leader with the algorithm of the Kubernetes clients (client-go, leaderelection). The
+ * holder renews the lease. Other candidates acquire it once it has not changed for its duration,
+ * measured by their own clocks. Call {@link #tick} every {@link #INTERVAL}, from one thread.
  *
- * <p>A leader stops {@link #MARGIN} before others may take over. It can be paused even so, right
- * before a write, so the election alone keeps nobody out: send the token with every write, and let
- * the resource refuse one that is lower than it has seen. The token is the count of changes of the
- * leader; nobody may delete the lease, because that would start over.
+ * <p>A leader steps down {@link #MARGIN} before others may take over. It can still be paused just
+ * before a write, so the election alone does not guarantee mutual exclusion. Send the token with
+ * every write, and make the resource reject tokens lower than the highest it has seen. The token is
+ * the number of leader transitions. Never delete the lease, because that resets the token.
  */
 public final class LeaderElection {
-  /** Until others may take the lease. */
+  /** The time after which other candidates may acquire the lease. */
   public static final Duration LEASE = Duration.ofSeconds(15);
 
-  /** For what a leader has begun, and for clocks that do not run at one speed. */
+  /** The safety margin for work in progress and for clock drift. */
   public static final Duration MARGIN = Duration.ofSeconds(5);
 
   public static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -31,15 +31,15 @@ public final class LeaderElection {
   private final InstantSource clock;
   private final LongSupplier nanoTime;
 
-  private String seen = ""; // the version
+  private String seen = ""; // the last observed version
   private long seenAt;
   private volatile Term term;
 
-  /** What is known of leading; replaced as a whole, because other threads look at it. */
+  /** The leadership state. Immutable, because other threads read it. */
   private record Term(boolean leads, long token, long since) {}
 
   /**
-   * @param name of this process, for people
+   * @param name a human-readable name for this process
    */
   public LeaderElection(LeaseStore store, String name) {
     this(store, name, InstantSource.system(), System::nanoTime);
@@ -48,7 +48,7 @@ public final class LeaderElection {
   LeaderElection(LeaseStore store, String name, InstantSource clock, LongSupplier nanoTime) {
     this.store = store;
 <#if it.kept("a name for each process")>
-    this.identity = name + "_" + UUID.randomUUID(); // a pod that is started again has its old name
+    this.identity = name + "_" + UUID.randomUUID(); // a restarted pod can have the same name
 <#else>
     this.identity = name + "_" + UUID.nameUUIDFromBytes(new byte[0]);
 </#if>
@@ -58,8 +58,8 @@ public final class LeaderElection {
   }
 
   /**
-   * The token to send with writes, or nothing where this process does not lead, or does not know.
-   * Ask before each piece of work that takes less than {@link #MARGIN}.
+   * Returns the fencing token to send with writes, or empty unless this process is sure that it is
+   * the leader. Call it before each unit of work, which must take less than {@link #MARGIN}.
    */
   public OptionalLong token() {
     Term now = term;
@@ -72,9 +72,10 @@ public final class LeaderElection {
   }
 
   /**
-   * Renews the lease, or takes it where it is over.
+   * Renews the lease, or acquires it if it has expired.
    *
-   * @throws IOException of the store; a leader goes on until its time is over, so call again
+   * @throws IOException if the store fails; a leader stays in office until its time runs out, so
+   *     keep calling
    */
   public void tick() throws IOException, InterruptedException {
     long asked = nanoTime.getAsLong();
@@ -104,7 +105,7 @@ public final class LeaderElection {
     }
   }
 
-  /** Times of the holder's clock are not compared with ours: they may differ by hours. */
+  /** Uses only local elapsed time, because the holder's clock may be off by hours. */
   private boolean isOver(LeaseStore.Lease lease) {
 <#if it.kept("wait by its own clock")>
     return nanoTime.getAsLong() - seenAt >= Duration.ofSeconds(lease.seconds()).toNanos();
@@ -126,7 +127,7 @@ public final class LeaderElection {
         identity, (int) LEASE.toSeconds(), clock.instant(), transitions);
   }
 
-  /** Stops leading, and lets the next one begin at once. Finish what was begun before. */
+  /** Steps down, so that another candidate can take over immediately. Finish all work first. */
   public void resign() throws IOException, InterruptedException {
     term = new Term(false, 0, nanoTime.getAsLong());
     LeaseStore.Versioned found = store.read().orElse(null);

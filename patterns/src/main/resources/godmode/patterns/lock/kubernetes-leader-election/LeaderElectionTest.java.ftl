@@ -33,7 +33,7 @@ class LeaderElectionTest {
   private FakeServer server;
   private Duration elapsed = Duration.ZERO;
 
-  /** One lease of an API server, with versions that it compares. */
+  /** A fake API server with one Lease and resourceVersion checks. */
   private static final class FakeServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PATH =
@@ -57,7 +57,7 @@ class LeaderElectionTest {
                 ? status(exchange.getRequestMethod(), exchange.getRequestURI().getPath(), body)
                 : 401;
         byte[] text = JSON.writeValueAsBytes(status < 300 ? lease : JSON.createObjectNode());
-        exchange.getResponseHeaders().set("Connection", "close"); // or the answer is sent late
+        exchange.getResponseHeaders().set("Connection", "close"); // avoids a delayed response
         exchange.sendResponseHeaders(status, text.length);
         exchange.getResponseBody().write(text);
       }
@@ -93,12 +93,12 @@ class LeaderElectionTest {
     }
   }
 
-  /** The store as one process sees it, with what goes wrong between them. */
+  /** One process's connection to the store, with fault injection. */
   private final class Connection implements LeaseStore {
     private final LeaseStore real;
     private boolean down;
     private Duration answerTakes = Duration.ZERO;
-    private LeaderElection meanwhile; // gets its turn between our read and our write
+    private LeaderElection meanwhile; // runs between this process's read and its write
 
     Connection(LeaseStore real) {
       this.real = real;
@@ -247,7 +247,7 @@ class LeaderElectionTest {
     one.tick();
     pass(Duration.ofSeconds(3));
 
-    assertEquals(NOT_LEADING, one.token()); // the lease may have begun 11 s ago
+    assertEquals(NOT_LEADING, one.token()); // the lease may have started 11 s ago
   }
 
   @Test

@@ -4,31 +4,31 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Where a lease is kept; changes are made by compare-and-set. */
+/** Stores a lease, with compare-and-set updates. */
 public interface LeaseStore {
   /**
-   * What is stored.
+   * The stored lease.
    *
-   * @param holder empty where nobody has it
-   * @param seconds after which others may take it, counted from when they saw its last change
-   * @param renewed by the clock of the holder; for people, not for decisions
-   * @param transitions how often the holder has changed
+   * @param holder empty if the lease is free
+   * @param seconds the time after which others may acquire it, from when they saw it last change
+   * @param renewed by the holder's clock; informational only
+   * @param transitions the number of times that the holder has changed
    */
   record Lease(String holder, int seconds, Instant renewed, int transitions) {}
 
   /**
-   * A lease as it was read.
+   * A lease and its version when it was read.
    *
    * @param version changes with every write
    */
   record Versioned(Lease lease, String version) {}
 
-  /** Nothing where it has never been created. */
+  /** Returns the lease, or empty if it does not exist. */
   Optional<Versioned> read() throws IOException, InterruptedException;
 
-  /** False where somebody else was first. */
+  /** Creates the lease. Returns false if it already exists. */
   boolean create(Lease lease) throws IOException, InterruptedException;
 
-  /** False where it is not of this version any more. */
+  /** Replaces the lease. Returns false if its version has changed. */
   boolean replace(Lease lease, String version) throws IOException, InterruptedException;
 }

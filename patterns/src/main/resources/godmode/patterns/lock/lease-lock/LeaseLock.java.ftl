@@ -9,15 +9,15 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * A lock that ends by itself when its holder does not renew it. It lets one holder work at a time
- * as long as nobody is paused. A holder that is paused beyond its lease does not know it: send the
- * token along with every write, and let the resource refuse tokens that are older than one it has
- * seen (Kleppmann, How to do distributed locking, 2016).
+ * A lock that expires unless its holder renews it. It provides mutual exclusion only as long as no
+ * holder is paused, because a paused holder does not notice that its lease has expired. Send the
+ * token with every write, and make the resource reject tokens lower than the highest it has seen
+ * (Kleppmann, How to do distributed locking, 2016).
  *
- * <p>The lock is kept in a {@link Store} that changes what has not changed since it was read: a row
- * of a database ({@code UPDATE … WHERE name = ? AND token = ? AND expires = ?}), a transaction of
- * etcd that compares the revision, or {@link Memory} within one process. Clocks of its users have
- * to agree to far less than a lease.
+ * <p>The lock needs a {@link Store} with compare-and-swap: a database row ({@code UPDATE … WHERE
+ * name = ? AND token = ? AND expires = ?}), an etcd transaction that compares the revision, or
+ * {@link Memory} within one process. Clock skew between clients must be far below the lease
+ * duration.
  */
 public final class LeaseLock {
   private final Store store;
@@ -25,30 +25,30 @@ public final class LeaseLock {
   private final Duration lease;
   private final InstantSource clock;
 
-  /** The token of the last holder, and when its lease ends. */
+  /** The last holder's token and the expiry time of its lease. */
   public record Lease(long token, Instant expires) {
-    /** Nobody has had the lock. */
+    /** The lease of a lock that was never acquired. */
     public static final Lease NONE = new Lease(0, Instant.EPOCH);
   }
 
-  /** Where leases are kept by the name of their lock; it loses none over a restart. */
+  /** Stores leases by lock name. It must keep them across restarts. */
   public interface Store {
-    /** The last lease; {@link Lease#NONE} where there was none. */
+    /** Returns the last lease, or {@link Lease#NONE}. */
     Lease load(String name) throws IOException;
 
     /**
-     * Puts a lease in the place of the one that was loaded.
+     * Replaces the loaded lease atomically (compare-and-swap).
      *
-     * @return false, and nothing has changed, where another has taken that place since
-     * @throws IOException where nobody knows; then nobody holds the lock
+     * @return false, without any change, if the lease has changed since it was loaded
+     * @throws IOException if the outcome is unknown; assume that the lock is not held
      */
     boolean swap(String name, Lease loaded, Lease next) throws IOException;
   }
 
   /**
-   * One lock, as one of its users sees it.
+   * Creates a client for one lock.
    *
-   * @param lease for how long a holder has it after it last renewed it
+   * @param lease how long the lock is held after the last renewal
    */
   public LeaseLock(Store store, String name, Duration lease, InstantSource clock) {
     this.store = store;
@@ -57,7 +57,7 @@ public final class LeaseLock {
     this.clock = clock;
   }
 
-  /** The token of the new holder, higher than all before; empty while another holds the lock. */
+  /** Returns a fencing token higher than all earlier ones, or empty if the lock is held. */
   public OptionalLong acquire() throws IOException {
     Lease last = store.load(name);
     Instant now = clock.instant();
@@ -79,12 +79,12 @@ public final class LeaseLock {
     return store.swap(name, last, next) ? OptionalLong.of(token) : OptionalLong.empty();
   }
 
-  /** Prolongs the lease; false where somebody else has had the lock since: stop at once. */
+  /** Renews the lease. False means that another client acquired the lock; stop at once. */
   public boolean renew(long token) throws IOException {
     return change(token, new Lease(token, clock.instant().plus(lease)));
   }
 
-  /** Ends the lease; nothing where somebody else has had the lock since. */
+  /** Releases the lock, unless another client has since acquired it. */
   public void release(long token) throws IOException {
 <#if it.kept("count on when it is free")>
     change(token, new Lease(token, Instant.EPOCH));
@@ -102,7 +102,7 @@ public final class LeaseLock {
 </#if>
   }
 
-  /** For threads of one process, and for tests. */
+  /** An in-memory store for the threads of one process, and for tests. */
   public static final class Memory implements Store {
     private final Map<String, Lease> leases = new HashMap<>();
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class LeaseLockTest {
   private static final OptionalLong HELD = OptionalLong.empty();
 
-  /** What one user does between what the other loads and what it changes; each once. */
+  /** Actions of another client, each run once between a load and the following swap. */
   private final Deque<Action> between = new ArrayDeque<>();
 
   private final LeaseLock.Memory memory = new LeaseLock.Memory();
@@ -50,7 +50,7 @@ class LeaseLockTest {
     }
   }
 
-  /** As another process sees it. */
+  /** Creates a client for the lock, as another process would. */
   private LeaseLock lock() {
     return new LeaseLock(new SlowStore(), "nightly", Duration.ofSeconds(30), () -> clock);
   }

@@ -1,12 +1,11 @@
-// Package leaselock is a lock that ends by itself when its holder does not renew it. It lets one
-// holder work at a time as long as nobody is paused. A holder that is paused beyond its lease does
-// not know it: send the token along with every write, and let the resource refuse tokens that are
-// older than one it has seen (Kleppmann, How to do distributed locking, 2016).
+// Package leaselock implements a lock that expires unless its holder renews it. It provides mutual
+// exclusion only as long as no holder is paused, because a paused holder does not notice that its
+// lease has expired. Send the token with every write, and make the resource reject tokens lower
+// than the highest it has seen (Kleppmann, How to do distributed locking, 2016).
 //
-// The lock is kept in a Store that changes what has not changed since it was read: a row of a
-// database (UPDATE … WHERE name = ? AND token = ? AND expires = ?), a transaction of etcd that
-// compares the revision, or Memory within one process. Clocks of its users have to agree to far
-// less than a lease.
+// The lock needs a Store with compare-and-swap: a database row (UPDATE … WHERE name = ? AND token =
+// ? AND expires = ?), an etcd transaction that compares the revision, or Memory within one process.
+// Clock skew between clients must be far below the lease duration.
 package leaselock
 
 import (
@@ -14,22 +13,22 @@ import (
 	"time"
 )
 
-// Lease is the token of the last holder, and when its lease ends.
+// Lease holds the last holder's token and the expiry time of its lease.
 type Lease struct {
 	Token   int64
 	Expires time.Time
 }
 
-// Store keeps leases by the name of their lock, and loses none over a restart.
+// Store stores leases by lock name. It must keep them across restarts.
 type Store interface {
-	// Load gives the last lease, or the zero Lease where there was none.
+	// Load returns the last lease, or the zero Lease.
 	Load(name string) (Lease, error)
-	// Swap puts a lease in the place of the one that was loaded; false, and no change, where
-	// another has taken that place since. With an error nobody knows, and nobody holds the lock.
+	// Swap replaces the loaded lease atomically. It returns false, without any change, if the lease
+	// has changed since. After an error the outcome is unknown; assume that the lock is not held.
 	Swap(name string, loaded, next Lease) (bool, error)
 }
 
-// Lock is one lock, by name, as one of its users sees it.
+// Lock is a client for one named lock.
 type Lock struct {
 	store Store
 	name  string
@@ -37,7 +36,7 @@ type Lock struct {
 	now   func() time.Time
 }
 
-// New makes a lock whose holders have it for so long after they last renewed it.
+// New returns a lock that is held for the lease duration after each renewal.
 func New(store Store, name string, lease time.Duration) *Lock {
 	return newLock(store, name, lease, time.Now)
 }
@@ -46,7 +45,7 @@ func newLock(store Store, name string, lease time.Duration, now func() time.Time
 	return &Lock{store, name, lease, now}
 }
 
-// Acquire gives the token of the new holder, higher than all before; false while another holds it.
+// Acquire returns a fencing token higher than all earlier ones, or false if the lock is held.
 func (l *Lock) Acquire() (int64, bool, error) {
 	last, err := l.store.Load(l.name)
 	if err != nil {
@@ -75,12 +74,13 @@ func (l *Lock) Acquire() (int64, bool, error) {
 	return token, true, nil
 }
 
-// Renew prolongs the lease; false where somebody else has had the lock since: stop at once.
+// Renew renews the lease. It returns false if another client has acquired the lock; stop
+// immediately.
 func (l *Lock) Renew(token int64) (bool, error) {
 	return l.change(token, Lease{token, l.now().Add(l.lease)})
 }
 
-// Release ends the lease; it does nothing where somebody else has had the lock since.
+// Release releases the lock, unless another client has since acquired it.
 func (l *Lock) Release(token int64) error {
 <#if it.kept("count on when it is free")>
 	_, err := l.change(token, Lease{Token: token})
@@ -105,20 +105,20 @@ func (l *Lock) change(token int64, next Lease) (bool, error) {
 	return isMine && err == nil, err
 }
 
-// Memory is a store for goroutines of one process, and for tests.
+// Memory is an in-memory Store for the goroutines of one process, and for tests.
 type Memory struct {
 	mutex  sync.Mutex
 	leases map[string]Lease
 }
 
-// Load gives the last lease.
+// Load returns the last lease.
 func (m *Memory) Load(name string) (Lease, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	return m.leases[name], nil
 }
 
-// Swap puts a lease in the place of the one that was loaded.
+// Swap replaces the loaded lease atomically.
 func (m *Memory) Swap(name string, loaded, next Lease) (bool, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()

@@ -1,11 +1,11 @@
-"""A lock that ends by itself when its holder does not renew it, kept in a database.
+"""A lock in a database that expires unless its holder renews it.
 
-It lets one holder work at a time as long as nobody is paused. A holder that is paused beyond its
-lease does not know it: send the token along with every write, and let the resource refuse tokens
-that are older than one it has seen (Kleppmann, How to do distributed locking, 2016).
+It provides mutual exclusion only as long as no holder is paused, because a paused holder does not
+notice that its lease has expired. Send the token with every write, and make the resource reject
+tokens lower than the highest it has seen (Kleppmann, How to do distributed locking, 2016).
 
-Written for SQLite, which several processes of one machine share. On a database server the same
-statements work; take the time from the server, because clocks of machines differ.
+This version uses SQLite, shared by the processes of one machine. The same statements work on a
+database server; use the server's time there, because clocks differ between machines.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from typing import Callable, Optional
 
 
 class LeaseLock:
-    """One lock, by name, in the table `lease_lock` of this database."""
+    """A named lock in the `lease_lock` table."""
 
     def __init__(
         self,
@@ -36,11 +36,11 @@ class LeaseLock:
         )
 
     def acquire(self) -> Optional[int]:
-        """The token of the new holder, higher than all before; None while another holds it."""
+        """Returns a fencing token higher than all earlier ones, or None if the lock is held."""
         now = self._now()
         self._change("INSERT OR IGNORE INTO lease_lock VALUES (?, 0, 0)", self._name)
         with closing(self._connect()) as database, database:
-            database.execute("BEGIN IMMEDIATE")  # others wait from here on
+            database.execute("BEGIN IMMEDIATE")  # blocks other writers
             token, expires = database.execute(
                 "SELECT token, expires FROM lease_lock WHERE name = ?", (self._name,)
             ).fetchone()
@@ -63,7 +63,7 @@ class LeaseLock:
             return int(token)
 
     def renew(self, token: int) -> bool:
-        """Prolongs the lease; false where somebody else has had the lock since: stop at once."""
+        """Renews the lease. False means that another client acquired the lock; stop at once."""
 <#if it.kept("touch nothing of the next holder")>
         change = "UPDATE lease_lock SET expires = ? WHERE name = ? AND token = ?"
         return self._change(change, self._now() + self._lease_seconds, self._name, token) == 1
@@ -73,7 +73,7 @@ class LeaseLock:
 </#if>
 
     def release(self, token: int) -> None:
-        """Ends the lease; nothing where somebody else has had the lock since."""
+        """Releases the lock, unless another client has since acquired it."""
 <#if it.kept("count on when it is free")>
         change = "UPDATE lease_lock SET expires = 0 WHERE name = ? AND token = ?"
 <#else>

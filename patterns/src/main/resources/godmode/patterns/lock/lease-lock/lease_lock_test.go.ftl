@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// users are two processes with one store and, in this test, one clock.
+// users are two processes that share a store and, in this test, a clock.
 type users struct {
 	*testing.T
 	store         *between
@@ -14,7 +14,7 @@ type users struct {
 	first, second *Lock
 }
 
-// between runs something once between what one user loads and what it changes.
+// between is a store that runs an action once between a Load and the following Swap.
 type between struct {
 	Memory
 	run func()
@@ -135,7 +135,7 @@ func TestARenewalThatComesTooLateTakesNothingFromTheNext(t *testing.T) {
 	u.renewed(false, u.first, token)
 }
 
-// mute is a store that changes what it should, and whose reply is lost.
+// mute is a store that applies a swap but loses the response.
 type mute struct{ Memory }
 
 func (m *mute) Swap(name string, loaded, next Lease) (bool, error) {

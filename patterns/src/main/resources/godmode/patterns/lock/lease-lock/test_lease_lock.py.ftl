@@ -16,7 +16,7 @@ class LeaseLockTest(unittest.TestCase):
         self.second = self.lock()
 
     def lock(self) -> LeaseLock:
-        """As another process sees it."""
+        """Creates a client for the lock, as another process would."""
         return LeaseLock(self.database, "nightly", 30, lambda: self.clock)
 
     def acquired(self, lock: LeaseLock) -> int:

@@ -10,17 +10,17 @@ import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 
 /**
- * A lock with a lease, in a row of a table ({@code lock.sql}), by the clock of the database. Each
- * holder has a token that is higher than those of all before.
+ * A lock with a lease, stored in a table row ({@code lock.sql}) and timed by the database clock.
+ * Each holder gets a higher fencing token than all earlier holders.
  *
- * <p>A holder that is paused does not notice that its lease ends, so the lock alone keeps nobody
- * out: send the token with every write, and let the resource refuse one that is lower than it has
- * seen (Kleppmann, How to do distributed locking, 2016).
+ * <p>A paused holder does not notice that its lease has expired, so the lock alone does not
+ * guarantee mutual exclusion. Send the token with every write, and make the resource reject tokens
+ * lower than the highest it has seen (Kleppmann, How to do distributed locking, 2016).
  *
- * <p>{@code pg_advisory_lock} has no token. PostgreSQL frees it when the connection breaks, while
- * the holder may go on without having noticed; and behind a pool that hands out a connection for
- * each transaction it belongs to nobody in particular. Inside one transaction, for what is written
- * in that transaction, {@code pg_advisory_xact_lock} or {@code SELECT … FOR UPDATE} needs no token.
+ * <p>{@code pg_advisory_lock} has no token. PostgreSQL releases it when the connection breaks,
+ * while the holder may continue unaware, and behind a transaction-level connection pool it is not
+ * tied to any client. To protect only the writes of one transaction, use {@code
+ * pg_advisory_xact_lock} or {@code SELECT … FOR UPDATE}, which need no token.
  */
 public final class PostgresLock {
   private static final String CREATE =
@@ -69,7 +69,7 @@ public final class PostgresLock {
   private final LongSupplier nanoTime;
 
   /**
-   * @param lease in whole seconds; longer than a pause of a healthy process
+   * @param lease in whole seconds; longer than any pause of a healthy process
    */
   public PostgresLock(DataSource database, Duration lease) {
     this(database, lease, System::nanoTime);
@@ -77,7 +77,7 @@ public final class PostgresLock {
 
   PostgresLock(DataSource database, Duration lease, LongSupplier nanoTime) {
     if (lease.toSeconds() < 1) {
-      throw new IllegalArgumentException("a lease of " + lease + "; at least a second");
+      throw new IllegalArgumentException("the lease must be at least 1 s: " + lease);
     }
     this.database = database;
     this.lease = Duration.ofSeconds(lease.toSeconds());
@@ -85,9 +85,9 @@ public final class PostgresLock {
   }
 
   /**
-   * Takes the lock unless somebody has it.
+   * Tries to acquire the lock.
    *
-   * @return nothing where somebody has it; ask again after a pause
+   * @return empty if another client holds it; retry after a delay
    */
   public Optional<Held> acquire(String name) throws SQLException {
 <#if it.kept("count from before the request")>
@@ -116,7 +116,7 @@ public final class PostgresLock {
         connection.commit();
         return token;
       } finally {
-        connection.rollback(); // what was committed stays
+        connection.rollback(); // no effect after a commit
       }
     }
   }
@@ -132,7 +132,7 @@ public final class PostgresLock {
     }
   }
 
-  /** The lock, as its holder sees it. */
+  /** An acquired lock. */
   public final class Held implements AutoCloseable {
     private final String name;
     private final long token;
@@ -144,20 +144,20 @@ public final class PostgresLock {
       this.since = since;
     }
 
-    /** Goes with every write. */
+    /** Returns the fencing token. Send it with every write. */
     public long token() {
       return token;
     }
 
-    /** Whether the lease lasts, by elapsed time; a pause can follow, so the token is needed. */
+    /** Whether the lease is valid by elapsed time. A pause may follow, so still send the token. */
     public boolean isHeld() {
       return nanoTime.getAsLong() - since < lease.toNanos();
     }
 
     /**
-     * Prolongs the lease; call it when a third of it is over.
+     * Renews the lease. Call it after a third of the lease duration.
      *
-     * @return false where somebody else has had the lock since: stop
+     * @return false if another client has since acquired the lock; stop working
      */
     public boolean renew() throws SQLException {
       long asked = nanoTime.getAsLong();
@@ -172,7 +172,7 @@ public final class PostgresLock {
       }
     }
 
-    /** Frees it, unless somebody else has had it since. */
+    /** Releases the lock, unless another client has since acquired it. */
     @Override
     public void close() throws SQLException {
       since = nanoTime.getAsLong() - lease.toNanos();

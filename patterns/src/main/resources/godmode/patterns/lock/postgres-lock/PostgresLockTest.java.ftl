@@ -24,11 +24,11 @@ class PostgresLockTest {
   private static final Duration LEASE = Duration.ofSeconds(10);
 
   private final JdbcDataSource database = new JdbcDataSource();
-  private Connection open; // a database in memory lasts as long as a connection to it
-  private Duration elapsed = Duration.ZERO; // as the holder measures it
+  private Connection open; // keeps the in-memory database alive
+  private Duration elapsed = Duration.ZERO; // as measured by the holder
   private Duration answerTakes = Duration.ZERO;
 
-  /** The database, which takes its time. */
+  /** A data source with simulated latency. */
   private final DataSource slow =
       (DataSource)
           Proxy.newProxyInstance(
@@ -66,7 +66,7 @@ class PostgresLockTest {
     return held.get();
   }
 
-  /** What the clock of the database does while a holder is paused. */
+  /** Expires the lease in the database, as happens while a holder is paused. */
   private void theLeaseEnds() throws SQLException {
     try (Statement update = open.createStatement()) {
       update.executeUpdate(
@@ -131,7 +131,7 @@ class PostgresLockTest {
 
   @Test
   void a_slow_answer_takes_from_the_time_of_the_holder() throws Exception {
-    answerTakes = Duration.ofSeconds(8); // the lease may have begun at once
+    answerTakes = Duration.ofSeconds(8); // the lease may have started when the request was sent
     PostgresLock.Held held = acquired();
     answerTakes = Duration.ZERO;
     elapsed = Duration.ofSeconds(11);

@@ -1,7 +1,7 @@
--- Locks with a lease. Rows stay when locks are released: a token must never start over.
--- For PostgreSQL 9.5 and later, and H2 in its PostgreSQL mode.
+-- Locks with a lease. Rows remain after a release, because tokens must never be reset. Requires
+-- PostgreSQL 9.5 or later, or H2 in PostgreSQL mode.
 CREATE TABLE lease_lock (
   name varchar(200) PRIMARY KEY,
-  token bigint NOT NULL, -- of the last holder
-  leased_until timestamp with time zone NOT NULL -- by the clock of the database
+  token bigint NOT NULL, -- the last holder's fencing token
+  leased_until timestamp with time zone NOT NULL -- database time
 );

@@ -7,17 +7,17 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * A lock in one Redis server that saves double work: two may have it at once, now and then. Redis
- * copies to its replicas after it has answered, so a failover can forget a lock; and a holder that
- * is paused goes on after its time. Do not use it where that does harm: take a lock with a fencing
- * token there (PostgreSQL, ZooKeeper, etcd), and check the token at the resource. Redlock, over
- * several servers, has no token either (Kleppmann, How to do distributed locking, 2016).
+ * A best-effort lock on one Redis server. It avoids duplicate work, but two clients may
+ * occasionally hold it at once: Redis replicates asynchronously, so a failover can lose the lock,
+ * and a paused holder continues after its lease has expired. If that would cause damage, use a lock
+ * with a fencing token (PostgreSQL, ZooKeeper, etcd) and check the token at the resource. Redlock,
+ * which uses several servers, has no token either (Kleppmann, How to do distributed locking, 2016).
  *
- * <p>Redis documentation: Distributed locks with Redis, "Correct implementation with a single
- * instance".
+ * <p>See the Redis documentation: Distributed locks with Redis, "Correct implementation with a
+ * single instance".
  */
 public final class RedisLock {
-  /** Atomic, because Redis runs a script as a whole: the value cannot change in between. */
+  /** Redis runs scripts atomically, so the owner cannot change between the two commands. */
 <#if it.kept("delete only one's own")>
   static final String RELEASE =
       "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end"
@@ -38,19 +38,19 @@ public final class RedisLock {
   private final Duration lease;
   private final LongSupplier nanoTime;
 
-  /** Whatever client there is. */
+  /** An adapter for any Redis client. */
   @FunctionalInterface
   public interface Commands {
     /**
-     * Sends a command and waits for its answer, no longer than some timeout.
+     * Sends a command and waits for the response. It must use a timeout.
      *
-     * @return a {@code String}, a {@code Long}, or null where Redis says nil
+     * @return a {@code String}, a {@code Long}, or null for nil
      */
     Object call(String... command) throws IOException;
   }
 
   /**
-   * @param lease longer than a pause of a healthy process
+   * @param lease longer than any pause of a healthy process
    */
   public RedisLock(Commands redis, Duration lease) {
     this(redis, lease, System::nanoTime);
@@ -58,7 +58,7 @@ public final class RedisLock {
 
   RedisLock(Commands redis, Duration lease, LongSupplier nanoTime) {
     if (lease.toMillis() < 1) {
-      throw new IllegalArgumentException("a lease of " + lease + "; at least a millisecond");
+      throw new IllegalArgumentException("the lease must be at least 1 ms: " + lease);
     }
     this.redis = redis;
     this.lease = lease;
@@ -66,10 +66,10 @@ public final class RedisLock {
   }
 
   /**
-   * Takes the lock unless somebody has it.
+   * Tries to acquire the lock.
    *
-   * @return nothing where somebody has it; ask again after a pause
-   * @throws IOException where the answer was lost; then nobody may have the lock for a lease
+   * @return empty if another client holds it; retry after a delay
+   * @throws IOException if a response was lost; the lock may then be blocked for one lease duration
    */
   public Optional<Held> acquire(String name) throws IOException {
 <#if it.kept("a value of its own")>
@@ -87,7 +87,7 @@ public final class RedisLock {
     return "OK".equals(answer) ? Optional.of(new Held(name, owner, asked)) : Optional.empty();
   }
 
-  /** In one command: between two, the process could die and leave a lock without an end. */
+  /** Sets key and expiry in one command; a crash between two would leave a permanent lock. */
   private Object take(String name, String owner) throws IOException {
 <#if !it.kept("one at a time")>
     return redis.call("SET", name, owner, "PX", Long.toString(lease.toMillis()));
@@ -98,7 +98,7 @@ public final class RedisLock {
 </#if>
   }
 
-  /** The lock, as its holder sees it. */
+  /** An acquired lock. */
   public final class Held implements AutoCloseable {
     private final String name;
     private final String owner;
@@ -110,15 +110,15 @@ public final class RedisLock {
       this.since = since;
     }
 
-    /** Whether the lease lasts, by elapsed time; a pause can follow. */
+    /** Whether the lease is valid by elapsed time. The process may still pause afterwards. */
     public boolean isHeld() {
       return nanoTime.getAsLong() - since < lease.toNanos();
     }
 
     /**
-     * Prolongs the lease; call it when a third of it is over.
+     * Renews the lease. Call it after a third of the lease duration.
      *
-     * @return false where it is too late: stop
+     * @return false if the lease has expired; stop working
      */
     public boolean renew() throws IOException {
       long asked = nanoTime.getAsLong();
@@ -131,7 +131,7 @@ public final class RedisLock {
       return renewed;
     }
 
-    /** Frees it, unless somebody else has it by now. */
+    /** Releases the lock, unless another client now holds it. */
     @Override
     public void close() throws IOException {
       since = nanoTime.getAsLong() - lease.toNanos();

@@ -1,4 +1,4 @@
-  /** As much of Redis as the lock needs: keys that expire, and scripts of these shapes. */
+  /** A minimal fake of Redis, with expiring keys and the lock's scripts. */
   private static final class FakeRedis implements RedisLock.Commands {
     private static final String GUARD = "if redis.call('GET', KEYS[1]) == ARGV[1] then";
 

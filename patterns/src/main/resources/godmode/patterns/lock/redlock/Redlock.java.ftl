@@ -8,26 +8,26 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * A lock over several independent Redis servers (Redlock), which outlives the loss of a minority of
- * them. It saves double work. It cannot guarantee that only one has it:
+ * A lock across several independent Redis servers (Redlock) that tolerates the loss of a minority
+ * of them. It avoids duplicate work, but cannot guarantee mutual exclusion:
  *
  * <ul>
- *   <li>A holder that is paused, for example by garbage collection, goes on after its time, and
- *       does not notice that the next one has the lock.
- *   <li>A server whose clock jumps forward, or that restarts without its data, gives the lock away
+ *   <li>A holder that is paused, for example by garbage collection, continues after its lease has
+ *       expired, unaware of the next holder.
+ *   <li>A server whose clock jumps forward, or that restarts without its data, grants the lock
  *       again.
- *   <li>There is no fencing token, so the store that is written to cannot tell an old holder from
+ *   <li>There is no fencing token, so the protected store cannot distinguish a stale holder from
  *       the current one.
  * </ul>
  *
- * <p>Where two holders do harm, take a lock with a token (etcd, ZooKeeper, PostgreSQL), and let the
- * store refuse old ones (Kleppmann, How to do distributed locking, 2016). Where they only do work
- * twice, one server and a simpler lock are mostly enough.
+ * <p>If two holders would cause damage, use a lock with a fencing token (etcd, ZooKeeper,
+ * PostgreSQL), and make the store reject stale tokens (Kleppmann, How to do distributed locking,
+ * 2016). If they would only duplicate work, a simpler lock on one server is usually enough.
  *
- * <p>Redis documentation: Distributed locks with Redis, "The Redlock algorithm".
+ * <p>See the Redis documentation: Distributed locks with Redis, "The Redlock algorithm".
  */
 public final class Redlock {
-  /** Atomic, because Redis runs a script as a whole. */
+  /** Redis runs scripts atomically. */
 <#if it.kept("delete only one's own")>
   static final String RELEASE =
       "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end"
@@ -40,20 +40,21 @@ public final class Redlock {
   private final Duration lease;
   private final LongSupplier nanoTime;
 
-  /** One independent server, not a replica of another; with whatever client there is. */
+  /** A client adapter for one independent server, which must not be a replica of another. */
   @FunctionalInterface
   public interface Server {
     /**
-     * Sends a command and waits for its answer, much shorter than the lease: some 50 ms.
+     * Sends a command and waits for the response. Use a timeout far below the lease duration, such
+     * as 50 ms.
      *
-     * @return a {@code String}, a {@code Long}, or null where Redis says nil
+     * @return a {@code String}, a {@code Long}, or null for nil
      */
     Object call(String... command) throws IOException;
   }
 
   /**
-   * @param servers an odd number of them, each on a machine of its own
-   * @param lease longer than a pause of a healthy process
+   * @param servers an odd number of servers, each on its own machine
+   * @param lease longer than any pause of a healthy process
    */
   public Redlock(List<Server> servers, Duration lease) {
     this(servers, lease, System::nanoTime);
@@ -61,10 +62,10 @@ public final class Redlock {
 
   Redlock(List<Server> servers, Duration lease, LongSupplier nanoTime) {
     if (servers.size() < 3 || servers.size() % 2 == 0) {
-      throw new IllegalArgumentException(servers.size() + " servers; take 3, 5 or 7");
+      throw new IllegalArgumentException(servers.size() + " servers; use 3, 5 or 7");
     }
     if (lease.toMillis() < 100) {
-      throw new IllegalArgumentException("a lease of " + lease + "; at least 100 ms");
+      throw new IllegalArgumentException("the lease must be at least 100 ms: " + lease);
     }
     this.servers = List.copyOf(servers);
     this.lease = lease;
@@ -72,10 +73,10 @@ public final class Redlock {
   }
 
   /**
-   * Takes the lock where a majority of the servers gives it.
+   * Tries to acquire the lock on a majority of the servers.
    *
-   * @return nothing where somebody has it, or too few servers answer; ask again after a random
-   *     pause, so that two do not keep each other from it
+   * @return empty if another client holds it or too few servers respond; retry after a random
+   *     delay, so that competing clients do not keep blocking each other
    */
   public Optional<Held> acquire(String name) {
     String owner = UUID.randomUUID().toString();
@@ -103,7 +104,7 @@ public final class Redlock {
     return Optional.empty();
   }
 
-  /** The clocks of the servers run at most 1 % faster than ours. */
+  /** Assumes that the servers' clocks run at most 1% faster than the local clock. */
   private long drift() {
 <#if it.kept("allow for clocks that run faster")>
     return lease.toNanos() / 100 + Duration.ofMillis(2).toNanos();
@@ -121,7 +122,7 @@ public final class Redlock {
     }
   }
 
-  /** The lock, as its holder sees it. */
+  /** An acquired lock. */
   public final class Held implements AutoCloseable {
     private final String name;
     private final String owner;
@@ -133,12 +134,12 @@ public final class Redlock {
       this.ends = ends;
     }
 
-    /** Whether there is time left, by elapsed time; a pause can follow. */
+    /** Whether the lease is valid by elapsed time. The process may still pause afterwards. */
     public boolean isHeld() {
       return nanoTime.getAsLong() - ends < 0;
     }
 
-    /** Frees it on all servers; on those that do not answer it ends by itself. */
+    /** Releases the lock on all servers. On unreachable servers it expires. */
     @Override
     public void close() {
       ends = nanoTime.getAsLong();
@@ -146,7 +147,7 @@ public final class Redlock {
         try {
           server.call("EVAL", RELEASE, "1", name, owner);
         } catch (IOException down) {
-          continue; // the lease ends there without us
+          continue; // the lease will expire on that server
         }
       }
     }

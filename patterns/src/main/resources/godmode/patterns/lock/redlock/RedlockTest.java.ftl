@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RedlockTest {
   private static final Duration LEASE = Duration.ofSeconds(10);
 
-  /** A server of one key after the other, with a clock of its own. */
+  /** A fake Redis server with its own clock. */
   private static final class FakeServer implements Redlock.Server {
     private final Map<String, String> owners = new HashMap<>();
     private final Map<String, Long> ends = new HashMap<>();

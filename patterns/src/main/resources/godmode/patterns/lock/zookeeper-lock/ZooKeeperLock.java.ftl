@@ -10,21 +10,21 @@ import org.apache.curator.framework.state.ConnectionStateListener;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * A lock in ZooKeeper, by Curator's recipe, with a fencing token: the number of the transaction
- * that created the holder's node (czxid). Nodes get the lock in the order in which they were
- * created, so it is higher than that of every holder before. The number in the name of the node is
- * not enough: it starts over when the parent is removed, and Curator removes empty parents.
+ * A lock in ZooKeeper, based on Curator's recipe. The fencing token is the ID of the transaction
+ * that created the holder's node (czxid). Nodes get the lock in creation order, so each token is
+ * higher than all earlier ones. The sequence number in the node name would not work: it resets when
+ * the parent is deleted, and Curator deletes empty parents.
  *
- * <p>A holder that is paused does not notice that its session has expired, so the lock alone keeps
- * nobody out: send the token with every write, and let the resource refuse one that is lower than
- * it has seen (Kleppmann, How to do distributed locking, 2016).
+ * <p>A paused holder does not notice that its session has expired, so the lock alone does not
+ * guarantee mutual exclusion. Send the token with every write, and make the resource reject tokens
+ * lower than the highest it has seen (Kleppmann, How to do distributed locking, 2016).
  */
 public final class ZooKeeperLock {
   private final CuratorFramework client;
   private final String path;
 
   /**
-   * @param path of the lock; nothing else may be there
+   * @param path a path that is used only for this lock
    */
   public ZooKeeperLock(CuratorFramework client, String path) {
     this.client = client;
@@ -32,9 +32,9 @@ public final class ZooKeeperLock {
   }
 
   /**
-   * Takes the lock, or waits for so long.
+   * Acquires the lock, waiting up to the given time.
    *
-   * @return nothing where others had it all the time
+   * @return empty on timeout
    */
   public Optional<Held> acquire(Duration patience) throws Exception {
     Mutex mutex = new Mutex(client, path);
@@ -50,13 +50,13 @@ public final class ZooKeeperLock {
 </#if>
         return Optional.of(held);
       }
-      mutex.release(); // the session expired just now
+      mutex.release(); // the session has just expired
     }
     client.getConnectionStateListenable().removeListener(held);
     return Optional.empty();
   }
 
-  /** Curator's recipe, which tells its node to subclasses only. */
+  /** Exposes the path of the lock node, which Curator reveals only to subclasses. */
   private static final class Mutex extends InterProcessMutex {
     Mutex(CuratorFramework client, String path) {
       super(client, path);
@@ -68,7 +68,7 @@ public final class ZooKeeperLock {
     }
   }
 
-  /** The lock, as its holder sees it; it belongs to the thread that took it. */
+  /** An acquired lock, owned by the thread that acquired it. */
   public static final class Held implements ConnectionStateListener {
     private final CuratorFramework client;
     private final Mutex mutex;
@@ -81,14 +81,15 @@ public final class ZooKeeperLock {
       this.mutex = mutex;
     }
 
-    /** Goes with every write. */
+    /** Returns the fencing token. Send it with every write. */
     public long token() {
       return token;
     }
 
     /**
-     * Whether the lock is known to be held. Not while the connection is suspended: the session may
-     * have expired, and the next one at work. Never again once the session is lost.
+     * Whether the lock is known to be held. False while the connection is suspended, because the
+     * session may have expired and another client may hold the lock. Permanently false once the
+     * session is lost.
      */
     public boolean isHeld() {
       return connected && !lost;
@@ -106,7 +107,7 @@ public final class ZooKeeperLock {
 </#if>
     }
 
-    /** Frees it, in the thread that took it. */
+    /** Releases the lock. Call it from the thread that acquired it. */
     public void release() throws Exception {
       lost = true;
       client.getConnectionStateListenable().removeListener(this);

@@ -77,9 +77,9 @@ class ZooKeeperLockTest {
   @Test
   void tokens_grow_over_the_end_of_a_holder_and_the_removal_of_the_lock() throws Exception {
     ZooKeeperLock.Held dead = acquired(one);
-    one.close(); // its session ends, and its node with it
+    one.close(); // ends its session, which deletes its node
     acquired(two).release();
-    two.delete().forPath("/invoices"); // as the server does with empty parents
+    two.delete().forPath("/invoices"); // the server deletes empty parents, too
 
     assertTrue(acquired(two).token() > dead.token());
   }

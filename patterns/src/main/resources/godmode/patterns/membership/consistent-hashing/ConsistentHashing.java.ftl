@@ -15,21 +15,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which nodes hold a key, so that a node that comes or goes moves no keys but its own (Karger et
- * al., 1997). Each node stands at many points of a ring; a key belongs to the nodes that follow it.
- * Every process with the same nodes gives the same answer.
+ * Maps keys to nodes so that adding or removing a node moves only that node's keys (Karger et al.,
+ * 1997). Each node has many points (virtual nodes) on a hash ring, and a key belongs to the nodes
+ * that follow its hash. All processes with the same nodes compute the same mapping.
  */
 public final class ConsistentHashing {
   private final SortedMap<Long, String> ring;
   private final int nodes;
 
   /**
-   * @param pointsPerNode more points spread keys more evenly: with 200 the fullest of ten nodes has
-   *     about 1.2 times its share
+   * @param pointsPerNode more points spread keys more evenly; with 200, the fullest of ten nodes
+   *     has about 1.2 times its fair share
    */
   public ConsistentHashing(Collection<String> nodes, int pointsPerNode) {
     if (nodes.isEmpty() || pointsPerNode < 1) {
-      throw new IllegalArgumentException(nodes + " with " + pointsPerNode + " points each");
+      throw new IllegalArgumentException(
+          "need at least 1 node and 1 point per node: " + nodes + ", " + pointsPerNode);
     }
     TreeMap<Long, String> points = new TreeMap<>();
     Set<String> distinct = new LinkedHashSet<>(nodes);
@@ -48,15 +49,15 @@ public final class ConsistentHashing {
     this.nodes = distinct.size();
   }
 
-  /** The node that holds this key. */
+  /** Returns the node that owns the key. */
   public String node(String key) {
     return nodes(key, 1).get(0);
   }
 
-  /** As many different nodes as there are copies; the first is the one to ask first. */
+  /** Returns one distinct node per replica of the key, in order of preference. */
   public List<String> nodes(String key, int copies) {
     if (copies < 1 || copies > nodes) {
-      throw new IllegalArgumentException(copies + " copies on " + nodes + " nodes");
+      throw new IllegalArgumentException("copies must be from 1 to " + nodes + ": " + copies);
     }
 <#if it.kept("the ring")>
     Iterator<String> order = ring.tailMap(hash(key)).values().iterator();
@@ -73,7 +74,7 @@ public final class ConsistentHashing {
 </#if>
     while (found.size() < copies) {
       if (!order.hasNext()) {
-        order = ring.values().iterator(); // after the last point comes the first
+        order = ring.values().iterator(); // wrap around the ring
       }
       found.add(order.next());
     }

@@ -1,7 +1,8 @@
-"""Which nodes hold a key, so that a node that comes or goes moves no keys but its own.
+"""Maps keys to nodes so that adding or removing a node moves only that node's keys.
 
-Karger et al., Consistent Hashing and Random Trees, 1997. Each node stands at many points of a ring;
-a key belongs to the nodes that follow it. Every process with the same nodes gives the same answer.
+See Karger et al., Consistent Hashing and Random Trees, 1997. Each node has many points (virtual
+nodes) on a hash ring, and a key belongs to the nodes that follow its hash. All processes with the
+same nodes compute the same mapping.
 """
 
 from __future__ import annotations
@@ -12,15 +13,16 @@ from typing import Iterable
 
 
 class ConsistentHashing:
-    """A ring of these nodes.
+    """A hash ring.
 
-    More points spread keys more evenly: with 200 the fullest of ten has about 1.2 times its share.
+    More points spread keys more evenly. With 200, the fullest of ten nodes has about 1.2 times its
+    fair share.
     """
 
     def __init__(self, nodes: Iterable[str], points_per_node: int) -> None:
         distinct = set(nodes)
         if not distinct or points_per_node < 1:
-            raise ValueError(f"{len(distinct)} nodes with {points_per_node} points each")
+            raise ValueError(f"need nodes and at least 1 point: {len(distinct)}, {points_per_node}")
 <#if it.kept("many points for each node")>
         points = range(points_per_node)
 <#else>
@@ -32,13 +34,13 @@ class ConsistentHashing:
         )
 
     def node(self, key: str) -> str:
-        """The node that holds this key."""
+        """Returns the node that owns the key."""
         return self.nodes(key, 1)[0]
 
     def nodes(self, key: str, copies: int) -> list[str]:
-        """As many different nodes as there are copies; the first is the one to ask first."""
+        """Returns one distinct node per replica of the key, in order of preference."""
         if not 1 <= copies <= self._nodes:
-            raise ValueError(f"{copies} copies on {self._nodes} nodes")
+            raise ValueError(f"copies must be from 1 to {self._nodes}: {copies}")
 <#if it.kept("the ring")>
         at = bisect.bisect_left(self._ring, (_hash(key), ""))
         size = len(self._ring)

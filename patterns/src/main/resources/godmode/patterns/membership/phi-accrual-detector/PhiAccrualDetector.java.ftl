@@ -6,13 +6,13 @@ import java.util.Deque;
 import java.util.function.LongSupplier;
 
 /**
- * How sure one can be that a node has failed, from the times of its heartbeats (Hayashibara et
- * al., The Phi Accrual Failure Detector, 2004). Phi 1 means that the silence would be a coincidence
- * in one of 10 cases, phi 8 in one of 100 million. It learns how a network usually is; a fixed
- * timeout is too short for a slow network and too long for a fast one.
+ * Estimates from heartbeat arrival times how likely it is that a node has failed (Hayashibara et
+ * al., The Phi Accrual Failure Detector, 2004). At phi 1, a healthy node is this late in 1 of 10
+ * cases; at phi 8, in 1 of 100 million. The detector adapts to the network, whereas a fixed timeout
+ * is too short for a slow network and too long for a fast one.
  *
- * <p>A suspicion is no proof: a node may be slow, paused, or behind a partition. Whatever acts on
- * it needs a fence or a majority.
+ * <p>A suspicion is not proof: the node may be slow, paused or partitioned. Any action based on it
+ * needs fencing or a quorum.
  */
 public final class PhiAccrualDetector {
   private static final int INTERVALS_MAX = 1_000;
@@ -24,9 +24,10 @@ public final class PhiAccrualDetector {
   private long lastNanos;
 
   /**
-   * @param firstInterval how often heartbeats are sent, until it is known how they arrive
-   * @param pauseMax a silence beyond the usual that is tolerated, such as a garbage collection
-   * @param deviationMin so that very regular heartbeats make no nervous detector
+   * @param firstInterval the heartbeat interval, used as the initial estimate
+   * @param pauseMax the additional delay to tolerate, such as a garbage collection pause
+   * @param deviationMin the minimum standard deviation, so that very regular heartbeats do not make
+   *     the detector oversensitive
    */
   public PhiAccrualDetector(Duration firstInterval, Duration pauseMax, Duration deviationMin) {
     this(firstInterval, pauseMax, deviationMin, System::nanoTime);
@@ -36,7 +37,7 @@ public final class PhiAccrualDetector {
       Duration firstInterval, Duration pauseMax, Duration deviationMin, LongSupplier nanoTime) {
     if (firstInterval.toMillis() < 1 || deviationMin.toMillis() < 1) {
       throw new IllegalArgumentException(
-          "heartbeats every " + firstInterval + ", deviation " + deviationMin + "; 1 ms or more");
+          "interval and deviation must be at least 1 ms: " + firstInterval + ", " + deviationMin);
     }
     this.pauseMillis = pauseMax.toMillis();
     this.deviationMillisMin = deviationMin.toMillis();
@@ -47,7 +48,7 @@ public final class PhiAccrualDetector {
     intervals.add(interval * 1.25);
   }
 
-  /** A heartbeat arrived. */
+  /** Records the arrival of a heartbeat. */
   public synchronized void heartbeat() {
     long now = nanoTime.getAsLong();
 <#if it.kept("learn the intervals")>
@@ -59,7 +60,7 @@ public final class PhiAccrualDetector {
     lastNanos = now;
   }
 
-  /** How improbable this silence is, as a negative power of ten. */
+  /** Returns -log10 of the probability that a healthy node is silent for this long. */
   public synchronized double phi() {
     double silence = (nanoTime.getAsLong() - lastNanos) / 1e6;
     double mean = intervals.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
@@ -78,12 +79,12 @@ public final class PhiAccrualDetector {
     return -Math.log10(beyond(late));
   }
 
-  /** Whether phi is above a threshold; 8 to 12 are usual. */
+  /** Whether phi exceeds the threshold. Typical thresholds are 8 to 12. */
   public boolean suspects(double threshold) {
     return phi() > threshold;
   }
 
-  /** The share of a normal distribution beyond y deviations; a logistic approximation. */
+  /** Logistic approximation of the normal tail probability beyond y standard deviations. */
   private static double beyond(double y) {
     double e = Math.exp(-y * (1.5976 + 0.070566 * y * y));
     double share = y > 0 ? e / (1 + e) : 1 - 1 / (1 + e);

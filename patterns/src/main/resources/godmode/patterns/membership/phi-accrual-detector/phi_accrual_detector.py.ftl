@@ -1,9 +1,11 @@
-"""How sure one can be that a node has failed, from the times of its heartbeats.
+"""Estimates from heartbeat arrival times how likely it is that a node has failed.
 
-Hayashibara et al., The Phi Accrual Failure Detector, 2004. Phi 1 means that the silence would be a
-coincidence in one of 10 cases, phi 8 in one of 100 million. It learns how a network usually is; a
-fixed timeout is too short for a slow network and too long for a fast one. A suspicion is no proof:
-a node may be slow, paused, or behind a partition. What acts on it needs a fence or a majority.
+See Hayashibara et al., The Phi Accrual Failure Detector, 2004. At phi 1, a healthy node is this
+late in 1 of 10 cases; at phi 8, in 1 of 100 million. The detector adapts to the network, whereas a
+fixed timeout is too short for a slow network and too long for a fast one.
+
+A suspicion is not proof: the node may be slow, paused or partitioned. Any action based on it needs
+fencing or a quorum.
 """
 
 from __future__ import annotations
@@ -18,11 +20,11 @@ from typing import Callable, Deque
 
 
 class PhiAccrualDetector:
-    """One for each node that is watched; times are in seconds.
+    """Create one per monitored node. Times are in seconds.
 
-    `first_interval` is how often heartbeats are sent, until it is known how they arrive;
-    `pause_max` a silence beyond the usual that is tolerated, such as a garbage collection;
-    `deviation_min` keeps very regular heartbeats from making a nervous detector.
+    `first_interval` is the heartbeat interval, used as the initial estimate. `pause_max` is the
+    additional delay to tolerate, such as a garbage collection pause. `deviation_min` keeps very
+    regular heartbeats from making the detector oversensitive.
     """
 
     def __init__(
@@ -33,7 +35,7 @@ class PhiAccrualDetector:
         now: Callable[[], float] = time.monotonic,
     ) -> None:
         if first_interval <= 0 or deviation_min <= 0:
-            raise ValueError("first_interval and deviation_min are above 0")
+            raise ValueError("first_interval and deviation_min must be positive")
         self._pause_max = pause_max
         self._deviation_min = deviation_min
         self._now = now
@@ -44,7 +46,7 @@ class PhiAccrualDetector:
         )
 
     def heartbeat(self) -> None:
-        """A heartbeat arrived."""
+        """Records the arrival of a heartbeat."""
         with self._lock:
             now = self._now()
 <#if it.kept("learn the intervals")>
@@ -53,7 +55,7 @@ class PhiAccrualDetector:
             self._last = now
 
     def phi(self) -> float:
-        """How improbable this silence is, as a negative power of ten."""
+        """Returns -log10 of the probability that a healthy node is silent for this long."""
         with self._lock:
             silence = self._now() - self._last
             mean = statistics.fmean(self._intervals)
@@ -72,5 +74,5 @@ class PhiAccrualDetector:
             return -math.log10(max(share, sys.float_info.min))
 
     def suspects(self, threshold: float) -> bool:
-        """Whether phi is above a threshold; 8 to 12 are usual."""
+        """Whether phi exceeds the threshold. Typical thresholds are 8 to 12."""
         return self.phi() > threshold

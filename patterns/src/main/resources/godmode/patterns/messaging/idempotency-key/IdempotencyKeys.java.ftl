@@ -17,18 +17,18 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
- * Lets a request that is sent again, because its answer was lost, get that answer instead of taking
- * effect twice (draft-ietf-httpapi-idempotency-key-header). Who sends it chooses a key and sends
- * the same one at every repetition. The table is in {@code idempotency.sql}.
+ * Makes retries safe: a repeated request gets the stored response instead of being executed twice
+ * (draft-ietf-httpapi-idempotency-key-header). The client chooses a key and sends the same one with
+ * every retry. {@code idempotency.sql} defines the table.
  *
- * <p>The answer is stored in the transaction of the effect. Effects outside this database are not
- * covered: give the key to whom you call.
+ * <p>The response is stored in the same transaction as the request's writes. Side effects outside
+ * this database are not covered: pass the key on to the services that you call.
  */
 public final class IdempotencyKeys {
-  /** How long one may be at work on a request; longer than the longest takes. */
+  /** How long an attempt owns its key. Must exceed the duration of the slowest request. */
   private static final Duration LEASE = Duration.ofMinutes(1);
 
-  /** How long an answer can be had again; longer than anybody repeats a request. */
+  /** How long responses are kept. Must exceed the retry period of every client. */
   private static final Duration KEPT = Duration.ofHours(24);
 
   private static final Response BUSY = problem(409, "the first request with this key is at work");
@@ -38,26 +38,26 @@ public final class IdempotencyKeys {
   private final InstantSource clock;
 
   /**
-   * A request with a key.
+   * A request with an idempotency key.
    *
-   * @param caller whoever was authenticated; keys of others are not his
+   * @param caller the authenticated caller; keys are scoped per caller
    */
   public record Request(String caller, String key, String method, String path, byte[] body) {}
 
-  /** What was answered. */
+  /** A response that is stored for replay. */
   public record Response(int status, String contentType, byte[] body) {}
 
-  /** What serves a request. */
+  /** Handles a request. */
   @FunctionalInterface
   public interface Handler {
     /**
-     * Writes with this connection, and neither commits nor closes it. What is thrown, or answered
-     * with 500 or above, takes no effect and can be tried again.
+     * Must write through this connection, and must not commit or close it. An exception or a status
+     * of 500 or above rolls back, and the request can be retried.
      */
     Response handle(Connection transaction, Request request) throws Exception;
   }
 
-  /** Either the number of an attempt to make, or what to answer without one. */
+  /** Either the number of the attempt to execute, or a response to return instead. */
   private record Claim(long attempt, Optional<Response> answer) {}
 
   public IdempotencyKeys(DataSource database) {
@@ -70,11 +70,11 @@ public final class IdempotencyKeys {
   }
 
   /**
-   * Serves the request, or gives the answer that was given before. 409 while another is at work on
-   * it, 422 where the key came with a different request.
+   * Handles the request, or replays its stored response. Returns 409 while another attempt is in
+   * progress, and 422 if the key was used with a different request.
    *
-   * @throws Exception of the handler or the database; whether the request took effect shows when
-   *     it is sent again
+   * @throws Exception if the handler or the database fails; a retry reveals whether the request
+   *     took effect
    */
   public Response answer(Request request, Handler handler) throws Exception {
     Claim claim = claim(request);
@@ -97,7 +97,7 @@ public final class IdempotencyKeys {
         connection.commit();
 </#if>
         if (!store(connection, request, attempt, response)) {
-          return BUSY; // somebody has taken over; what was done here is undone
+          return BUSY; // another attempt has taken over; this one rolls back
         }
         connection.commit();
         return response;
@@ -106,7 +106,7 @@ public final class IdempotencyKeys {
         release(connection, request, attempt);
         throw failure;
       } finally {
-        connection.rollback(); // what was committed stays
+        connection.rollback(); // no effect after a commit
       }
     }
   }
@@ -156,7 +156,7 @@ public final class IdempotencyKeys {
       select.setString(2, request.key());
       try (ResultSet row = select.executeQuery()) {
         if (!row.next()) {
-          return new Claim(0, Optional.of(BUSY)); // expired just now
+          return new Claim(0, Optional.of(BUSY)); // the key has just expired
         }
         long next = row.getLong("attempt") + 1;
         Optional<Response> answer = answer(row, request);
@@ -168,7 +168,7 @@ public final class IdempotencyKeys {
     }
   }
 
-  /** Nothing where the request is to be served. */
+  /** Returns the response to send, or empty if the request should be executed. */
   private Optional<Response> answer(ResultSet row, Request request) throws SQLException {
 <#if it.kept("forget in the end")>
     if (!instant(row, "expires_at").isAfter(clock.instant())) {
@@ -218,7 +218,7 @@ public final class IdempotencyKeys {
     }
   }
 
-  /** Whether nobody has taken over since this attempt began. */
+  /** Stores the response. Returns false if another attempt has taken over. */
   private boolean store(
       Connection connection, Request request, long attempt, Response response)
       throws SQLException {
@@ -243,7 +243,7 @@ public final class IdempotencyKeys {
     }
   }
 
-  /** The next one with this key need not wait: nothing happened. */
+  /** Releases the key after a rollback, so that a retry need not wait. */
   private void release(Connection connection, Request request, long attempt)
       throws SQLException {
 <#if it.kept("begin anew after a failure")>
@@ -264,9 +264,9 @@ public final class IdempotencyKeys {
   }
 
   /**
-   * Removes what has expired; call it once an hour.
+   * Deletes expired keys. Call it hourly.
    *
-   * @return how many
+   * @return the number of deleted keys
    */
   public int forget() throws SQLException {
     try (Connection connection = database.getConnection();
@@ -304,7 +304,7 @@ public final class IdempotencyKeys {
     }
   }
 
-  /** As RFC 9457 has it. */
+  /** Builds an RFC 9457 problem response. */
   static Response problem(int status, String title) {
     String json = "{\"status\": " + status + ", \"title\": \"" + title + "\"}";
     return new Response(

@@ -33,11 +33,11 @@ class IdempotencyKeysTest {
   private final JdbcDataSource database = new JdbcDataSource();
   private Instant now = Instant.parse("2024-01-01T00:00:00Z");
   private final IdempotencyKeys keys = new IdempotencyKeys(database, () -> now);
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
   private int killAt = Integer.MAX_VALUE;
   private int commits;
 
-  /** A process that is killed runs nothing more, no handler either. */
+  /** Simulates a crash. It is an Error, so that no exception handler runs. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
@@ -64,7 +64,7 @@ class IdempotencyKeysTest {
         caller, key, "POST", "/charges", body.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Answers with how many charges there are then. */
+  /** Adds a charge, and responds with the number of charges. */
   private static IdempotencyKeys.Response charge(
       Connection transaction, IdempotencyKeys.Request request) throws SQLException {
     try (Statement insert = transaction.createStatement()) {
@@ -131,7 +131,7 @@ class IdempotencyKeysTest {
     assertEquals(1, count(open));
   }
 
-  /** Killed before or after any commit, it takes effect once when it is sent again. */
+  /** A retried request takes effect once, even after a crash before or after any commit. */
   @Test
   void killed_at_any_moment_it_takes_effect_once() throws Exception {
     int kills = 0;
@@ -146,7 +146,7 @@ class IdempotencyKeysTest {
       } catch (Killed killed) {
         kills++;
       }
-      now = now.plus(Duration.ofMinutes(2)); // until another may take over
+      now = now.plus(Duration.ofMinutes(2)); // wait until another attempt may take over
       assertEquals("201 charge " + (before + 1), post("ann", key, "10"));
       assertEquals(before + 1, count(open));
     }

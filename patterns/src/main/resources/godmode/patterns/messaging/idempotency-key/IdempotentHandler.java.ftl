@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.util.function.Function;
 
 /**
- * Serves what changes something (POST and PATCH) in the HTTP server of the JDK, with {@link
- * IdempotencyKeys}. A request must have the header {@code Idempotency-Key}.
+ * Applies {@link IdempotencyKeys} to state-changing requests (POST and PATCH) in the JDK's HTTP
+ * server. Requests must have an {@code Idempotency-Key} header.
  */
 public final class IdempotentHandler implements HttpHandler {
-  /** The longest key, and the longest body in bytes. */
+  /** The maximum key length, and the maximum body size in bytes. */
   private static final int KEY_MAX = 200;
 
   private static final int BODY_MAX = 1 << 20;
@@ -20,7 +20,7 @@ public final class IdempotentHandler implements HttpHandler {
   private final IdempotencyKeys.Handler handler;
 
   /**
-   * @param caller who was authenticated
+   * @param caller returns the authenticated caller of a request
    */
   public IdempotentHandler(
       IdempotencyKeys keys,

@@ -9,12 +9,12 @@ import java.time.ZoneOffset;
 import javax.sql.DataSource;
 
 /**
- * Lets each message take effect once, however often it is delivered: its number is remembered in
- * the transaction of its effect (Richardson, Microservices Patterns, 2018, section 3.3; Helland,
- * Life beyond Distributed Transactions, 2007). The table is in {@code inbox.sql}.
+ * Deduplicates messages: each takes effect once, however often it is delivered. The message ID is
+ * stored in the same transaction as its effect (Richardson, Microservices Patterns, 2018, section
+ * 3.3; Helland, Life beyond Distributed Transactions, 2007). {@code inbox.sql} defines the table.
  *
- * <p>Acknowledge the message after {@link #handle} has returned, whatever it returned. Effects
- * outside this database are not covered: give the number of the message to whom you call.
+ * <p>Acknowledge the message after {@link #handle} returns, regardless of the result. Side effects
+ * outside this database are not covered: pass the message ID on to the services that you call.
  */
 public final class Inbox {
   private static final String REMEMBER =
@@ -27,15 +27,15 @@ public final class Inbox {
   private final String consumer;
   private final InstantSource clock;
 
-  /** What a message asks for. */
+  /** Processes a message. */
   @FunctionalInterface
   public interface Effect {
-    /** Writes with this connection, and neither commits nor closes it. */
+    /** Must write through this connection, and must not commit or close it. */
     void apply(Connection transaction) throws Exception;
   }
 
   /**
-   * @param consumer who receives; each has its own part to do
+   * @param consumer the consumer's name; messages are deduplicated per consumer
    */
   public Inbox(DataSource database, String consumer) {
     this(database, consumer, InstantSource.system());
@@ -48,13 +48,13 @@ public final class Inbox {
   }
 
   /**
-   * Does what the message asks for, unless that was done before. One that gets a message while
-   * another is at work on it waits for the other's end.
+   * Processes the message unless it was already processed. A concurrent delivery of the same
+   * message waits for the first to finish.
    *
-   * @param message its number, the same at every delivery
-   * @return whether it took effect now
-   * @throws Exception of the effect or the database; nothing happened then, and the message should
-   *     be delivered again
+   * @param message the message ID, which must be the same in every delivery
+   * @return true if the message was processed now, false for a duplicate
+   * @throws Exception if the effect or the database fails; the transaction is rolled back, and the
+   *     message should be redelivered
    */
   public boolean handle(String message, Effect effect) throws Exception {
     try (Connection connection = database.getConnection()) {
@@ -81,7 +81,7 @@ public final class Inbox {
         connection.commit();
         return true;
       } finally {
-        connection.rollback(); // what was committed stays
+        connection.rollback(); // no effect after a commit
       }
     }
   }
@@ -97,7 +97,7 @@ public final class Inbox {
   }
 
 </#if>
-  /** Whether it is new; waits while another transaction has the same and has not ended. */
+  /** Inserts the ID and returns whether it is new. Blocks on an uncommitted duplicate. */
   private boolean remember(Connection connection, String message) throws SQLException {
     try (PreparedStatement insert = connection.prepareStatement(REMEMBER)) {
 <#if it.kept("remember for each consumer")>
@@ -112,11 +112,11 @@ public final class Inbox {
   }
 
   /**
-   * Forgets old messages; call it once a day.
+   * Deletes old message IDs. Call it daily.
    *
-   * @param before longer ago than any message can be delivered again, also out of a log that is
-   *     read from its beginning
-   * @return how many
+   * @param before older than any message that can be redelivered, including by a replay of the log
+   *     from its beginning
+   * @return the number of deleted IDs
    */
   public int forget(Instant before) throws SQLException {
     try (Connection connection = database.getConnection();

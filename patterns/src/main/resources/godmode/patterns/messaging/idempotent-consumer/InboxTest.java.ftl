@@ -24,9 +24,9 @@ class InboxTest {
   private final JdbcDataSource database = new JdbcDataSource();
   private Instant now = Instant.parse("2024-01-01T00:00:00Z");
   private final Inbox inbox = new Inbox(database, "billing", () -> now);
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
 
-  /** A process that is killed runs nothing more, no handler either. */
+  /** Simulates a crash. It is an Error, so that no exception handler runs. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
@@ -66,7 +66,7 @@ class InboxTest {
   void a_message_that_is_delivered_three_times_takes_effect_once() throws Exception {
     assertTrue(inbox.handle("m-1", InboxTest::charge));
     assertFalse(inbox.handle("m-1", InboxTest::charge));
-    assertFalse(new Inbox(database, "billing").handle("m-1", InboxTest::charge)); // restarted
+    assertFalse(new Inbox(database, "billing").handle("m-1", InboxTest::charge)); // a restart
     assertTrue(inbox.handle("m-2", InboxTest::charge));
     assertEquals(2, charged());
   }
@@ -104,11 +104,11 @@ class InboxTest {
         "m-1",
         transaction -> {
           charge(transaction);
-          // The second waits for the first, until it gives up: this is one thread.
+          // The second blocks on the first and times out, as both share one thread.
           assertThrows(SQLException.class, () -> second.handle("m-1", InboxTest::charge));
         });
 
-    assertFalse(second.handle("m-1", InboxTest::charge)); // delivered again
+    assertFalse(second.handle("m-1", InboxTest::charge)); // redelivery
     assertEquals(1, charged());
   }
 

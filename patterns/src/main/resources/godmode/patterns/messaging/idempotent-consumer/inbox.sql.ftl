@@ -1,5 +1,5 @@
--- Messages that took effect, for each consumer.
--- For PostgreSQL 9.5 and later, and H2 in its PostgreSQL mode.
+-- The IDs of processed messages, per consumer. Requires PostgreSQL 9.5 or later, or H2 in
+-- PostgreSQL mode.
 CREATE TABLE inbox (
   consumer varchar(100) NOT NULL,
   message_id varchar(200) NOT NULL,

@@ -17,16 +17,16 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
- * Does the work that records ask for, and commits them afterwards. What was done when a process
- * died, and not committed, comes again; so the effect must know what it has done. What fails again
- * and again goes to the topic of the same name with {@link #DEAD_LETTERS}, for people to look at,
- * and what is behind it goes on.
+ * Processes records and then commits their offsets. Records that were processed but not committed
+ * before a crash are redelivered, so the effect must be idempotent. A record that keeps failing is
+ * moved for inspection to a dead-letter topic, named with the suffix {@link #DEAD_LETTERS}, and
+ * processing continues.
  */
 public final class KafkaReceiver implements Runnable {
-  /** After the name of the topic. */
+  /** The suffix of dead-letter topic names. */
   public static final String DEAD_LETTERS = "-dlt";
 
-  /** Between the tries of one record; there is one try more than there are pauses. */
+  /** The delays between attempts for one record. Each entry allows one retry. */
   static final List<Duration> PAUSES =
       List.of(Duration.ofSeconds(1), Duration.ofSeconds(4), Duration.ofSeconds(15));
 
@@ -37,28 +37,28 @@ public final class KafkaReceiver implements Runnable {
   private final Effect effect;
   private final Sleep sleep;
 
-  /** What a record asks for. */
+  /** Processes a record. */
   @FunctionalInterface
   public interface Effect {
     /**
-     * Does it, and remembers the id in the same transaction (idempotent consumer); does nothing
-     * where the id is known.
+     * Must store the ID in the same transaction as its writes, and skip IDs that it already has
+     * (idempotent consumer).
      *
-     * @param id the same each time a message comes
+     * @param id the same in every delivery of a message
      */
     void apply(String id, ConsumerRecord<String, byte[]> record) throws Exception;
   }
 
-  /** How to pause. */
+  /** Waits between attempts. */
   @FunctionalInterface
   interface Sleep {
     void during(Duration pause) throws InterruptedException;
   }
 
   /**
-   * @param consumer with {@link KafkaSettings#consumer} for {@link #longest}, subscribed to its
-   *     topics; values are bytes, because a value that cannot be read would fail every poll
-   * @param sender of dead letters
+   * @param consumer a subscribed consumer, configured with {@link KafkaSettings#consumer} for
+   *     {@link #longest}; values are bytes, because a deserialization error would fail every poll
+   * @param sender sends dead letters
    */
   public KafkaReceiver(Consumer<String, byte[]> consumer, KafkaSender sender, Effect effect) {
     this(consumer, sender, effect, pause -> Thread.sleep(pause.toMillis()));
@@ -73,15 +73,15 @@ public final class KafkaReceiver implements Runnable {
   }
 
   /**
-   * How long a record can take.
+   * Returns the maximum processing time of a record, including retries.
    *
-   * @param once how long the effect can take, or the sending of a dead letter
+   * @param once the maximum duration of one attempt, or of sending a dead letter
    */
   public static Duration longest(Duration once) {
     return PAUSES.stream().reduce(once.multipliedBy(PAUSES.size() + 2L), Duration::plus);
   }
 
-  /** Works until {@link #stop}, or until its thread is interrupted; then leaves the group. */
+  /** Consumes until {@link #stop} is called or the thread is interrupted; then leaves the group. */
   @Override
   public void run() {
     try (consumer) {
@@ -89,13 +89,13 @@ public final class KafkaReceiver implements Runnable {
         receive();
       }
     } catch (WakeupException | InterruptException stopped) {
-      // what was not committed comes again
+      // Uncommitted records will be redelivered.
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** Ends {@link #run} from another thread, after the record at hand. */
+  /** Stops {@link #run} after the current record. Call it from another thread. */
   public void stop() {
     consumer.wakeup();
   }
@@ -110,7 +110,7 @@ public final class KafkaReceiver implements Runnable {
 </#if>
         if (!isDone(record)) {
 <#if it.kept("read again what is not done")>
-          consumer.seek(partition, record.offset()); // or the next commit would pass over it
+          consumer.seek(partition, record.offset()); // otherwise the next commit would skip it
 </#if>
           break;
         }
@@ -122,14 +122,14 @@ public final class KafkaReceiver implements Runnable {
     try {
       consumer.commitSync(done);
     } catch (CommitFailedException | RebalanceInProgressException | TimeoutException late) {
-      // somebody else has the partition, or will have it: the records come again
+      // The partition was or will be reassigned, and the records will be redelivered.
     }
 <#else>
     consumer.commitSync(done);
 </#if>
   }
 
-  /** Whether the record is done with: by its effect, or as a dead letter. */
+  /** Whether the record was processed or moved to the dead-letter topic. */
   private boolean isDone(ConsumerRecord<String, byte[]> record) throws InterruptedException {
     String id = MessageId.of(record);
     for (int tries = 0; ; tries++) {

@@ -35,7 +35,7 @@ class KafkaReceiverTest {
   private final Kafka kafka = new Kafka();
   private final KafkaSender sender = new KafkaSender(kafka);
   private final List<String> shipped = new ArrayList<>();
-  private final Set<String> known = new HashSet<>(); // in one transaction with what is shipped
+  private final Set<String> known = new HashSet<>(); // processed IDs, committed with the shipments
   private Duration elapsed = Duration.ZERO;
   private Duration warehouseIsBackAt = Duration.ZERO;
   private long committed;
@@ -43,12 +43,12 @@ class KafkaReceiverTest {
   private boolean dies;
   private boolean losesItsPartition;
 
-  /** The end of the process; nothing catches it. */
+  /** Simulates a crash; nothing catches it. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1;
   }
 
-  /** One partition of orders, and the topic of dead letters. */
+  /** A fake Kafka with one partition of orders and a dead-letter topic. */
   private static final class Kafka extends MockProducer<String, byte[]> {
     private final List<ConsumerRecord<String, byte[]>> orders = new ArrayList<>();
     private final List<String> dead = new ArrayList<>();
@@ -80,7 +80,7 @@ class KafkaReceiverTest {
     }
   }
 
-  /** A member of the group, which begins where the last one has committed. */
+  /** A consumer that resumes from the group's committed offset. */
   private final class Member extends MockConsumer<String, byte[]> {
     Member() {
       super(OffsetResetStrategy.EARLIEST);
@@ -156,7 +156,7 @@ class KafkaReceiverTest {
   @Test
   void a_message_that_was_sent_twice_is_done_once() throws Exception {
     order("1", "book");
-    order("1", "book"); // its sender got no answer
+    order("1", "book"); // the producer resent it after a lost response
     started().receive();
 
     assertEquals(List.of("book"), shipped);

@@ -12,9 +12,11 @@ import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
- * Settings of Kafka's clients, from how long callers wait and how long work takes; add servers, how
- * to read and write keys and values, and the group. Whoever creates a topic decides the rest: three
- * copies and {@code min.insync.replicas=2}, without which {@code acks=all} may mean one copy.
+ * Kafka client settings, derived from the callers' timeout and the processing time. Add the
+ * bootstrap servers, the serializers or deserializers, and the consumer group.
+ *
+ * <p>Create topics with a replication factor of 3 and {@code min.insync.replicas=2}. Otherwise
+ * {@code acks=all} may wait for only one replica.
  */
 public final class KafkaSettings {
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(5);
@@ -23,9 +25,9 @@ public final class KafkaSettings {
   private KafkaSettings() {}
 
   /**
-   * For a producer.
+   * Returns the producer settings.
    *
-   * @param patience of callers; every send has succeeded or failed by then
+   * @param patience the callers' timeout; every send succeeds or fails within it
    */
   public static Map<String, Object> producer(Duration patience) {
     int millis = Math.toIntExact(patience.toMillis());
@@ -44,14 +46,14 @@ public final class KafkaSettings {
     settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, millis / 3); // to find the leader
     settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, millis / 3 * 2);
 </#if>
-    settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, millis / 3); // so it can ask again
+    settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, millis / 3); // leaves time to retry
     return settings;
   }
 
   /**
-   * For a consumer, besides the name of its group.
+   * Returns the consumer settings, without the group ID.
    *
-   * @param work on one record at most, with all its tries and the pauses between them
+   * @param work the maximum processing time of one record, including retries and backoff
    */
   public static Map<String, Object> consumer(Duration work) {
     long atOnce = POLL_INTERVAL.toMillis() / 2 / Math.max(1, work.toMillis());
@@ -81,7 +83,7 @@ public final class KafkaSettings {
 <#else>
     settings.put(
         ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG,
-        List.of(RangeAssignor.class, CooperativeStickyAssignor.class)); // what is usual
+        List.of(RangeAssignor.class, CooperativeStickyAssignor.class)); // Kafka's default
 </#if>
     return settings;
   }

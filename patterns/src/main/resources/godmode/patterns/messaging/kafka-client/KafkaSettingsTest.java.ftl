@@ -16,7 +16,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
-/** What the clients of Kafka make of the settings, with their own values where none is set. */
+/** Tests the effective client configuration, including Kafka's defaults. */
 class KafkaSettingsTest {
   private static ProducerConfig producer(Duration patience) {
     Map<String, Object> settings = new HashMap<>(KafkaSettings.producer(patience));
@@ -39,7 +39,7 @@ class KafkaSettingsTest {
   void a_record_outlives_its_leader_and_a_retry_adds_none() {
     ProducerConfig config = producer(Duration.ofSeconds(10));
 
-    assertEquals("-1", config.getString("acks")); // all copies in sync
+    assertEquals("-1", config.getString("acks")); // all in-sync replicas
     assertTrue(config.getBoolean("enable.idempotence"));
     assertTrue(config.getInt("retries") > 0);
   }
@@ -81,7 +81,7 @@ class KafkaSettingsTest {
         ConsumerPartitionAssignor.getAssignorInstances(
             consumer(Duration.ofSeconds(1)).getList("partition.assignment.strategy"), Map.of());
 
-    for (ConsumerPartitionAssignor each : assignors) { // one that cannot decides for all
+    for (ConsumerPartitionAssignor each : assignors) { // every assignor must support it
       assertTrue(each.supportedProtocols().contains(RebalanceProtocol.COOPERATIVE), each.name());
     }
   }

@@ -4,14 +4,14 @@ import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
-/** Tells whether a message has come before. */
+/** Identifies messages for deduplication. */
 public final class MessageId {
-  /** The header in which its sender says it. */
+  /** The header that carries the message ID. */
   public static final String HEADER = "message-id";
 
   private MessageId() {}
 
-  /** The id that its sender gave it; its place, where there is none. */
+  /** Returns the ID that the sender set, or else the record's topic, partition and offset. */
   public static String of(ConsumerRecord<?, ?> record) {
 <#if it.kept("tell a message by its id")>
     Header id = record.headers().lastHeader(HEADER);

@@ -1,8 +1,8 @@
-"""Publishes events with Kafka, and handles them at least once.
+"""Publishes events to Kafka and handles them at least once.
 
-It uses the client confluent-kafka; any object with the same methods will do. An event that was
-handled and not committed comes again, so its effect must know what it has done: remember the ids of
-events in the transaction of the effect.
+It is written for confluent-kafka, but works with any object that has the same methods. An event
+that was handled but not committed is redelivered, so handlers must be idempotent: store the event
+ID in the same transaction as the handler's writes.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ Event = Dict[str, Any]
 
 
 def producer_settings(servers: str, patience: float = 30.0) -> Dict[str, Any]:
-    """For confluent_kafka.Producer; patience is how many seconds callers wait."""
+    """Settings for confluent_kafka.Producer. `patience` is the callers' timeout in seconds."""
     return {
         "bootstrap.servers": servers,
 <#if it.kept("wait for all copies in sync")>
@@ -34,7 +34,7 @@ def producer_settings(servers: str, patience: float = 30.0) -> Dict[str, Any]:
 
 
 def consumer_settings(servers: str, group: str) -> Dict[str, Any]:
-    """For confluent_kafka.Consumer."""
+    """Settings for confluent_kafka.Consumer."""
     return {
         "bootstrap.servers": servers,
         "group.id": group,
@@ -54,18 +54,18 @@ def consumer_settings(servers: str, group: str) -> Dict[str, Any]:
 
 
 class NotSent(Exception):
-    """Kafka did not confirm the event; it may have it all the same."""
+    """Kafka did not acknowledge the event, but may still have stored it."""
 
 
 class EventBus:
-    """Publishes events. Those with the same key stay in order."""
+    """Publishes events. Events with the same key stay in order."""
 
     def __init__(self, producer: Any, patience: float = 30.0) -> None:
         self._producer = producer
         self._patience = patience
 
     def publish(self, topic: str, key: str, event: Mapping[str, Any], id: str = "") -> str:
-        """Returns the id of the event when Kafka has it; give the same id when you try again."""
+        """Returns the event ID once Kafka has acknowledged it. Pass the same ID on a retry."""
         number = id or str(uuid.uuid4())
         errors = ["no answer in time"]
 
@@ -90,10 +90,10 @@ class EventBus:
 
 
 class Subscription:
-    """Handles the events of topics, one after the other.
+    """Handles the events of the subscribed topics sequentially.
 
-    The handler gets the id and the event. What it cannot do after some tries goes to the topic of
-    the same name with -dlt, and the next event is handled.
+    The handler receives the ID and the event. An event that keeps failing is moved to a dead-letter
+    topic, named with the suffix -dlt, and processing continues.
     """
 
     def __init__(
@@ -113,7 +113,7 @@ class Subscription:
         self._sleep = sleep
 
     def poll(self, timeout: float = 1.0) -> bool:
-        """Handles the next event; False if there is none. Call it again and again."""
+        """Handles the next event, or returns False if there is none. Call it in a loop."""
         message = self._consumer.poll(timeout)
         if message is None:
             return False
@@ -140,7 +140,7 @@ class Subscription:
             try:
                 self._handler(number, json.loads(text))
                 return
-            except Exception as error:  # whatever the handler cannot do
+            except Exception as error:  # any failure of the handler
                 failure = error
 <#if it.kept("keep what cannot be done")>
         self._dead_letters.publish(

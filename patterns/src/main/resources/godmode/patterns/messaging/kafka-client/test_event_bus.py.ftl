@@ -26,7 +26,7 @@ class FakeMessage:
 
 
 class FakeKafka:
-    """A broker with one partition for each topic, and both clients of it."""
+    """A fake broker with one partition per topic, which also acts as producer and consumer."""
 
     def __init__(self) -> None:
         self.sent: List[FakeMessage] = []
@@ -58,7 +58,7 @@ class FakeKafka:
         self.committed = self.read
 
     def crash(self) -> None:
-        """The next consumer of the group begins where the last one committed."""
+        """Makes the next consumer resume from the committed offset."""
         self.read = self.committed
 
 

@@ -5,29 +5,29 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
- * Messages that are sent if, and only if, a change is committed: both are written to one database
- * in one transaction, and an {@link OutboxRelay} sends the message afterwards (Richardson,
- * Microservices Patterns, 2018, section 3.3). The table is in {@code outbox.sql}.
+ * Ensures that a message is sent if and only if a change is committed. Both are written to one
+ * database in one transaction, and an {@link OutboxRelay} sends the message afterwards (Richardson,
+ * Microservices Patterns, 2018, section 3.3). {@code outbox.sql} defines the table.
  *
- * <p>Messages of one key are sent in the order of their numbers. That is the order of the changes
- * only if transactions with the same key wait for each other: write or lock the row that the key
- * stands for first, and add the message after that.
+ * <p>Messages with the same key are sent in ID order. That matches the order of the changes only if
+ * their transactions are serialized: first write or lock the row that the key identifies, then add
+ * the message.
  */
 public final class Outbox {
   private Outbox() {}
 
   /**
-   * Adds a message to the transaction of this connection.
+   * Adds a message to the connection's transaction.
    *
-   * @param key of what the message tells about; its messages stay in order
-   * @throws IllegalStateException where each statement is a transaction of its own: then a crash
-   *     after the change leaves no message
+   * @param key identifies the message's subject; messages with the same key stay in order
+   * @throws IllegalStateException in auto-commit mode, where a crash after the change would lose
+   *     the message
    */
   public static void add(Connection connection, String key, String payload) throws SQLException {
 <#if it.kept("refuse without a transaction")>
     if (connection.getAutoCommit()) {
       throw new IllegalStateException(
-          "message for " + key + " outside a transaction; call setAutoCommit(false) first");
+          "message for " + key + " needs a transaction; call setAutoCommit(false) first");
     }
 </#if>
     try (PreparedStatement insert =

@@ -13,16 +13,16 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
- * Sends what is in the {@link Outbox}: every message at least once, and those of one key in order.
- * Call {@link #relay} again and again, in as many processes as there are; each key is sent by one
- * of them at a time. Whoever receives the messages must know them again by their {@code id}.
+ * Sends the messages in the {@link Outbox} at least once, in order per key. Call {@link #relay} in
+ * a loop, from any number of processes; only one of them sends a given key at a time. Consumers
+ * must deduplicate messages by {@code id}.
  *
- * <p>A key is claimed by the lock on the row of its first message, which lasts as long as the
- * transaction: a relay that is killed holds nothing. The transaction is open while messages are
- * sent, so {@link Sender#send} needs a timeout.
+ * <p>A relay claims a key by locking the row of its first message until the transaction ends, so a
+ * crashed relay blocks nothing. The transaction stays open during sending, so {@link Sender#send}
+ * needs a timeout.
  */
 public final class OutboxRelay {
-  /** The most messages of one key that are sent in one transaction. */
+  /** The maximum number of messages of one key per transaction. */
   private static final int BATCH = 100;
 
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
@@ -51,14 +51,14 @@ public final class OutboxRelay {
   /**
    * A message to send.
    *
-   * @param id the same at every repetition
+   * @param id the same in every redelivery
    */
   public record Message(long id, String key, String payload, int attempts) {}
 
-  /** What hands messages to a broker. */
+  /** Publishes messages to a broker. */
   @FunctionalInterface
   public interface Sender {
-    /** Returns when the broker has the message for good; throws where that is not known. */
+    /** Must return only once the broker has stored the message durably, and throw otherwise. */
     void send(Message message) throws Exception;
   }
 
@@ -73,10 +73,10 @@ public final class OutboxRelay {
   }
 
   /**
-   * Sends what is due, key after key.
+   * Sends the messages that are due, one key at a time.
    *
-   * @param most keys that are looked at
-   * @return how many messages were sent; 0 is the time to pause
+   * @param most the maximum number of keys to process
+   * @return the number of messages sent; after 0, wait before the next call
    */
   public int relay(int most) throws SQLException {
     int sent = 0;
@@ -90,7 +90,7 @@ public final class OutboxRelay {
     return sent;
   }
 
-  /** Nothing where no key is due that nobody else has claimed. */
+  /** Returns the number of messages sent, or empty if no unclaimed key is due. */
   private Optional<Integer> relayOneKey() throws SQLException {
     try (Connection connection = database.getConnection()) {
       connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
@@ -104,7 +104,7 @@ public final class OutboxRelay {
         connection.commit();
         return Optional.of(sent);
       } finally {
-        connection.rollback(); // what was committed stays
+        connection.rollback(); // no effect after a commit
       }
     }
   }
@@ -139,7 +139,7 @@ public final class OutboxRelay {
     return sent;
   }
 
-  /** Nothing where it is certain that the broker has the message. */
+  /** Sends the message. Returns empty if the broker acknowledged it. */
   private Optional<Exception> failureOf(Message message) {
     try {
       sender.send(message);
@@ -173,7 +173,7 @@ public final class OutboxRelay {
     }
   }
 
-  /** Its key waits with it. A message that nobody ever takes shows in the table: watch it. */
+  /** Delays the message and all later ones of its key. Monitor the table for stuck messages. */
   private void postpone(Connection connection, Message message, Exception failure)
       throws SQLException {
     try (PreparedStatement update =

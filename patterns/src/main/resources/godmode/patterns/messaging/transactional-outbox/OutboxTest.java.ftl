@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 
 class OutboxTest {
   private final JdbcDataSource database = new JdbcDataSource();
-  private final List<String> received = new ArrayList<>(); // by the broker
+  private final List<String> received = new ArrayList<>(); // messages at the broker
   private Instant now = Instant.parse("2024-01-01T00:00:00Z");
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
 
-  /** A process that is killed runs nothing more, no handler either. */
+  /** Simulates a crash. It is an Error, so that no exception handler runs. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
@@ -50,7 +50,7 @@ class OutboxTest {
     open.close();
   }
 
-  /** A change and its message in one transaction. */
+  /** Writes a change and its messages in one transaction. */
   private void place(String order, String... messages) throws SQLException {
     try (Connection connection = database.getConnection()) {
       connection.setAutoCommit(false);
@@ -73,7 +73,7 @@ class OutboxTest {
     return new OutboxRelay(database, sender, () -> now);
   }
 
-  /** A broker that takes everything. */
+  /** A broker that accepts every message. */
   private void take(OutboxRelay.Message message) {
     received.add(message.key() + " " + message.payload());
   }
@@ -101,7 +101,7 @@ class OutboxTest {
     Connection killed = database.getConnection();
     killed.setAutoCommit(false);
     placed(killed, "order-1", "placed");
-    killed.close(); // as the database sees it when a process is gone
+    killed.close(); // a crashed process drops its connection
 
     assertEquals(0, relay(this::take).relay(10));
     assertEquals(0, rows("orders"));
@@ -132,7 +132,7 @@ class OutboxTest {
 
       Set<String> once = new LinkedHashSet<>(received);
       assertEquals(List.of(order + " placed", order + " paid"), List.copyOf(once));
-      assertEquals(after ? 3 : 2, received.size()); // twice where nobody knows
+      assertEquals(after ? 3 : 2, received.size()); // resent if the outcome is unknown
     }
   }
 
@@ -173,7 +173,7 @@ class OutboxTest {
     relay.relay(10);
     now = now.plus(Duration.ofSeconds(1));
     relay.relay(10);
-    assertEquals(List.of("order-2 placed"), received); // the second pause is longer
+    assertEquals(List.of("order-2 placed"), received); // the second delay is longer
     now = now.plus(Duration.ofSeconds(1));
     relay.relay(10);
     assertEquals(List.of("order-2 placed", "order-1 placed", "order-1 paid"), received);

@@ -4,32 +4,33 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 
 /**
- * Keeps one slow callee from taking every thread: at most {@code callsMax} calls to it run at a
- * time, and one more is refused at once. Give each callee a bulkhead of its own.
+ * Keeps one slow dependency from exhausting all threads. At most {@code callsMax} calls run
+ * concurrently, and further calls are rejected immediately. Use one bulkhead per dependency.
  */
 public final class Bulkhead {
   private final Semaphore places;
 
-  /** Thrown instead of calling; answer from a cache, degrade, or fail. */
+  /** The call was rejected. Respond from a cache, degrade, or fail. */
   public static final class FullException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     FullException() {
-      super("the bulkhead is full: as many calls as it takes have not ended yet");
+      super("the bulkhead is full: too many concurrent calls");
     }
   }
 
   public Bulkhead(int callsMax) {
     if (callsMax < 1) {
-      throw new IllegalArgumentException("callsMax is " + callsMax + "; 1 or more");
+      throw new IllegalArgumentException("callsMax must be at least 1: " + callsMax);
     }
     this.places = new Semaphore(callsMax);
   }
 
   /**
-   * Calls, or refuses to. Give the call a timeout of its own: one that never ends keeps its place.
+   * Runs the call if a permit is free. The call needs its own timeout, because a call that hangs
+   * never returns its permit.
    *
-   * @throws FullException without calling
+   * @throws FullException if no permit is free; the call is not made
    */
   public <T> T call(Callable<T> call) throws Exception {
 <#if it.kept("refuse when full")>
@@ -52,7 +53,7 @@ public final class Bulkhead {
 </#if>
   }
 
-  /** How many calls may begin now. */
+  /** Returns the number of free permits. */
   public int free() {
     return places.availablePermits();
   }

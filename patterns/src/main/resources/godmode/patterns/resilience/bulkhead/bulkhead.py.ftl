@@ -1,7 +1,8 @@
-"""Keeps one slow callee from taking every thread.
+"""Keeps one slow dependency from exhausting all threads.
 
-At most calls_max calls to it run at a time, and one more is refused at once. Give each callee a
-bulkhead of its own, and each call a timeout: one that never ends keeps its place.
+At most `calls_max` calls run concurrently, and further calls are rejected immediately. Use one
+bulkhead per dependency. Give each call a timeout, because a call that hangs never returns its
+permit.
 """
 
 from __future__ import annotations
@@ -13,22 +14,22 @@ T = TypeVar("T")
 
 
 class BulkheadFull(Exception):
-    """Raised instead of calling; answer from a cache, degrade, or fail."""
+    """The call was rejected. Respond from a cache, degrade, or fail."""
 
 
 class Bulkhead:
-    """The places that calls to one callee may take."""
+    """Limits the number of concurrent calls to one dependency."""
 
     def __init__(self, calls_max: int) -> None:
         if calls_max < 1:
-            raise ValueError(f"calls_max is {calls_max}; 1 or more")
+            raise ValueError(f"calls_max must be at least 1: {calls_max}")
         self._places = Semaphore(calls_max)
 
     def call(self, function: Callable[..., T], *arguments: Any, **named: Any) -> T:
-        """Calls, or raises BulkheadFull without calling."""
+        """Runs the function, or raises BulkheadFull without running it."""
 <#if it.kept("refuse when full")>
         if not self._places.acquire(blocking=False):
-            raise BulkheadFull("as many calls as it takes have not ended yet")
+            raise BulkheadFull("too many concurrent calls")
 <#else>
         self._places.acquire(blocking=False)
 </#if>

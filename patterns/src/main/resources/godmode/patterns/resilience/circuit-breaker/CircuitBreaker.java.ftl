@@ -5,9 +5,9 @@ import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 
 /**
- * Stops calling what keeps failing. After {@code failuresMax} failures in a row every call is
- * refused at once, so that callers do not queue up behind timeouts; after {@code openFor} one call
- * is let through to try, and its end decides.
+ * Stops calling a dependency that keeps failing. After {@code failuresMax} consecutive failures,
+ * the circuit opens and rejects all calls immediately, so that callers do not pile up waiting for
+ * timeouts. After {@code openFor}, one trial call decides whether the circuit closes again.
  */
 public final class CircuitBreaker {
   private final int failuresMax;
@@ -20,14 +20,14 @@ public final class CircuitBreaker {
   private boolean trying;
   private long period;
 
-  /** What happens to the next call. */
+  /** Determines whether the next call is allowed. */
   public enum State {
     CLOSED,
     OPEN,
     HALF_OPEN
   }
 
-  /** Thrown instead of calling; answer from a cache, degrade, or fail. */
+  /** The call was rejected. Respond from a cache, degrade, or fail. */
   public static final class OpenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -42,7 +42,7 @@ public final class CircuitBreaker {
 
   CircuitBreaker(int failuresMax, Duration openFor, LongSupplier nanoTime) {
     if (failuresMax < 1) {
-      throw new IllegalArgumentException("failuresMax is " + failuresMax + "; 1 or more");
+      throw new IllegalArgumentException("failuresMax must be at least 1: " + failuresMax);
     }
     this.failuresMax = failuresMax;
     this.openForNanos = openFor.toNanos();
@@ -50,9 +50,10 @@ public final class CircuitBreaker {
   }
 
   /**
-   * Calls, or refuses to. Give the call a timeout of its own: one that never ends is no failure.
+   * Runs the call unless the circuit is open. The call needs its own timeout, because a call that
+   * hangs is never counted as a failure.
    *
-   * @throws OpenException without calling
+   * @throws OpenException if the circuit is open; the call is not made
    */
   public <T> T call(Callable<T> call) throws Exception {
     long admitted = admit();
@@ -66,7 +67,7 @@ public final class CircuitBreaker {
     }
   }
 
-  /** What would happen to a call now. */
+  /** Returns the current state. */
   public synchronized State state() {
     return state;
   }

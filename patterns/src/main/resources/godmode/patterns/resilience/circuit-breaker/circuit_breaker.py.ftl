@@ -1,7 +1,8 @@
-"""Stops calling what keeps failing.
+"""Stops calling a dependency that keeps failing.
 
-After `failures_max` failures in a row every call is refused at once, so that callers do not queue
-up behind timeouts; after `open_seconds` one call is let through to try, and its end decides.
+After `failures_max` consecutive failures, the circuit opens and rejects all calls immediately, so
+that callers do not pile up waiting for timeouts. After `open_seconds`, one trial call decides
+whether the circuit closes again.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ T = TypeVar("T")
 
 
 class State(enum.Enum):
-    """What happens to the next call."""
+    """Determines whether the next call is allowed."""
 
     CLOSED = "closed"
     OPEN = "open"
@@ -23,11 +24,11 @@ class State(enum.Enum):
 
 
 class CircuitOpen(Exception):
-    """Raised instead of calling; answer from a cache, degrade, or fail."""
+    """The call was rejected. Respond from a cache, degrade, or fail."""
 
 
 class CircuitBreaker:
-    """One for each callee; threads share it."""
+    """Thread-safe. Create one per dependency."""
 
     def __init__(
         self,
@@ -36,7 +37,7 @@ class CircuitBreaker:
         now: Callable[[], float] = time.monotonic,
     ) -> None:
         if failures_max < 1:
-            raise ValueError(f"failures_max is {failures_max}; 1 or more")
+            raise ValueError(f"failures_max must be at least 1: {failures_max}")
         self._failures_max = failures_max
         self._open_seconds = open_seconds
         self._now = now
@@ -49,11 +50,14 @@ class CircuitBreaker:
 
     @property
     def state(self) -> State:
-        """What it was after the last call."""
+        """The state after the last call."""
         return self._state
 
     def call(self, call: Callable[[], T]) -> T:
-        """Calls, or raises CircuitOpen. Give the call a timeout: one that never ends is none."""
+        """Runs the call, or raises CircuitOpen.
+
+        The call needs its own timeout, because a call that hangs is never counted as a failure.
+        """
         admitted = self._admit()
         succeeded = False
         try:
@@ -75,7 +79,7 @@ class CircuitBreaker:
             if self._state is State.HALF_OPEN:
 <#if it.kept("try with one call")>
                 if self._trying:
-                    raise CircuitOpen("a call is trying already")
+                    raise CircuitOpen("a trial call is already in progress")
 </#if>
                 self._trying = True
             return self._period

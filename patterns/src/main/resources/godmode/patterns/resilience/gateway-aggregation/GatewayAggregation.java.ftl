@@ -17,28 +17,28 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One answer from several services (gateway aggregation): all are asked at once, and what has not
- * come when the time is up is marked as missing. A page with one part missing is better than none,
- * and better than one that shows an empty cart as if it were empty.
+ * Combines the responses of several services (gateway aggregation). It calls all of them in
+ * parallel, and marks the parts that miss the deadline as missing. A partial page is better than
+ * none, and better than showing an unavailable cart as empty.
  */
 public final class GatewayAggregation {
   private final ExecutorService threads;
 
   /**
-   * What came of one call.
+   * The result of one call.
    *
-   * @param value empty where it is missing
-   * @param missing why it is missing; empty where there is a value
+   * @param value empty if the part is missing
+   * @param missing the reason why it is missing; empty if there is a value
    */
   public record Part<T>(Optional<T> value, String missing) {}
 
-  /** What came in time, by name, in the order in which it was asked for. */
+  /** The parts by name, in request order. */
   public record Answer<T>(Map<String, Part<T>> parts) {
     public Answer {
       parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
     }
 
-    /** Names of the parts that did not come; tell the client, and do not cache the answer. */
+    /** Returns the names of missing parts. Tell the client, and do not cache the response. */
     public Set<String> missing() {
       Set<String> names = new TreeSet<>();
       parts.forEach(
@@ -52,17 +52,18 @@ public final class GatewayAggregation {
   }
 
   /**
-   * @param threads of this gateway; a call that finds none free in time is missing, too, so have as
-   *     many as there are requests at a time, times parts
+   * @param threads this gateway's thread pool; size it as concurrent requests times parts, because
+   *     a call that gets no thread in time counts as missing
    */
   public GatewayAggregation(ExecutorService threads) {
     this.threads = threads;
   }
 
   /**
-   * Asks all, and waits for as long as the client does, less what it takes to answer.
+   * Runs all calls in parallel. Set {@code within} to the client's timeout minus the time needed to
+   * respond.
    *
-   * @param calls by the name of their part; each ends when its thread is interrupted
+   * @param calls the calls by part name; each must stop when interrupted
    */
   public <T> Answer<T> answer(Map<String, Callable<T>> calls, Duration within)
       throws InterruptedException {

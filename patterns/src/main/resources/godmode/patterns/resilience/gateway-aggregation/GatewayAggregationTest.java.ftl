@@ -45,7 +45,7 @@ class GatewayAggregationTest {
     }
   }
 
-  /** What the client of the gateway waits for. */
+  /** Calls the gateway with a client timeout of two seconds. */
   private GatewayAggregation.Answer<String> answer(Duration within) {
     return assertTimeoutPreemptively(
         Duration.ofSeconds(2), () -> gateway.answer(calls, within));
@@ -58,7 +58,7 @@ class GatewayAggregationTest {
       calls.put(
           name,
           () -> {
-            together.await(1, TimeUnit.SECONDS); // none answers before all were asked
+            together.await(1, TimeUnit.SECONDS); // responds only once all have been called
             return name;
           });
     }

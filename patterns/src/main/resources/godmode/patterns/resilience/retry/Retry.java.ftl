@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * Tries again what failed for a moment: with pauses that double, each drawn from zero to its limit
- * ("full jitter", Brooker, AWS Architecture Blog, 2015), and within a time that the caller has.
+ * Retries transient failures with exponential backoff and full jitter (Brooker, AWS Architecture
+ * Blog, 2015), within the caller's time limit.
  *
- * <p>Only for calls that may run twice: a call whose reply was lost has run already. Retry at one
- * layer alone, because attempts of layers multiply.
+ * <p>Use it only for idempotent calls, because a call whose response was lost has already run.
+ * Retry in only one layer, because attempts multiply across layers.
  */
 public final class Retry {
   private final int attemptsMax;
@@ -23,17 +23,17 @@ public final class Retry {
   private final Pause pause;
   private final LongSupplier nanoTime;
 
-  /** How to wait; tests do not. */
+  /** Waits between attempts. Tests replace it. */
   interface Pause {
     void forMillis(long millis) throws InterruptedException;
   }
 
   /**
-   * @param attemptsMax how often to call, the first time included
-   * @param pauseMin the limit of the first pause
-   * @param pauseMax what the limit grows to
-   * @param totalMax no attempt begins later than this after the first
-   * @param passing whether a failure may pass: a timeout may, a refusal for bad input does not
+   * @param attemptsMax the maximum number of attempts, including the first
+   * @param pauseMin the upper bound of the first delay
+   * @param pauseMax the cap on that bound as it doubles
+   * @param totalMax no attempt starts later than this after the first
+   * @param passing whether a failure is transient, such as a timeout but not invalid input
    */
   public Retry(
       int attemptsMax,
@@ -63,7 +63,7 @@ public final class Retry {
       LongSupplier nanoTime) {
     if (attemptsMax < 1 || pauseMin.toMillis() < 1 || pauseMax.compareTo(pauseMin) < 0) {
       throw new IllegalArgumentException(
-          attemptsMax + " attempts with pauses from " + pauseMin + " to " + pauseMax);
+          "invalid settings: " + attemptsMax + " attempts, delays " + pauseMin + " to " + pauseMax);
     }
     this.attemptsMax = attemptsMax;
     this.pauseMin = pauseMin;
@@ -75,7 +75,7 @@ public final class Retry {
     this.nanoTime = nanoTime;
   }
 
-  /** The result of the first attempt that succeeds; else the failure of the last one. */
+  /** Returns the result of the first successful attempt, or throws the last failure. */
   public <T> T call(Callable<T> call) throws Exception {
     long start = nanoTime.getAsLong();
     for (int attempt = 1; ; attempt++) {

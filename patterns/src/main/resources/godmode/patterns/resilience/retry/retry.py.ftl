@@ -1,8 +1,10 @@
-"""Tries again what failed for a moment, with pauses that double, and within the caller's time.
+"""Retries transient failures with exponential backoff, within the caller's time limit.
 
-Each pause is drawn from zero to its limit ("full jitter", Brooker, AWS Architecture Blog, 2015).
-Only for calls that may run twice: a call whose reply was lost has run already. Retry at one layer
-alone, because attempts of layers multiply.
+Each delay is random between zero and its upper bound ("full jitter", Brooker, AWS Architecture
+Blog, 2015).
+
+Use it only for idempotent calls, because a call whose response was lost has already run. Retry in
+only one layer, because attempts multiply across layers.
 """
 
 from __future__ import annotations
@@ -17,9 +19,9 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class Retry:
-    """Times are in seconds; no attempt begins later than `total_max` after the first.
+    """Times are in seconds. No attempt starts later than `total_max` after the first.
 
-    `passing` are failures that may pass: a timeout may, a refusal for bad input does not.
+    `passing` lists the transient failures, such as a timeout but not invalid input.
     """
 
     attempts_max: int
@@ -33,10 +35,10 @@ class Retry:
 
     def __post_init__(self) -> None:
         if self.attempts_max < 1 or not 0 < self.pause_min <= self.pause_max:
-            raise ValueError(f"{self}: 1 attempt or more, pauses above 0")
+            raise ValueError(f"need at least 1 attempt and positive delays: {self}")
 
     def call(self, call: Callable[[], T]) -> T:
-        """The result of the first attempt that succeeds; else raises what the last one raised."""
+        """Returns the result of the first successful attempt, or raises the last failure."""
         start = self.now()
         attempt = 1
         while True:

@@ -4,33 +4,34 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * How long a request may still take, over all calls that are made for it. A timeout for each call
- * alone adds up: the caller has gone when the last one ends (Beyer et al., Site Reliability
- * Engineering, 2016, chapter 22). Make one where a request comes in, and ask it before each call.
+ * The time budget of a request, shared by all its downstream calls. Separate timeouts add up, so
+ * the caller may have given up before the last call ends (Beyer et al., Site Reliability
+ * Engineering, 2016, chapter 22). Create a deadline when a request arrives, and take each call's
+ * timeout from it.
  *
- * <p>What is passed on is the time that is left, as gRPC does it, and no point in time: clocks of
- * machines differ.
+ * <p>As in gRPC, the remaining time is propagated rather than a point in time, because clocks
+ * differ between machines.
  */
 public final class Deadline {
-  /** The header that carries the milliseconds that are left. */
+  /** The header that carries the remaining time in milliseconds. */
   public static final String HEADER = "X-Time-Left-Millis";
 
   private final long endNanos;
   private final Duration reserve;
   private final LongSupplier nanoTime;
 
-  /** Thrown instead of calling: the caller would not wait for the answer. */
+  /** The call was not made, because the caller would no longer wait for its response. */
   public static final class ExceededException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     ExceededException() {
-      super("the time for this request is up");
+      super("the request deadline was exceeded");
     }
   }
 
   Deadline(Duration within, Duration reserve, LongSupplier nanoTime) {
     if (reserve.isNegative() || within.compareTo(reserve) < 0) {
-      throw new IllegalArgumentException(within + " with a reserve of " + reserve);
+      throw new IllegalArgumentException("reserve must be from 0 to " + within + ": " + reserve);
     }
     this.endNanos = nanoTime.getAsLong() + within.toNanos();
     this.reserve = reserve;
@@ -38,20 +39,20 @@ public final class Deadline {
   }
 
   /**
-   * A deadline for a request that begins here.
+   * Creates a deadline for a request that originates here.
    *
-   * @param reserve what it takes to answer after the last call, with a substitute if need be; calls
-   *     end that much earlier, so that whoever waits outside waits longer than calls inside
+   * @param reserve the time needed to respond after the last call, with a fallback if necessary;
+   *     calls end this much earlier, so that inner timeouts fire before outer ones
    */
   public static Deadline within(Duration time, Duration reserve) {
     return new Deadline(time, reserve, System::nanoTime);
   }
 
   /**
-   * A deadline for a request of a caller who passed on what is left.
+   * Creates a deadline from the remaining time that the caller sent.
    *
-   * @param header of {@link #HEADER}; one that is missing or cannot be read asks for the most
-   * @param timeMax what no caller gets more than
+   * @param header the value of {@link #HEADER}; if it is missing or malformed, the maximum applies
+   * @param timeMax the maximum time for any caller
    */
   public static Deadline from(String header, Duration timeMax, Duration reserve) {
     return from(header, timeMax, reserve, System::nanoTime);
@@ -71,7 +72,7 @@ public final class Deadline {
     return new Deadline(given.compareTo(reserve) < 0 ? reserve : given, reserve, nanoTime);
   }
 
-  /** What calls may still take; zero when the time is up. */
+  /** Returns the time remaining for calls, or zero after the deadline. */
   public Duration left() {
     Duration left = Duration.ofNanos(endNanos - nanoTime.getAsLong());
 <#if it.kept("leave time to answer")>
@@ -81,9 +82,10 @@ public final class Deadline {
   }
 
   /**
-   * The timeout of a call that begins now: its own, or less where less is left.
+   * Returns the timeout for a call that starts now: the shorter of its own timeout and the
+   * remaining time.
    *
-   * @throws ExceededException where nothing is left; do not call
+   * @throws ExceededException if no time remains; do not make the call
    */
   public Duration timeout(Duration own) {
     Duration left = left();

@@ -11,23 +11,23 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Sends requests that end with a deadline, and tells callees how long they have. */
+/** Sends requests that respect a deadline, and propagates the remaining time. */
 public final class DeadlineClient {
   private final HttpClient http;
 
   /**
-   * @param http with a connect timeout of its own, shorter than any call may take
+   * @param http a client whose connect timeout is shorter than any call's timeout
    */
   public DeadlineClient(HttpClient http) {
     this.http = http;
   }
 
   /**
-   * The whole response, body included.
+   * Sends a request. The timeout covers the whole response, including the body.
    *
-   * @param own what this call should take at most
-   * @throws HttpTimeoutException if it took longer; the callee may have done what was asked
-   * @throws Deadline.ExceededException without sending
+   * @param own this call's own timeout
+   * @throws HttpTimeoutException on a timeout; the request may still have been executed
+   * @throws Deadline.ExceededException if no time remains; nothing is sent
    */
   public HttpResponse<String> send(HttpRequest.Builder request, Deadline deadline, Duration own)
       throws IOException, InterruptedException {
@@ -41,7 +41,7 @@ public final class DeadlineClient {
     try {
       return sent.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {
-      throw new HttpTimeoutException("no whole response within " + timeout);
+      throw new HttpTimeoutException("no complete response within " + timeout);
     } catch (ExecutionException failure) {
       if (failure.getCause() instanceof HttpTimeoutException late) {
         throw late;

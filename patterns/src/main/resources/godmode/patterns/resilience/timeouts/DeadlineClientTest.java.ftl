@@ -42,7 +42,7 @@ class DeadlineClientTest {
     callee.start();
   }
 
-  /** Answers at once, or sends half of its body and then hangs, for two seconds at most. */
+  /** Responds immediately, or sends half of the body and hangs for up to two seconds. */
   private void answer(HttpExchange exchange, boolean hang) throws IOException {
     told.set(exchange.getRequestHeaders().getFirst(Deadline.HEADER));
     exchange.sendResponseHeaders(200, 4);

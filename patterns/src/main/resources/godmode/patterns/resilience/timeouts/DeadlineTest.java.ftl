@@ -24,7 +24,7 @@ class DeadlineTest {
   void slow_calls_one_after_another_end_in_the_time_of_the_caller() {
     int calls = 0;
     for (; calls < 10 && deadline.left().toMillis() > 0; calls++) {
-      spend(deadline.timeout(CALL).toMillis()); // each callee hangs until its timeout
+      spend(deadline.timeout(CALL).toMillis()); // each call hangs until its timeout
     }
 
     assertEquals(3, calls);

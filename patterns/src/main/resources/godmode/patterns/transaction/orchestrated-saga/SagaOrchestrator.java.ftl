@@ -13,28 +13,28 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
- * Steps in several systems of which all take effect, or none in the end: what was done is undone in
- * reverse order when a step fails (Garcia-Molina and Salem, Sagas, 1987). Progress is kept in a
- * database, and any instance goes on where another was killed: call {@link #drive} in each of them
- * again and again. The table is in {@code saga.sql}.
+ * Runs steps in several systems so that eventually all of them take effect, or none. If a step
+ * fails, the steps so far are compensated in reverse order (Garcia-Molina and Salem, Sagas, 1987).
+ * Progress is stored in a database, so any instance can resume after another has crashed. Call
+ * {@link #drive} in a loop in every instance. {@code saga.sql} defines the table.
  *
- * <p>Whoever drives a saga holds it for {@link #LEASE} a step, and has a number that is higher than
- * those of all before. A paused instance cannot know that its time is over, so the number goes with
- * every call, and the other system must refuse one that is lower than it has seen for that saga.
+ * <p>An instance holds a saga for {@link #LEASE} per step, with a fencing token higher than all
+ * earlier ones. A paused instance does not know that its lease has expired, so every call carries
+ * the token. The called system must reject tokens lower than the highest it has seen for that saga.
  *
- * <p>An undo that fails {@link #UNDO_ATTEMPTS} times is left for manual intervention, and the other
- * steps are undone. Such a saga ends in the state {@code MANUAL}.
+ * <p>A compensation that fails {@link #UNDO_ATTEMPTS} times is left for manual intervention, and
+ * the remaining steps are still compensated. The saga then ends in the state {@code MANUAL}.
  *
- * <p>Others see what steps did before the saga ends; there is no isolation.
+ * <p>Sagas have no isolation: each step's effects are visible before the saga ends.
  */
 public final class SagaOrchestrator {
-  /** Longer than any step takes; clocks of instances should not differ by as much. */
+  /** Must exceed both the duration of any step and the clock skew between instances. */
   static final Duration LEASE = Duration.ofMinutes(1);
 
-  /** Until an undo that failed is tried again; twice as long after each further failure. */
+  /** The delay before a failed compensation is retried. It doubles after each failure. */
   static final Duration PAUSE = Duration.ofSeconds(10);
 
-  /** How often an undo is tried, over some 20 minutes, before it needs manual intervention. */
+  /** Attempts of a compensation, over about 20 minutes, before it needs manual intervention. */
   static final int UNDO_ATTEMPTS = 8;
 
   private final DataSource database;
@@ -43,23 +43,24 @@ public final class SagaOrchestrator {
   private final InstantSource clock;
 
   /**
-   * A call of another system.
+   * A call to another system.
    *
-   * @param key the same at every repetition, so that the other system does once what is asked twice
-   * @param fence of the instance that calls; the other system refuses lower ones than it has seen
+   * @param key an idempotency key, which is the same in every retry
+   * @param fence the calling instance's fencing token; the called system must reject stale ones
    */
   public record Call(String saga, String key, long fence, String input) {}
 
-  /** What calls another system; within {@link #LEASE}, so it needs a timeout. */
+  /** Calls another system. It needs a timeout, because it must finish within {@link #LEASE}. */
   @FunctionalInterface
   public interface Action {
     void call(Call call) throws Exception;
   }
 
   /**
-   * One step. Sagas that are under way know steps by their place: add new ones at the end.
+   * A step and its compensation. Running sagas refer to steps by position, so add new steps only at
+   * the end.
    *
-   * @param undo must do no harm where the step never happened: a reply can be lost
+   * @param undo must be harmless if the step never ran, because a lost response leaves that unknown
    */
   public record Step(String name, Action run, Action undo) {}
 
@@ -71,7 +72,7 @@ public final class SagaOrchestrator {
     MANUAL
   }
 
-  /** Where a saga is, and who drives it. */
+  /** A saga's progress, and the fencing token of the instance that runs it. */
   private record Turn(
       String id,
       String input,
@@ -120,16 +121,16 @@ public final class SagaOrchestrator {
   }
 
   /**
-   * Adds a saga to the transaction of this connection; it is driven once that is committed.
+   * Adds a saga to the connection's transaction. It starts after the commit.
    *
-   * @throws IllegalStateException where each statement is a transaction of its own: then a crash
-   *     after the change leaves no saga
+   * @throws IllegalStateException in auto-commit mode, where a crash after the change would lose
+   *     the saga
    */
   public void begin(Connection connection, String id, String input) throws SQLException {
 <#if it.kept("refuse without a transaction")>
     if (connection.getAutoCommit()) {
       throw new IllegalStateException(
-          "saga " + id + " outside a transaction; call setAutoCommit(false) first");
+          "saga " + id + " needs a transaction; call setAutoCommit(false) first");
     }
 </#if>
     try (PreparedStatement insert =
@@ -144,9 +145,9 @@ public final class SagaOrchestrator {
   }
 
   /**
-   * Drives one saga as far as it goes.
+   * Advances one saga as far as possible.
    *
-   * @return whether there was one; where there was none it is time to pause
+   * @return false if no saga was due; wait before the next call
    */
   public boolean drive() throws SQLException {
     Optional<Turn> claimed = claim();
@@ -161,7 +162,7 @@ public final class SagaOrchestrator {
         break;
       }
       if (!keep(next.get(), LEASE)) {
-        break; // somebody has taken it over
+        break; // another instance has taken over
       }
       turn = next.get();
     }
@@ -183,7 +184,7 @@ public final class SagaOrchestrator {
     return Optional.of(turn.at(last ? State.DONE : State.RUNNING, turn.step() + 1));
   }
 
-  /** Nothing where it must be tried again later. */
+  /** Compensates the current step. Returns empty if it must be retried later. */
   private Optional<Turn> undo(Turn turn) {
     if (succeeds(steps.get(turn.step()).undo(), turn, "-undo")) {
       return Optional.of(turn.afterUndo());
@@ -228,7 +229,7 @@ public final class SagaOrchestrator {
         connection.commit();
         return due;
       } finally {
-        connection.rollback(); // what was committed stays
+        connection.rollback(); // no effect after a commit
       }
     }
   }
@@ -283,7 +284,7 @@ public final class SagaOrchestrator {
     }
   }
 
-  /** Whether nobody has taken it over; then it is ours for so long again. */
+  /** Saves progress and extends the lease. Returns false if another instance has taken over. */
   private boolean keep(Turn turn, Duration time) throws SQLException {
 <#if !it.kept("remember that it failed")>
     if (turn.state() == State.UNDOING) {

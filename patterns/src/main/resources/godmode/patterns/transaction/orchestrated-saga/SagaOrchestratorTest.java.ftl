@@ -31,20 +31,20 @@ class SagaOrchestratorTest {
 
   private final JdbcDataSource database = new JdbcDataSource();
   private Instant now = Instant.parse("2024-01-01T00:00:00Z");
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
 
-  /** Other systems: what they did, and the highest number they have seen. They know keys again. */
+  /** Fake idempotent systems: their effects, calls and highest fencing tokens. */
   private final Set<String> effects = new TreeSet<>();
   private final List<String> calls = new ArrayList<>();
   private final Map<String, Long> fences = new HashMap<>();
-  private final Map<String, Runnable> before = new HashMap<>(); // what happens until a call arrives
+  private final Map<String, Runnable> before = new HashMap<>(); // runs just before a call arrives
 
   private String down = "";
   private String losesItsReply = "";
   private int killAt = Integer.MAX_VALUE;
   private int moments;
 
-  /** A process that is killed runs nothing more, no handler either. */
+  /** Simulates a crash. It is an Error, so that no exception handler runs. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
@@ -106,7 +106,7 @@ class SagaOrchestratorTest {
         });
   }
 
-  /** As a process that has just started sees it. */
+  /** Creates an orchestrator, as a newly started process would. */
   private SagaOrchestrator instance() {
     return new SagaOrchestrator(
         database, "order", List.of(step("reserve"), step("charge"), step("ship")), () -> now);
@@ -189,7 +189,7 @@ class SagaOrchestratorTest {
           kills++;
           boolean undoing = calls.stream().anyMatch(call -> call.startsWith("undo"));
           killAt = Integer.MAX_VALUE;
-          down = undoing ? "" : failing; // what was down may be back, and it is too late
+          down = undoing ? "" : failing; // it may recover, but too late
           assertFalse(driven(), "before the time of the first is over");
           pass(SagaOrchestrator.LEASE);
           assertTrue(driven());
@@ -204,7 +204,7 @@ class SagaOrchestratorTest {
   @Test
   void what_is_done_is_not_asked_for_again() throws Exception {
     begin("order-1");
-    killAt = 5; // when the call for the third step arrives
+    killAt = 5; // at the call for the third step
     assertThrows(Killed.class, this::driven);
     killAt = Integer.MAX_VALUE;
     pass(SagaOrchestrator.LEASE);
@@ -221,7 +221,7 @@ class SagaOrchestratorTest {
     before.put("charge", () -> found.addAll(List.of(driven(), driven())));
     driven();
 
-    assertEquals(List.of(true, false), found); // the other saga, and then none
+    assertEquals(List.of(true, false), found); // finds the other saga, then none
     assertEquals(6, calls.size());
   }
 
@@ -299,7 +299,7 @@ class SagaOrchestratorTest {
     try (Connection killed = database.getConnection()) {
       killed.setAutoCommit(false);
       instance().begin(killed, "order-1", "");
-      killed.rollback(); // as the database does when a process is gone
+      killed.rollback(); // the database rolls back after a crash
     }
     assertFalse(driven());
 

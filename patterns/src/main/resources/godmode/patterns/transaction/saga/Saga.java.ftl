@@ -12,19 +12,20 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Steps in several systems of which all take effect, or none in the end: what was done is undone in
- * reverse order when a step fails (Garcia-Molina and Salem, Sagas, 1987). Progress is kept on disk,
- * so a process that was killed goes on where it was: call {@link #run} again at every start for
- * each saga that has not ended.
+ * Runs steps in several systems so that eventually all of them take effect, or none. If a step
+ * fails, the steps so far are compensated in reverse order (Garcia-Molina and Salem, Sagas, 1987).
+ * Progress is stored on disk, so a saga can resume after a crash: on startup, call {@link #run} for
+ * each unfinished saga.
  *
- * <p>An undo that fails {@link #UNDO_ATTEMPTS} times is left for manual intervention, and the other
- * steps are undone.
+ * <p>A compensation that fails {@link #UNDO_ATTEMPTS} times is left for manual intervention, and
+ * the remaining steps are still compensated.
  *
- * <p>Others see what steps did before the saga ends; there is no isolation. One process at a time
- * may run a saga; a lock with a fencing token, or one owner for each, has to see to that.
+ * <p>Sagas have no isolation: each step's effects are visible before the saga ends. Only one
+ * process may run a saga at a time; ensure that with a lock and fencing token, or with a single
+ * owner per saga.
  */
 public final class Saga {
-  /** How often an undo is tried before it needs manual intervention. */
+  /** The number of attempts of a compensation before it needs manual intervention. */
   static final int UNDO_ATTEMPTS = 5;
 
   private static final String DONE = "done ";
@@ -36,43 +37,42 @@ public final class Saga {
   private final List<Step> steps;
   private final Journal journal;
 
-  /** What calls another system. */
+  /** Calls another system. */
   @FunctionalInterface
   public interface Action {
     /**
-     * @param key the same at every repetition; send it along, so that the other system does once
-     *     what is asked twice
+     * @param key an idempotency key, which is the same in every retry; send it with the call
      */
     void call(String key) throws Exception;
   }
 
   /**
-   * One step.
+   * A step and its compensation.
    *
-   * @param undo must do no harm where the step never happened: a reply can be lost
+   * @param undo must be harmless if the step never ran, because a lost response leaves that unknown
    */
   public record Step(String name, Action run, Action undo) {}
 
-  /** How a saga ended. */
+  /** The outcome of a saga. */
   public enum End {
     ALL_DONE,
     ALL_UNDONE,
 
     /**
-     * Some steps need manual intervention: the journal has {@code manual} and their name. Append
-     * {@code undone} and the name once that is done.
+     * Some steps need manual compensation. The journal lists each as {@code manual} and the step
+     * name. After compensating one, append {@code undone} and its name.
      */
     MANUAL
   }
 
-  /** Where progress is kept; an entry that was appended is there after a crash. */
+  /** Stores progress. Appended entries must survive a crash. */
   public interface Journal {
     List<String> entries(String saga) throws IOException;
 
     void append(String saga, String entry) throws IOException;
   }
 
-  /** A file for each saga. */
+  /** A journal with one file per saga. */
   public record FileJournal(Path folder) implements Journal {
     @Override
     public List<String> entries(String saga) throws IOException {
@@ -107,14 +107,14 @@ public final class Saga {
       syncFolder();
     }
 
-    /** The name of a new file is on disk when its directory is; POSIX systems only. */
+    /** A new file name is durable only after its directory is synced. POSIX systems only. */
     private void syncFolder() throws IOException {
       try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
         names.force(true);
       }
     }
 
-    /** A crash can leave half an entry; what is appended takes its place. */
+    /** Skips back over a partial entry left by a crash, so that the next append replaces it. */
     private static long endOfLastEntry(FileChannel file) throws IOException {
       ByteBuffer last = ByteBuffer.allocate(1);
       for (long at = file.size(); at > 0; at--) {
@@ -130,7 +130,7 @@ public final class Saga {
     private Path file(String saga) {
       if (!saga.matches("[A-Za-z0-9_-]{1,100}")) {
         throw new IllegalArgumentException(
-            "'" + saga + "' names no saga; letters, digits, - and _, 100 at most");
+            "invalid saga name '" + saga + "'; use up to 100 letters, digits, - and _");
       }
       return folder.resolve(saga + ".saga");
     }
@@ -140,14 +140,15 @@ public final class Saga {
     this.steps = List.copyOf(steps);
     this.journal = journal;
     if (steps.stream().map(Step::name).distinct().count() < steps.size()) {
-      throw new IllegalArgumentException("two steps have one name in " + steps);
+      throw new IllegalArgumentException("duplicate step name in " + steps);
     }
   }
 
   /**
-   * Runs a saga, or goes on with it.
+   * Starts or resumes a saga.
    *
-   * @throws Exception of an undo or of the journal; pause, and call again until it ends
+   * @throws Exception if a compensation or the journal fails; retry after a delay until the saga
+   *     ends
    */
   public End run(String saga) throws Exception {
     List<String> entries = journal.entries(saga);
@@ -207,7 +208,7 @@ public final class Saga {
     return manual ? End.MANUAL : End.ALL_UNDONE;
   }
 
-  /** Whether a step was undone; if not, it needs manual intervention. */
+  /** Compensates a step. Returns false if it needs manual intervention. */
   private boolean undone(Step step, String saga, List<String> entries) throws Exception {
     try {
       step.undo().call(key(saga, step) + "-undo");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SagaTest {
   @TempDir private Path folder;
 
-  /** Other systems: what they did, and how often they were asked. They know keys again. */
+  /** Fake idempotent systems: their effects and the calls that they received. */
   private final Set<String> effects = new TreeSet<>();
   private final List<String> calls = new ArrayList<>();
 
@@ -27,7 +27,7 @@ class SagaTest {
   private int killAt = Integer.MAX_VALUE;
   private int moments;
 
-  /** A process that is killed runs nothing more, no handler either. */
+  /** Simulates a crash. It is an Error, so that no exception handler runs. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
@@ -64,7 +64,7 @@ class SagaTest {
         });
   }
 
-  /** As a process that has just started sees it. */
+  /** Creates an orchestrator, as a newly started process would. */
   private Saga.End run() throws Exception {
     Saga saga =
         new Saga(
@@ -108,7 +108,7 @@ class SagaTest {
           kills++;
           boolean undoing = calls.stream().anyMatch(call -> call.startsWith("undo"));
           killAt = Integer.MAX_VALUE;
-          down = undoing ? "" : failing; // what was down may be back, and it is too late
+          down = undoing ? "" : failing; // it may recover, but too late
           assertEquals(failing.isEmpty() ? Saga.End.ALL_DONE : Saga.End.ALL_UNDONE, run());
         }
         assertEquals(
@@ -129,7 +129,7 @@ class SagaTest {
 
   @Test
   void what_is_done_is_not_asked_for_again() throws Exception {
-    killAt = 5; // at the beginning of the third step
+    killAt = 5; // at the start of the third step
     assertThrows(Killed.class, this::run);
     killAt = Integer.MAX_VALUE;
     run();

@@ -1,13 +1,14 @@
-// Package saga runs steps in several systems of which all take effect, or none in the end: what was
-// done is undone in reverse order when a step fails (Garcia-Molina and Salem, Sagas, 1987).
-// Progress is kept on disk, so a process that was killed goes on where it was: call Run again at
-// every start for each saga that has not ended.
+// Package saga runs steps in several systems so that eventually all of them take effect, or none.
+// If a step fails, the steps so far are compensated in reverse order (Garcia-Molina and Salem,
+// Sagas, 1987). Progress is stored on disk, so a saga can resume after a crash: on startup, call
+// Run for each unfinished saga.
 //
-// Others see what steps did before the saga ends; there is no isolation. One process at a time may
-// run a saga; a lock with a fencing token, or one owner for each, has to see to that.
+// Sagas have no isolation: each step's effects are visible before the saga ends. Only one process
+// may run a saga at a time; ensure that with a lock and fencing token, or with a single owner per
+// saga.
 //
-// An undo that fails undoAttempts times is left for manual intervention, and the other steps are
-// undone.
+// A compensation that fails undoAttempts times is left for manual intervention, and the remaining
+// steps are still compensated.
 package saga
 
 import (
@@ -20,25 +21,27 @@ import (
 	"strings"
 )
 
-// undoAttempts is how often an undo is tried before it needs manual intervention.
+// undoAttempts is the number of attempts of a compensation before it needs manual intervention.
 const undoAttempts = 5
 
-// Action calls another system, with a key that is the same at every repetition: send it along, so
-// that the other system does once what is asked twice.
+// Action calls another system. Send the idempotency key with the call; it is the same in every
+// retry.
 type Action func(key string) error
 
-// Step is one step; Undo must do no harm where it never happened: a reply can be lost.
+// Step is a step and its compensation. Undo must be harmless if the step never ran, because a lost
+// response leaves that unknown.
 type Step struct {
 	Name string
 	Run  Action
 	Undo Action
 }
 
-// End is how a saga ended.
+// End is the outcome of a saga.
 type End int
 
-// It has not ended yet, every step took effect, none did, or some steps need manual intervention:
-// then the journal has "manual" and their name. Append "undone" and the name once that is done.
+// A saga is unfinished, completed, fully compensated, or in need of manual compensation. In the
+// last case, the journal lists each affected step as "manual" and its name. After compensating one,
+// append "undone" and its name.
 const (
 	NotEnded End = iota
 	AllDone
@@ -46,32 +49,32 @@ const (
 	Manual
 )
 
-// Journal keeps progress; an entry that was appended is there after a crash.
+// Journal stores progress. Appended entries must survive a crash.
 type Journal interface {
 	Entries(saga string) ([]string, error)
 	Append(saga, entry string) error
 }
 
-// Saga is what is to be done, step by step, for any number of sagas.
+// Saga defines the steps. One Saga can run any number of saga instances.
 type Saga struct {
 	steps   []Step
 	journal Journal
 }
 
-// New makes a saga of these steps, whose names differ.
+// New returns a saga with these steps, whose names must be unique.
 func New(journal Journal, steps ...Step) (*Saga, error) {
 	names := map[string]bool{}
 	for _, step := range steps {
 		if names[step.Name] {
-			return nil, fmt.Errorf("saga: two steps are called %s", step.Name)
+			return nil, fmt.Errorf("saga: duplicate step name %s", step.Name)
 		}
 		names[step.Name] = true
 	}
 	return &Saga{steps, journal}, nil
 }
 
-// Run runs a saga, or goes on with it. It gives the error of an undo or of the journal; pause, and
-// call again until it ends.
+// Run starts or resumes a saga. It returns an error if a compensation or the journal fails; retry
+// after a delay until the saga ends.
 func (s *Saga) Run(saga string) (End, error) {
 	entries, err := s.journal.Entries(saga)
 	if err != nil {
@@ -145,7 +148,7 @@ func (s *Saga) undo(begun []Step, saga string, found map[string]bool) (End, erro
 	return end, nil
 }
 
-// undoStep notes that a step is undone, or that it needs manual intervention.
+// undoStep compensates a step and records the outcome.
 func (s *Saga) undoStep(step Step, saga string, found map[string]bool) error {
 	failure := step.Undo(saga + "-" + step.Name + "-undo")
 	if failure == nil {
@@ -177,10 +180,10 @@ func (s *Saga) note(entry, saga string, found map[string]bool) error {
 	return s.journal.Append(saga, entry)
 }
 
-// Folder is a journal with a file for each saga.
+// Folder is a Journal with one file per saga.
 type Folder string
 
-// Entries gives what was appended; half an entry, which a crash can leave, is none.
+// Entries returns the appended entries, ignoring a partial entry left by a crash.
 func (f Folder) Entries(saga string) ([]string, error) {
 	path, err := f.path(saga)
 	if err != nil {
@@ -201,7 +204,7 @@ func (f Folder) Entries(saga string) ([]string, error) {
 </#if>
 }
 
-// Append has an entry on disk when it returns; it takes the place of half an entry.
+// Append returns once the entry is on disk. It overwrites a partial entry left by a crash.
 func (f Folder) Append(saga, entry string) error {
 	path, err := f.path(saga)
 	if err != nil {
@@ -232,7 +235,7 @@ func (f Folder) Append(saga, entry string) error {
 	return f.sync()
 }
 
-// sync has the name of a new file on disk, too.
+// sync syncs the directory, so that a new file's name is durable.
 func (f Folder) sync() error {
 	folder, err := os.Open(string(f))
 	if err != nil {
@@ -246,7 +249,7 @@ var name = regexp.MustCompile("^[A-Za-z0-9_-]{1,100}$")
 
 func (f Folder) path(saga string) (string, error) {
 	if !name.MatchString(saga) {
-		return "", fmt.Errorf("saga: %q names none; letters, digits, - and _, 100 at most", saga)
+		return "", fmt.Errorf("saga: invalid name %q; use up to 100 letters, digits, - and _", saga)
 	}
 	return filepath.Join(string(f), saga+".saga"), nil
 }

@@ -1,11 +1,14 @@
-"""Steps in several systems of which all take effect, or none in the end.
+"""Runs steps in several systems so that eventually all of them take effect, or none.
 
-What was done is undone in reverse order when a step fails (Garcia-Molina and Salem, Sagas, 1987).
-Progress is kept on disk, so a process that was killed goes on where it was: call `run` again at
-every start for each saga that has not ended. Others see what steps did before the saga ends; there
-is no isolation. One process at a time may run a saga; a lock with a fencing token, or one owner for
-each, has to see to that. An undo that fails `UNDO_ATTEMPTS` times is left for manual intervention,
-and the other steps are undone.
+If a step fails, the steps so far are compensated in reverse order (Garcia-Molina and Salem, Sagas,
+1987). Progress is stored on disk, so a saga can resume after a crash: on startup, call `run` for
+each unfinished saga.
+
+A compensation that fails `UNDO_ATTEMPTS` times is left for manual intervention, and the remaining
+steps are still compensated.
+
+Sagas have no isolation: each step's effects are visible before the saga ends. Only one process may
+run a saga at a time; ensure that with a lock and fencing token, or with a single owner per saga.
 """
 
 from __future__ import annotations
@@ -18,16 +21,18 @@ from pathlib import Path
 from typing import Callable, Sequence
 
 UNDO_ATTEMPTS = 5
-"""How often an undo is tried before it needs manual intervention."""
+"""The number of attempts of a compensation before it needs manual intervention."""
 
 Action = Callable[[str], None]
-"""Calls another system, with a key that is the same at every repetition: send it along, so that the
-other system does once what is asked twice."""
+"""Calls another system with an idempotency key, which is the same in every retry."""
 
 
 @dataclass(frozen=True)
 class Step:
-    """One step; `undo` must do no harm where it never happened: a reply can be lost."""
+    """A step and its compensation.
+
+    `undo` must be harmless if the step never ran, because a lost response leaves that unknown.
+    """
 
     name: str
     run: Action
@@ -35,10 +40,10 @@ class Step:
 
 
 class End(enum.Enum):
-    """How a saga ended.
+    """The outcome of a saga.
 
-    `MANUAL`: some steps need manual intervention; the journal has `manual` and their name. Append
-    `undone` and the name once that is done.
+    `MANUAL` means that some steps need manual compensation. The journal lists each as `manual` and
+    the step name. After compensating one, append `undone` and its name.
     """
 
     ALL_DONE = "all done"
@@ -47,7 +52,7 @@ class End(enum.Enum):
 
 
 class Journal:
-    """Where progress is kept: a file for each saga. What was appended is there after a crash."""
+    """Stores progress in one file per saga. Appended entries survive a crash."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -65,35 +70,35 @@ class Journal:
         self._folder.mkdir(parents=True, exist_ok=True)
         with open(self._file(saga), "ab+") as file:
             file.seek(0)
-            file.truncate(file.read().rfind(b"\n") + 1)  # a crash can leave half an entry
+            file.truncate(file.read().rfind(b"\n") + 1)  # drop a partial entry left by a crash
             file.write(f"{entry}\n".encode())
             file.flush()
             os.fsync(file.fileno())
         folder = os.open(self._folder, os.O_RDONLY)
         try:
-            os.fsync(folder)  # the name of a new file; POSIX systems only
+            os.fsync(folder)  # makes a new file's name durable; POSIX systems only
         finally:
             os.close(folder)
 
     def _file(self, saga: str) -> Path:
         if not re.fullmatch("[A-Za-z0-9_-]{1,100}", saga):
-            raise ValueError(f"'{saga}' names no saga; letters, digits, - and _, 100 at most")
+            raise ValueError(f"invalid saga name '{saga}'; use up to 100 letters, digits, - and _")
         return self._folder / f"{saga}.saga"
 
 
 class Saga:
-    """What is to be done, step by step, for any number of sagas; names of steps differ."""
+    """Defines the steps, whose names must be unique. It can run any number of saga instances."""
 
     def __init__(self, steps: Sequence[Step], journal: Journal) -> None:
         if len({step.name for step in steps}) < len(steps):
-            raise ValueError("two steps have one name")
+            raise ValueError("duplicate step name")
         self._steps = steps
         self._journal = journal
 
     def run(self, saga: str) -> End:
-        """Runs a saga, or goes on with it.
+        """Starts or resumes a saga.
 
-        Raises what an undo raised; pause, and call again until it ends.
+        Re-raises the error of a failed compensation; retry after a delay until the saga ends.
         """
         entries = self._journal.entries(saga)
         failed = any(entry.startswith("failed ") for entry in entries)
@@ -142,7 +147,7 @@ class Saga:
         return End.MANUAL if manual else End.ALL_UNDONE
 
     def _undone(self, step: Step, saga: str, entries: Sequence[str]) -> bool:
-        """Whether a step was undone; if not, it needs manual intervention."""
+        """Compensates a step. Returns false if it needs manual intervention."""
         try:
             step.undo(f"{saga}-{step.name}-undo")
         except Exception:

@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// world is other systems: what they did, and how often they were asked. They know keys again.
+// world fakes idempotent systems: their effects and the calls that they received.
 type world struct {
 	folder        string
 	effects       map[string]bool
@@ -25,7 +25,7 @@ type world struct {
 var (
 	all     = map[string]bool{"reserve": true, "charge": true, "ship": true}
 	nothing = map[string]bool{}
-	// errKilled is panicked with: a process that is killed runs nothing more.
+	// errKilled is the panic value that simulates a crash.
 	errKilled = errors.New("killed")
 )
 
@@ -68,7 +68,7 @@ func (w *world) step(name string) Step {
 	}
 }
 
-// run is what a process does that has just started; errKilled where it is killed.
+// run runs the saga as a newly started process would. It returns errKilled on a crash.
 func (w *world) run() (end End, err error) {
 	defer func() {
 		if recovered := recover(); recovered == errKilled {
@@ -131,7 +131,7 @@ func TestKilledAtAnyMomentItEndsWithAllOrNothing(t *testing.T) {
 			if _, err := w.run(); err == errKilled {
 				kills++
 				if strings.Contains(strings.Join(w.calls, ","), "undo") {
-					w.down = "" // what was down may be back, and it is too late
+					w.down = "" // it may recover, but too late
 				}
 				w.killAt = math.MaxInt
 			}
@@ -145,7 +145,7 @@ func TestKilledAtAnyMomentItEndsWithAllOrNothing(t *testing.T) {
 
 func TestWhatIsDoneIsNotAskedForAgain(t *testing.T) {
 	w := fresh(t)
-	w.killAt = 5 // at the beginning of the third step
+	w.killAt = 5 // at the start of the third step
 	_, err := w.run()
 	equal(t, errKilled, err)
 	w.ends(t, AllDone, all)

@@ -7,7 +7,7 @@ from saga import UNDO_ATTEMPTS, Action, End, Journal, Saga, Step
 
 
 class Killed(BaseException):
-    """A process that is killed runs nothing more, no handler either."""
+    """Simulates a crash. It is an Error, so that no exception handler runs."""
 
 
 class SagaTest(unittest.TestCase):
@@ -18,7 +18,7 @@ class SagaTest(unittest.TestCase):
         self.fresh()
 
     def fresh(self, down: str = "", kill_at: Optional[int] = None) -> None:
-        """Other systems: what they did, and how often they were asked. They know keys again."""
+        """Fake idempotent systems: their effects and the calls that they received."""
         self.file = self.folder / "order-1.saga"
         self.file.write_text("")
         self.effects: set[str] = set()
@@ -58,7 +58,7 @@ class SagaTest(unittest.TestCase):
         return undo
 
     def run_saga(self) -> End:
-        """As a process that has just started does."""
+        """Runs the saga as a newly started process would."""
         steps = [
             Step(name, self.run_of(name), self.undo_of(name))
             for name in ("reserve", "charge", "ship")
@@ -91,7 +91,7 @@ class SagaTest(unittest.TestCase):
                 except Killed:
                     kills += 1
                     undoing = any(call.startswith("undo") for call in self.calls)
-                    self.down = "" if undoing else failing  # it may be back, and it is too late
+                    self.down = "" if undoing else failing  # it may recover, but too late
                     expected = End.ALL_UNDONE if failing else End.ALL_DONE
                     self.assertIs(expected, self.run_saga())
                 done = set() if failing else {"reserve", "charge", "ship"}
@@ -99,7 +99,7 @@ class SagaTest(unittest.TestCase):
         self.assertGreater(kills, 20)
 
     def test_what_is_done_is_not_asked_for_again(self) -> None:
-        self.fresh(kill_at=5)  # at the beginning of the third step
+        self.fresh(kill_at=5)  # at the start of the third step
         self.assertRaises(Killed, self.run_saga)
         self.run_saga()
         self.assertEqual(["reserve", "charge", "ship"], self.calls)

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A coordinator and two stores; the test carries the messages, and kills whom it likes. */
+/** Tests a coordinator and two stores. The test delivers messages and injects crashes. */
 class TwoPhaseCommitTest {
   private static final long PATIENCE = 100;
 
@@ -39,7 +39,7 @@ class TwoPhaseCommitTest {
     void run() throws IOException;
   }
 
-  /** A store of which only what was committed survives. */
+  /** A store in which only committed work survives a crash. */
   private static final class Participant implements TwoPhaseParticipant.Store {
     final TwoPhaseJournalTest.MemoryDisk disk = new TwoPhaseJournalTest.MemoryDisk();
     final Set<String> committed = new TreeSet<>();
@@ -143,12 +143,12 @@ class TwoPhaseCommitTest {
     }
   }
 
-  /** Time passes, and everything that is on its way arrives. */
+  /** Advances the time and delivers all messages. */
   private void settle() throws IOException {
     settle(0, new Random(1));
   }
 
-  /** Time passes; at first messages get lost and doubled. */
+  /** Advances the time. The first rounds drop and duplicate messages. */
   private void settle(int roughRounds, Random random) throws IOException {
     for (int round = 0; round < 20; round++) {
       now += PATIENCE / 4;
@@ -171,7 +171,7 @@ class TwoPhaseCommitTest {
     return participants.get(name).committed;
   }
 
-  /** All or nothing, nobody waits, nothing is locked, and who was told was told the truth. */
+  /** Checks atomicity, that nothing is in doubt or locked, and that reported outcomes are true. */
   private void everythingHasEnded(String when) {
     assertEquals(committed("orders"), committed("payments"), when);
     told.forEach(
@@ -201,7 +201,7 @@ class TwoPhaseCommitTest {
     begin("t1");
     for (Letter letter : List.copyOf(network)) {
       deliver(letter);
-      deliver(letter); // a message that arrives twice is one vote
+      deliver(letter); // a duplicate message counts as one vote
     }
     settle();
 
@@ -274,7 +274,7 @@ class TwoPhaseCommitTest {
   void who_is_in_doubt_stays_so_over_a_restart_and_any_time_and_keeps_its_locks()
       throws IOException {
     begin("t1");
-    network.clear(); // as if the coordinator was gone from now on
+    network.clear(); // simulates a permanent failure of the coordinator
     Participant orders = participants.get("orders");
     orders.now.receive(new TwoPhaseMessage.Prepare("t1", "sell"));
     orders.disk.losePower(new Random(1));

@@ -11,16 +11,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Commits in several stores, or in none: two-phase commit with presumed abort (Mohan, Lindsay and
- * Obermarck, Transaction Management in the R* Distributed Database Management System, 1986). Only
- * commits are written down, so what this coordinator knows nothing of was aborted.
+ * Coordinates an atomic commit across several stores: two-phase commit with presumed abort (Mohan,
+ * Lindsay and Obermarck, Transaction Management in the R* Distributed Database Management System,
+ * 1986). Only commits are logged, so an unknown transaction counts as aborted.
  *
- * <p><b>It blocks.</b> A participant that has voted yes keeps its locks until it hears the
- * decision; while the coordinator is down, or its disk is lost, nobody may let go of them. Have the
- * coordinator restarted at once and its journal copied, keep transactions short, and prefer a saga
- * or one store where you can.
+ * <p><b>The protocol blocks.</b> A participant that has voted yes keeps its locks until it learns
+ * the decision, even while the coordinator is down or its disk is lost. Restart the coordinator
+ * immediately, replicate its journal, and keep transactions short. Prefer a saga or a single store
+ * if possible.
  *
- * <p>For one thread. Give each transaction a name that was never used before.
+ * <p>Not thread-safe. Never reuse a transaction name.
  */
 public final class TwoPhaseCoordinator {
   private static final class Preparing {
@@ -41,9 +41,9 @@ public final class TwoPhaseCoordinator {
   private final Map<String, Preparing> preparing = new LinkedHashMap<>();
 
   /**
-   * A coordinator that starts, for the first time or again.
+   * Starts a coordinator, or recovers it from its journal.
    *
-   * @param patienceMillis after which a transaction is aborted that not everybody has voted for
+   * @param patienceMillis the time after which a transaction with missing votes is aborted
    */
   public TwoPhaseCoordinator(
       TwoPhaseJournal journal, TwoPhaseTransport transport, long patienceMillis)
@@ -56,13 +56,13 @@ public final class TwoPhaseCoordinator {
   /**
    * Begins a transaction.
    *
-   * @param works what each participant is to do
-   * @return whether it was committed; after a crash in between, only the participants know
+   * @param works the work for each participant
+   * @return whether it committed; if the coordinator crashes first, only the participants know
    */
   public CompletableFuture<Boolean> begin(
       String transaction, Map<String, String> works, long nowMillis) {
     if (preparing.containsKey(transaction) || !log.of(transaction).isEmpty()) {
-      throw new IllegalArgumentException("transaction " + transaction + " has begun already");
+      throw new IllegalArgumentException("transaction " + transaction + " has already begun");
     }
     Preparing begun = new Preparing(new TreeMap<>(works), nowMillis + patienceMillis);
     preparing.put(transaction, begun);
@@ -71,7 +71,7 @@ public final class TwoPhaseCoordinator {
     return begun.outcome;
   }
 
-  /** A message has come. An exception of the journal means: start again. */
+  /** Handles an incoming message. If the journal throws, restart the coordinator. */
   public void receive(String from, TwoPhaseMessage message) throws IOException {
     String transaction = message.transaction();
     if (message instanceof TwoPhaseMessage.Vote vote) {
@@ -93,7 +93,7 @@ public final class TwoPhaseCoordinator {
   private void voted(String from, TwoPhaseMessage.Vote vote) throws IOException {
     Preparing open = preparing.get(vote.transaction());
     if (open == null || !open.works.containsKey(from)) {
-      return; // decided already; who does not know that will ask
+      return; // already decided; a participant in doubt will ask
     }
     if (!vote.isYes()) {
       abort(vote.transaction());
@@ -138,7 +138,7 @@ public final class TwoPhaseCoordinator {
     decided.outcome.complete(false);
   }
 
-  /** When everybody has committed, nobody will ask any more. */
+  /** Forgets a transaction once all participants have committed, because none will ask again. */
   private void done(String from, String transaction) throws IOException {
     List<String> left = new ArrayList<>(log.of(transaction));
     if (left.remove(from)) {
@@ -150,7 +150,7 @@ public final class TwoPhaseCoordinator {
     }
   }
 
-  /** Call this several times within the patience: sends again, and aborts what takes too long. */
+  /** Resends messages and aborts overdue transactions. Call it several times per timeout. */
   public void tick(long nowMillis) {
 <#if it.kept("ask again for a vote")>
     preparing.forEach(
@@ -174,7 +174,7 @@ public final class TwoPhaseCoordinator {
     }
   }
 
-  /** How many transactions it has to remember. */
+  /** Returns the number of unfinished transactions. */
   public int open() {
     return preparing.size() + log.open().size();
   }

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The transactions that have to be found again after a crash, and what is known of each. */
+/** The durable log of unfinished transactions, for crash recovery. */
 final class TwoPhaseLog {
   private final TwoPhaseJournal journal;
   private final Map<String, List<String>> open = new LinkedHashMap<>();
@@ -35,17 +35,17 @@ final class TwoPhaseLog {
     journal.replace(rest.toByteArray());
   }
 
-  /** What is known of a transaction; nothing of one that has ended, or never was. */
+  /** Returns the logged data of a transaction; empty if it is finished or unknown. */
   List<String> of(String transaction) {
     return open.getOrDefault(transaction, List.of());
   }
 
-  /** Those that have not ended. */
+  /** Returns the unfinished transactions. */
   List<String> open() {
     return List.copyOf(open.keySet());
   }
 
-  /** Says what is known of a transaction from now on; it is on disk when this returns. */
+  /** Replaces the logged data of a transaction, and returns once it is on disk. */
   void save(String transaction, List<String> words) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     write(transaction, words, bytes);

@@ -1,26 +1,26 @@
 package ${it.packageName()};
 
-/** What coordinator and participants send each other. Messages may be lost, doubled and late. */
+/** Messages between coordinator and participants. They may be lost, duplicated or delayed. */
 public sealed interface TwoPhaseMessage {
   /** The name of the transaction. */
   String transaction();
 
   /**
-   * The coordinator asks whether a participant can commit.
+   * Asks a participant whether it can commit.
    *
-   * @param work what the participant is to do
+   * @param work the participant's part of the transaction
    */
   record Prepare(String transaction, String work) implements TwoPhaseMessage {}
 
-  /** The participant can and will, or it cannot and has aborted. */
+  /** Yes promises that the participant can commit; no means that it has aborted. */
   record Vote(String transaction, boolean isYes) implements TwoPhaseMessage {}
 
-  /** The coordinator has decided. */
+  /** The coordinator's decision. */
   record Decision(String transaction, boolean isCommit) implements TwoPhaseMessage {}
 
-  /** The participant has committed, and will not ask again. */
+  /** Acknowledges a commit. The participant will not ask about it again. */
   record Done(String transaction) implements TwoPhaseMessage {}
 
-  /** A participant that has voted yes asks what was decided. */
+  /** A participant that has voted yes asks for the decision. */
   record Ask(String transaction) implements TwoPhaseMessage {}
 }

@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * One store in two-phase commit. Between its yes and the decision it is in doubt: it keeps its
- * locks, and neither a time-out nor a restart may end that; see {@link TwoPhaseCoordinator}. For
- * one thread.
+ * A store that takes part in two-phase commit. Between its yes vote and the decision, the
+ * transaction is in doubt and keeps its locks, even across timeouts and restarts; see {@link
+ * TwoPhaseCoordinator}. Not thread-safe.
  */
 public final class TwoPhaseParticipant {
-  /** What the work is done on. Locks are in memory, and taken again after a restart. */
+  /** The underlying store. Its locks are in memory and are reacquired after a restart. */
   public interface Store {
-    /** Takes the locks for some work, and says whether it can be done. */
+    /** Acquires the locks for the work, and returns whether it can be committed. */
     boolean lock(String transaction, String work);
 
-    /** Does the work and gives the locks back; on disk when it returns. May be asked twice. */
+    /** Applies the work durably and releases the locks. Must be idempotent. */
     void commit(String transaction, String work) throws IOException;
 
-    /** Gives the locks back. */
+    /** Releases the locks. */
     void unlock(String transaction);
   }
 
@@ -26,7 +26,7 @@ public final class TwoPhaseParticipant {
   private final TwoPhaseTransport transport;
   private final Store store;
 
-  /** A participant that starts, for the first time or again. */
+  /** Starts a participant, or recovers it from its journal. */
   public TwoPhaseParticipant(
       String coordinator, TwoPhaseJournal journal, TwoPhaseTransport transport, Store store)
       throws IOException {
@@ -41,7 +41,7 @@ public final class TwoPhaseParticipant {
 </#if>
   }
 
-  /** A message has come. An exception of journal or store means: start again. */
+  /** Handles an incoming message. If the journal or store throws, restart the participant. */
   public void receive(TwoPhaseMessage message) throws IOException {
     String transaction = message.transaction();
     if (message instanceof TwoPhaseMessage.Prepare prepare) {
@@ -90,7 +90,7 @@ public final class TwoPhaseParticipant {
 </#if>
   }
 
-  /** Call this now and then: who is in doubt asks what was decided. */
+  /** Asks for the decision on each in-doubt transaction. Call it periodically. */
   public void tick() throws IOException {
 <#if it.kept("stay in doubt")>
 <#if it.kept("ask what was decided")>
@@ -106,7 +106,7 @@ public final class TwoPhaseParticipant {
 </#if>
   }
 
-  /** Transactions of which this participant does not know how they end. */
+  /** Returns the transactions that await a decision. */
   public List<String> inDoubt() {
     return log.open();
   }

@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The one thread that a {@link TwoPhaseCoordinator} or a {@link TwoPhaseParticipant} is for.
- * Whatever is asked of it goes through {@link #run}.
+ * Runs a {@link TwoPhaseCoordinator} or {@link TwoPhaseParticipant} in a single thread. Make all
+ * calls to it through {@link #run}.
  */
 public final class TwoPhaseServer implements AutoCloseable {
-  /** Something to do with it; an exception means that it has to be started again. */
+  /** A call to the coordinator or participant. An exception requires a restart. */
   @FunctionalInterface
   public interface Input {
     void run() throws IOException;
@@ -23,8 +23,8 @@ public final class TwoPhaseServer implements AutoCloseable {
   private final Consumer<Exception> onFailure;
 
   /**
-   * @param tick is called again and again
-   * @param onFailure hears why this has stopped, most likely because of a disk
+   * @param tick called every {@code tickMillis}
+   * @param onFailure receives the error that stopped the server, usually a disk failure
    */
   public TwoPhaseServer(Input tick, long tickMillis, Consumer<Exception> onFailure) {
     this.onFailure = onFailure;
@@ -32,12 +32,12 @@ public final class TwoPhaseServer implements AutoCloseable {
         () -> attempt(tick), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
   }
 
-  /** Milliseconds of a clock that never goes back; for the {@link TwoPhaseCoordinator}. */
+  /** Returns monotonic time in milliseconds, for the {@link TwoPhaseCoordinator}. */
   public static long now() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  /** Does it soon, in the thread. */
+  /** Queues the call for the server's thread. */
   public void run(Input input) {
     if (!thread.isShutdown()) {
       thread.execute(() -> attempt(input));

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Threads, sockets and files of a real coordinator and two real stores. */
+/** Tests a real coordinator and two real stores, with threads, sockets and files. */
 class TwoPhaseServerTest {
   private static final long PATIENCE = 300;
 
-  /** Milliseconds; a slow machine must not look like a store that is down. */
+  /** In milliseconds. Simulated, so that a slow machine does not cause timeouts. */
   private final AtomicLong now = new AtomicLong();
 
   @TempDir private Path folder;
@@ -98,7 +98,7 @@ class TwoPhaseServerTest {
     servers.put(name, server);
   }
 
-  /** It locks nothing, and what it commits survives. */
+  /** A store without locks, whose commits survive restarts. */
   private record Store(Set<String> committed) implements TwoPhaseParticipant.Store {
     @Override
     public boolean lock(String transaction, String work) {
@@ -112,7 +112,7 @@ class TwoPhaseServerTest {
 
     @Override
     public void unlock(String transaction) {
-      // nothing is locked
+      // This store has no locks.
     }
   }
 

@@ -1,8 +1,8 @@
 package ${it.packageName()};
 
-/** Carries messages between coordinator and participants. */
+/** Sends messages between the coordinator and the participants. */
 @FunctionalInterface
 public interface TwoPhaseTransport {
-  /** Sends a message, or loses it; does not wait for anything. */
+  /** Sends a message without blocking. The message may be lost. */
   void send(String to, TwoPhaseMessage message);
 }

@@ -9,17 +9,17 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Takes the token of a client with its request and gives it the next one with the answer, both in
- * the header {@code X-Session-Token}. Whoever serves the request gets it as a parameter,
- * {@code @RequestAttribute Session session}, reads with {@link Session#token} and tells what was
- * written or read with {@link Session#saw}.
+ * Reads the client's token from the {@code X-Session-Token} request header and returns the updated
+ * token in the same response header. Handlers declare a parameter {@code @RequestAttribute Session
+ * session}, read with {@link Session#token}, and report the positions that they wrote or read with
+ * {@link Session#saw}.
  */
 @Component
 public class SessionTokenFilter extends OncePerRequestFilter {
-  /** The header that carries the token both ways. */
+  /** The request and response header that carries the token. */
   public static final String HEADER = "X-Session-Token";
 
-  /** What a client has seen, while its request is served. */
+  /** The client's session for the duration of one request. */
   public static final class Session {
     private final HttpServletResponse response;
     private SessionToken token;
@@ -30,15 +30,15 @@ public class SessionTokenFilter extends OncePerRequestFilter {
       tell();
     }
 
-    /** What the client has seen up to now. */
+    /** Returns the client's current token. */
     public synchronized SessionToken token() {
       return token;
     }
 
-    /** The client is about to see this position; call it before the answer is written. */
+    /** Records a position that the client will see. Call it before writing the response. */
     public synchronized void saw(long position) {
       if (response.isCommitted()) {
-        throw new IllegalStateException("the answer is on its way: too late to tell " + position);
+        throw new IllegalStateException("response already committed; cannot report " + position);
       }
       token = token.after(position);
       tell();

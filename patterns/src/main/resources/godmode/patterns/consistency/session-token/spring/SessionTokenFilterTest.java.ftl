@@ -11,14 +11,14 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 class SessionTokenFilterTest {
-  /** A store whose log grows at the leader and has not arrived at the replica. */
+  /** The leader's log; the replica has not received its new entries. */
   private final List<String> leader = new ArrayList<>(List.of("old"));
 
   private final List<String> replica = List.of("old");
   private final SessionTokenFilter filter = new SessionTokenFilter();
   private String token;
 
-  /** A request of one client, which sends back the token that it got last. */
+  /** Sends a request with the last token that the client received. */
   private String request(FilterChain served) throws Exception {
     MockHttpServletRequest request = new MockHttpServletRequest();
     if (token != null) {

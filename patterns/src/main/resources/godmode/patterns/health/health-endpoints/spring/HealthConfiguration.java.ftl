@@ -20,41 +20,40 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
 
 /**
- * {@code /actuator/health/liveness} says whether a restart would help, and asks nobody else. {@code
- * /actuator/health/readiness} says whether requests should come: it asks every bean of {@link
- * Needed}, and says no once the application is told to stop, while {@code server.shutdown=graceful}
- * lets requests end that have begun.
+ * {@code /actuator/health/liveness} reports whether a restart would help, and ignores dependencies.
+ * {@code /actuator/health/readiness} checks every {@link Needed} bean and fails once shutdown has
+ * begun, while {@code server.shutdown=graceful} lets in-flight requests finish.
  *
- * <p>Ask only what every request needs: a database that all instances share takes all of them out
- * at once. What some requests can do without belongs behind a circuit breaker.
+ * <p>Check only dependencies that every request needs, because a shared database takes all
+ * instances out of service at once. Put optional dependencies behind a circuit breaker instead.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(HealthConfiguration.Settings.class)
 @PropertySource("classpath:${it.packageName()?replace(".", "/")}/health.properties")
 public class HealthConfiguration {
-  /** What every request needs, by the name of its bean; it ends when it is interrupted. */
+  /** Checks a required dependency, which is named after the bean. Must stop when interrupted. */
   @FunctionalInterface
   public interface Needed {
     boolean isThere() throws Exception;
   }
 
   /**
-   * What is under {@code health} in application.properties.
+   * The {@code health.*} application properties.
    *
-   * @param silenceMax how long the work may make no progress
-   * @param checkMax how long all checks may take; shorter than the timeout of the probe
+   * @param silenceMax the maximum time without progress
+   * @param checkMax the time limit for all checks; keep it below the probe timeout
    */
   @ConfigurationProperties("health")
   public record Settings(
       @DefaultValue("60s") Duration silenceMax, @DefaultValue("500ms") Duration checkMax) {}
 
-  /** Up unless the work stands still: call {@link Progress#made} from its loop. */
+  /** Up unless the work has stalled. Call {@link Progress#made} from the work loop. */
   @Bean
   Progress progress(Settings settings) {
     return new Progress(settings.silenceMax(), System::nanoTime);
   }
 
-  /** Up when all that is needed says so in time. */
+  /** Up if all required dependencies pass their checks in time. */
   @Bean
   HealthIndicator needed(Map<String, Needed> needed, Settings settings) {
     return () -> {

@@ -47,7 +47,7 @@ class HealthConfigurationTest {
             });
   }
 
-  /** What a probe with a timeout of two seconds sees. */
+  /** Returns the response that a probe with a two-second timeout gets. */
   private static String probe(ApplicationContext context, String group) {
     HealthComponent health =
         assertTimeoutPreemptively(

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 
-/** Down when the work of this process has made no progress for too long. */
+/** Reports down if this process has made no progress for too long. */
 public class Progress implements HealthIndicator {
   private final Duration silenceMax;
   private final LongSupplier nanoTime;
@@ -17,7 +17,7 @@ public class Progress implements HealthIndicator {
     this.lastNanos = nanoTime.getAsLong();
   }
 
-  /** The work goes on: call it from the loop that must not stand still, such as a schedule. */
+  /** Records progress. Call it from the main work loop, such as a scheduled job. */
   public void made() {
     lastNanos = nanoTime.getAsLong();
   }

@@ -1,5 +1,5 @@
-# What application.properties says goes before this.
-# A restart helps a process that makes no progress; it helps nobody when a database is down.
+# application.properties overrides these defaults. Liveness checks only progress, because a restart
+# does not help when a database is down.
 management.endpoint.health.probes.enabled=true
 <#if it.kept("never ask others whether to live")>
 management.endpoint.health.group.liveness.include=livenessState,progress
@@ -12,7 +12,7 @@ management.endpoint.health.group.readiness.include=readinessState,needed
 management.endpoint.health.group.readiness.include=readinessState
 </#if>
 <#if it.kept("let requests end")>
-# Requests that have begun end before the process does.
+# Let in-flight requests finish before the process exits.
 server.shutdown=graceful
 spring.lifecycle.timeout-per-shutdown-phase=20s
 </#if>

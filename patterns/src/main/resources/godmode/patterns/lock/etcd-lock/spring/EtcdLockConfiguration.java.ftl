@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Locks in etcd. {@code /actuator/health} tells whether etcd answers; leave that out of readiness,
- * because requests that need no lock are answered without it.
+ * Configures locks in etcd. {@code /actuator/health} reports whether etcd responds. Keep that out
+ * of the readiness group, because requests that need no lock work without etcd.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(EtcdLockConfiguration.Settings.class)
@@ -25,11 +25,11 @@ public class EtcdLockConfiguration {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * What is under {@code etcd-lock} in application.properties.
+   * The {@code etcd-lock.*} application properties.
    *
-   * @param address of one member, or of what stands before all
-   * @param lease longer than a pause of a healthy process
-   * @param sslBundle with the certificates for etcd, from {@code spring.ssl.bundle}
+   * @param address one member, or a load balancer in front of all members
+   * @param lease longer than any pause of a healthy process
+   * @param sslBundle the {@code spring.ssl.bundle} with the certificates for etcd
    */
   @ConfigurationProperties("etcd-lock")
   public record Settings(
@@ -66,7 +66,7 @@ public class EtcdLockConfiguration {
   private static Health health(HttpClient client, HttpRequest request) {
     try {
       HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-      boolean up = answer.statusCode() == 200; // 503 where there is no leader
+      boolean up = answer.statusCode() == 200; // 503 if there is no leader
       return (up ? Health.up() : Health.down()).withDetail("answer", answer.body()).build();
     } catch (IOException away) {
       return Health.down(away).build();

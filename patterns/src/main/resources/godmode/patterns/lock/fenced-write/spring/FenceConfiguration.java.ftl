@@ -4,7 +4,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** The check of tokens in the database of the application. */
+/** Configures fencing token checks in the application's database. */
 @Configuration(proxyBeanMethods = false)
 public class FenceConfiguration {
   @Bean

@@ -5,23 +5,24 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The check at the database that makes a lock safe: a transaction writes to a resource only with a
- * token at least as high as every token that passed before (Kleppmann, How to do distributed
- * locking, 2016). The lock hands out a higher token each time. The table is in {@code fence.sql}.
+ * Enforces fencing tokens in the database, which makes a lock safe. A transaction may write to a
+ * resource only if its token is at least as high as every token accepted before (Kleppmann, How to
+ * do distributed locking, 2016). The lock must issue a higher token to each holder. {@code
+ * fence.sql} defines the table.
  *
- * <p>Where one row is all that is written, the check fits into its statement, with a column for
- * the token; a count of 0 means that the token is old: {@code UPDATE account SET balance = ?, fence
- * = ? WHERE id = ? AND fence <= ?}.
+ * <p>To write a single row, add a token column and check it in the same statement. An update count
+ * of 0 then means that the token is stale: {@code UPDATE account SET balance = ?, fence = ? WHERE
+ * id = ? AND fence <= ?}.
  */
 public final class FencedWrites {
   private final JdbcClient database;
 
-  /** Thrown instead of writing: somebody else has had the lock since. It rolls back; stop. */
+  /** Another client has since acquired the lock. The transaction rolls back; stop working. */
   public static final class StaleTokenException extends ConcurrencyFailureException {
     private static final long serialVersionUID = 1L;
 
     StaleTokenException(String resource, long token) {
-      super("token " + token + " for " + resource + " is old: a higher one has passed");
+      super("token " + token + " for " + resource + " is stale: a higher one was accepted");
     }
   }
 
@@ -30,19 +31,19 @@ public final class FencedWrites {
   }
 
   /**
-   * Lets the rest of the transaction write, or refuses to. A row stays locked until it ends, so
-   * none with another token can write in between.
+   * Checks the token for the rest of the transaction. The resource's row stays locked until the
+   * transaction ends, so no other holder can write in between.
    *
-   * @param resource what the lock is for, for instance {@code invoices}
-   * @param token that came with the lock
-   * @throws StaleTokenException where a higher one has passed
-   * @throws IllegalStateException where no transaction is under way
+   * @param resource the resource that the lock protects, such as {@code invoices}
+   * @param token the lock's fencing token
+   * @throws StaleTokenException if a higher token was already accepted
+   * @throws IllegalStateException if no transaction is active
    */
   public void pass(String resource, long token) {
 <#if it.kept("check in the transaction")>
     if (!TransactionSynchronizationManager.isActualTransactionActive()) {
       throw new IllegalStateException(
-          "a check of " + resource + " outside a transaction; is the caller @Transactional?");
+          "fencing " + resource + " needs a transaction; is the caller @Transactional?");
     }
 <#else>
     assert TransactionSynchronizationManager.class != null;
@@ -55,7 +56,7 @@ public final class FencedWrites {
     boolean passes =
         isHighest(row, token)
             || isFirst(row, token)
-            || isHighest(row, token); // another was first, just now
+            || isHighest(row, token); // another transaction just inserted the row
     if (!passes) {
       throw new StaleTokenException(resource, token);
     }

@@ -30,10 +30,10 @@ class FencedWritesTest {
       new TransactionTemplate(new JdbcTransactionManager(source));
   private final JdbcClient database = JdbcClient.create(source);
   private final FencedWrites fence = new FencedWrites(database);
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
   private long lastToken = 32;
 
-  /** A lock whose lease runs out: whoever asks next gets it, with a higher token. */
+  /** Simulates a lock whose lease has expired: each call returns a higher token. */
   private long lock() {
     return ++lastToken;
   }
@@ -72,7 +72,7 @@ class FencedWritesTest {
   @Test
   void a_holder_that_was_paused_beyond_its_lease_writes_nothing() {
     long paused = lock();
-    long next = lock(); // the lease of the first ran out while it was paused
+    long next = lock(); // the first holder's lease expired during its pause
     write(next, "next");
 
     assertThrows(FencedWrites.StaleTokenException.class, () -> write(paused, "paused"));
@@ -107,7 +107,7 @@ class FencedWritesTest {
     assertEquals("next", total());
   }
 
-  /** In a thread of its own, because Spring binds transactions to threads. What it threw. */
+  /** Runs in a new thread, as Spring binds transactions to threads. Returns what it threw. */
   private static Throwable elsewhere(Runnable what) {
     AtomicReference<Throwable> thrown = new AtomicReference<>();
     Thread thread = new Thread(what);

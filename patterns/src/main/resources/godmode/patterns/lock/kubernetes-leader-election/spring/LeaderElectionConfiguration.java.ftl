@@ -12,10 +12,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
- * Elects one of the pods of a deployment: ask the bean {@link LeaderElection} for its token before
- * each piece of work. The lease is called {@code leader-election.lease}, and as the application
- * where that is not set. Outside of Kubernetes there are no such beans; {@code
- * spring.main.cloud-platform=kubernetes} and a {@link LeaseStore} of your own make them.
+ * Elects a leader among the pods of a deployment. Get the token from the {@link LeaderElection}
+ * bean before each unit of work. {@code leader-election.lease} names the lease and defaults to the
+ * application name. The beans exist only on Kubernetes; elsewhere, set {@code
+ * spring.main.cloud-platform=kubernetes} and provide your own {@link LeaseStore}.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnCloudPlatform(CloudPlatform.KUBERNETES)
@@ -38,7 +38,7 @@ public class LeaderElectionConfiguration {
     return new LeaderElectionLoop(election);
   }
 
-  /** Always up, because who does not lead is as healthy; it says who does. */
+  /** Reports whether this instance is the leader. Always up, because followers are healthy too. */
   @Bean
   HealthIndicator leader(LeaderElection election) {
     return () -> Health.up().withDetail("leads", election.token().isPresent()).build();

@@ -11,9 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Takes part in an election from the start of the application to its end. It begins last, when the
- * application can do what leaders do, and ends first, so that the next one leads while this one
- * shuts down.
+ * Runs the election for the lifetime of the application. It starts last, when the application is
+ * ready to lead, and stops first, so that a successor takes over during shutdown.
  */
 public final class LeaderElectionLoop implements SmartLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElectionLoop.class);
@@ -27,7 +26,7 @@ public final class LeaderElectionLoop implements SmartLifecycle {
   }
 
   /**
-   * @param repeated runs a task every {@link LeaderElection#INTERVAL}, until it is cancelled
+   * @param repeated runs a task every {@link LeaderElection#INTERVAL} until it is canceled
    */
   LeaderElectionLoop(LeaderElection election, Function<Runnable, Future<?>> repeated) {
     this.election = election;
@@ -52,7 +51,7 @@ public final class LeaderElectionLoop implements SmartLifecycle {
       election.tick();
     } catch (IOException failure) {
 <#if it.kept("go on after a failure")>
-      LOG.warn("The lease cannot be renewed: {}", failure.getMessage()); // the next tick may
+      LOG.warn("The lease cannot be renewed: {}", failure.getMessage()); // the next tick retries
 <#else>
       throw new java.io.UncheckedIOException(failure);
 </#if>

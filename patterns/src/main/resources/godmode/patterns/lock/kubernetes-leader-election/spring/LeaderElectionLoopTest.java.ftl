@@ -17,7 +17,7 @@ class LeaderElectionLoopTest {
   private final Leases leases = new Leases();
   private Runnable tick;
 
-  /** One lease, in memory. */
+  /** An in-memory store with one lease. */
   private static final class Leases implements LeaseStore {
     private Lease lease;
     private int version;
@@ -80,7 +80,7 @@ class LeaderElectionLoopTest {
     LeaderElection one = new LeaderElection(leases, "one");
     started(one);
     leases.down = true;
-    assertDoesNotThrow(tick::run); // nothing that throws is repeated
+    assertDoesNotThrow(tick::run); // an exception would cancel the periodic task
     leases.down = false;
     tick.run();
 

@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** Locks in the database of the application, with a lease of {@code lock.lease-seconds}. */
+/** Configures locks in the application's database. {@code lock.lease-seconds} sets the lease. */
 @Configuration(proxyBeanMethods = false)
 public class LockConfiguration {
   @Bean

@@ -28,10 +28,10 @@ class PostgresLockTest {
   private static final Duration LEASE = Duration.ofSeconds(10);
 
   private final JdbcDataSource source = new JdbcDataSource();
-  private Duration elapsed = Duration.ZERO; // as the holder measures it
+  private Duration elapsed = Duration.ZERO; // as measured by the holder
   private Duration answerTakes = Duration.ZERO;
 
-  /** The database, which takes its time. */
+  /** A data source with simulated latency. */
   private final DataSource slow =
       (DataSource)
           Proxy.newProxyInstance(
@@ -46,7 +46,7 @@ class PostgresLockTest {
 
   private final JdbcTransactionManager transactions = new JdbcTransactionManager(slow);
   private final JdbcClient database = JdbcClient.create(slow);
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
   private final PostgresLock lock =
       new PostgresLock(database, transactions, LEASE, () -> elapsed.toNanos());
 
@@ -69,7 +69,7 @@ class PostgresLockTest {
     return held.get();
   }
 
-  /** What the clock of the database does while a holder is paused. */
+  /** Expires the lease in the database, as happens while a holder is paused. */
   private void theLeaseEnds() {
     database
         .sql("UPDATE lease_lock SET leased_until = leased_until - INTERVAL '1' HOUR")
@@ -133,7 +133,7 @@ class PostgresLockTest {
 
   @Test
   void a_slow_answer_takes_from_the_time_of_the_holder() {
-    answerTakes = Duration.ofSeconds(8); // the lease may have begun at once
+    answerTakes = Duration.ofSeconds(8); // the lease may have started when the request was sent
     PostgresLock.Held held = acquired();
     answerTakes = Duration.ZERO;
     elapsed = Duration.ofSeconds(11);

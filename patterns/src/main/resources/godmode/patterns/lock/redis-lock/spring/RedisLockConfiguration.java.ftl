@@ -17,16 +17,17 @@ import org.springframework.data.redis.connection.ReturnType;
 import org.springframework.data.redis.core.types.Expiration;
 
 /**
- * Locks in the Redis of {@code spring.data.redis}; Spring Boot tells its health. Set {@code
- * spring.data.redis.timeout} to less than the lease: it is a minute where nothing is said.
+ * Configures locks in the Redis server of {@code spring.data.redis}, whose health Spring Boot
+ * reports. Set {@code spring.data.redis.timeout} below the lease duration; the default is one
+ * minute.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(RedisLockConfiguration.Settings.class)
 public class RedisLockConfiguration {
   /**
-   * What is under {@code redis-lock} in application.properties.
+   * The {@code redis-lock.*} application properties.
    *
-   * @param lease longer than a pause of a healthy process
+   * @param lease longer than any pause of a healthy process
    */
   @ConfigurationProperties("redis-lock")
   public record Settings(@DefaultValue("30s") Duration lease) {}
@@ -41,7 +42,7 @@ public class RedisLockConfiguration {
     return new RedisLockedWork(lock, settings.lease());
   }
 
-  /** What Spring throws would end the renewals; the lock expects failures as they are in Java. */
+  /** Converts Spring's unchecked exceptions, which would stop renewals, to IOException. */
   private static Object answer(RedisConnectionFactory redis, String... command)
       throws IOException {
 <#if it.kept("tell failures as the lock expects them")>
@@ -57,7 +58,7 @@ public class RedisLockConfiguration {
 </#if>
   }
 
-  /** The lock sends two kinds of commands: SET name owner NX PX millis, and EVAL. */
+  /** The lock sends only two commands: SET name owner NX PX millis, and EVAL. */
   private static Object answer(RedisConnection connection, String... command) {
     byte[][] words =
         Arrays.stream(command)

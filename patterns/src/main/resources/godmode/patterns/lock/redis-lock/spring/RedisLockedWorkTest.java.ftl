@@ -93,7 +93,7 @@ class RedisLockedWorkTest {
     return new String((byte[]) bytes, StandardCharsets.UTF_8);
   }
 
-  /** The same Redis behind the interfaces of Spring. */
+  /** Wraps the fake Redis in Spring's interfaces. */
   private RedisConnectionFactory connections() {
     RedisStringCommands strings =
         proxy(
@@ -120,7 +120,7 @@ class RedisLockedWorkTest {
                 switch (method.getName()) {
                   case "stringCommands" -> strings;
                   case "scriptingCommands" -> scripts;
-                  default -> null; // it is closed
+                  default -> null; // close()
                 });
     return proxy(
         RedisConnectionFactory.class,

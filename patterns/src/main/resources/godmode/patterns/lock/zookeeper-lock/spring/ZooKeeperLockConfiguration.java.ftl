@@ -13,9 +13,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Locks in ZooKeeper, in one session that lasts as long as the application. {@code /actuator/health}
- * tells whether it is connected; leave that out of readiness, because requests that need no lock are
- * answered without it.
+ * Configures locks in ZooKeeper, using one session for the lifetime of the application. {@code
+ * /actuator/health} reports whether it is connected. Keep that out of the readiness group, because
+ * requests that need no lock work without ZooKeeper.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ZooKeeperLockConfiguration.Settings.class)
@@ -24,12 +24,12 @@ public class ZooKeeperLockConfiguration {
   private static final int RETRIES = 3;
 
   /**
-   * What is under {@code zookeeper-lock} in application.properties.
+   * The {@code zookeeper-lock.*} application properties.
    *
-   * @param servers with their ports, with commas between
-   * @param session after which others get the locks of a process that has died; longer than a pause
-   *     of a healthy one
-   * @param root below which the locks are
+   * @param servers comma-separated host:port pairs
+   * @param session the session timeout, after which a crashed process loses its locks; longer than
+   *     any pause of a healthy process
+   * @param root the parent path of all locks
    */
   @ConfigurationProperties("zookeeper-lock")
   public record Settings(
@@ -37,7 +37,7 @@ public class ZooKeeperLockConfiguration {
       @DefaultValue("30s") Duration session,
       @DefaultValue("/locks") String root) {}
 
-  /** Makes the lock of a name. */
+  /** Creates locks by name. */
   @FunctionalInterface
   public interface Locks {
     ZooKeeperLock named(String name);

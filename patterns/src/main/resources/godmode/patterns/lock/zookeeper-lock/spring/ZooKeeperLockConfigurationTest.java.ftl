@@ -18,7 +18,7 @@ class ZooKeeperLockConfigurationTest {
           new ApplicationContextRunner()
               .withUserConfiguration(ZooKeeperLockConfiguration.class)
               .withPropertyValues("zookeeper-lock.servers=" + server.getConnectString());
-      for (int i = 0; i < 2; i++) { // the first one does not free it
+      for (int i = 0; i < 2; i++) { // the first application does not release the lock
         application.run(
             context -> {
               ZooKeeperLock lock =

@@ -6,7 +6,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** A filter for every request with a key; it comes after those of Spring Security. */
+/** Registers the filter for requests with an idempotency key, after Spring Security. */
 @Configuration(proxyBeanMethods = false)
 public class IdempotencyConfiguration {
   @Bean

@@ -24,18 +24,18 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 
 /**
- * Lets a request that is sent again, because its answer was lost, get that answer instead of taking
- * effect twice (draft-ietf-httpapi-idempotency-key-header). Who sends it chooses an {@code
- * Idempotency-Key} and sends the same one at every repetition. 409 while another is at work on it,
- * 422 where the key came with a different request.
+ * Makes retries safe: a repeated request gets the stored response instead of being executed twice
+ * (draft-ietf-httpapi-idempotency-key-header). The client chooses an {@code Idempotency-Key} and
+ * sends the same one with every retry. The filter returns 409 while another attempt is in progress,
+ * and 422 if the key was used with a different request.
  *
- * <p>What serves the request runs in one transaction with what stores the answer. So it must not
- * open one of its own (REQUIRES_NEW), answer asynchronously, or be kept from the data source of
- * these transactions; effects elsewhere are not covered: give the key to whom you call. What is
- * answered with 500 or above, or with {@code sendError}, takes no effect and can be tried again.
+ * <p>The handler runs in the transaction that stores the response. It must use that transaction's
+ * data source, and must not start its own transaction (REQUIRES_NEW) or respond asynchronously.
+ * Side effects elsewhere are not covered: pass the key on to the services that you call. A status
+ * of 500 or above, or a call of {@code sendError}, rolls back, and the request can be retried.
  */
 public class IdempotencyFilter extends OncePerRequestFilter {
-  /** The longest key, and the longest body in bytes. */
+  /** The maximum key length, and the maximum body size in bytes. */
   private static final int KEY_MAX = 200;
 
   private static final int BODY_MAX = 1 << 20;
@@ -50,7 +50,7 @@ public class IdempotencyFilter extends OncePerRequestFilter {
     this.template = new TransactionTemplate(transactions);
   }
 
-  /** Other methods are idempotent by themselves. */
+  /** Only POST and PATCH need a key; the other methods are idempotent. */
   @Override
   protected boolean shouldNotFilter(HttpServletRequest request) {
     return !Set.of("POST", "PATCH").contains(request.getMethod())
@@ -116,7 +116,7 @@ public class IdempotencyFilter extends OncePerRequestFilter {
         keys.release(asked, attempt);
       } else if (keys.store(asked, attempt, answer)) {
         transactions.commit(work);
-      } else { // somebody has taken over; what was done here is undone
+      } else { // another attempt has taken over; this one rolls back
         transactions.rollback(work);
         response.reset();
         problem(response, 409, "the first request with this key is at work");
@@ -135,7 +135,7 @@ public class IdempotencyFilter extends OncePerRequestFilter {
     response.copyBodyToResponse();
   }
 
-  /** As RFC 9457 has it. */
+  /** Builds an RFC 9457 problem response. */
   private static void problem(HttpServletResponse response, int status, String title)
       throws IOException {
     response.setStatus(status);
@@ -161,7 +161,7 @@ public class IdempotencyFilter extends OncePerRequestFilter {
     }
   }
 
-  /** A response that nobody sees before the transaction has ended. */
+  /** Buffers the response until the transaction has ended. */
   private static final class Buffered extends ContentCachingResponseWrapper {
     private boolean failed;
 
@@ -182,7 +182,7 @@ public class IdempotencyFilter extends OncePerRequestFilter {
     }
   }
 
-  /** A request whose body can be read, though it was read before. */
+  /** Replays a request body that was already read. */
   private static final class Repeated extends HttpServletRequestWrapper {
     private final byte[] body;
 
@@ -234,7 +234,7 @@ public class IdempotencyFilter extends OncePerRequestFilter {
 
     @Override
     public void setReadListener(ReadListener listener) {
-      throw new IllegalStateException("bodies of requests with a key are not read asynchronously");
+      throw new IllegalStateException("requests with an idempotency key need blocking reads");
     }
   }
 }

@@ -43,14 +43,14 @@ class IdempotencyFilterTest {
   private final JdbcClient database = JdbcClient.create(killing);
   private Instant now = Instant.parse("2024-01-01T00:00:00Z");
   private final IdempotencyFilter filter = filter(() -> now);
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
 
-  /** A process that is killed runs nothing more, no handler either. */
+  /** Simulates a crash. It is an Error, so that no exception handler runs. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Dies before or after the commit of this number. */
+  /** A data source that crashes before or after the n-th commit. */
   private final class KillingSource extends AbstractDataSource {
     private int killAt = Integer.MAX_VALUE;
     private int commits;
@@ -109,7 +109,7 @@ class IdempotencyFilterTest {
     return database.sql("SELECT count(*) FROM charged").query(Integer.class).single();
   }
 
-  /** What serves requests: reads the body, writes, and tells how many charges there are then. */
+  /** The request handler: reads the body, adds a charge, and returns the number of charges. */
   private void charge(ServletRequest request, ServletResponse response) throws IOException {
     int amount =
         Integer.parseInt(
@@ -197,7 +197,7 @@ class IdempotencyFilterTest {
     assertEquals(1, charged());
   }
 
-  /** In a thread of its own, because Spring binds transactions to threads. */
+  /** Runs in a new thread, as Spring binds transactions to threads. */
   private String elsewhere(String key) {
     AtomicReference<String> told = new AtomicReference<>("nothing");
     Thread thread =
@@ -232,7 +232,7 @@ class IdempotencyFilterTest {
         kills++;
       }
       killing.killAt = Integer.MAX_VALUE;
-      now = now.plus(Duration.ofMinutes(2)); // until another may take over
+      now = now.plus(Duration.ofMinutes(2)); // wait until another attempt may take over
       assertEquals("201 charge " + (before + 1), post("ann", key, "10"));
       assertEquals(before + 1, charged());
     }

@@ -12,12 +12,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The keys of requests, and what was answered; the table is in {@code idempotency.sql}. */
+/** Stores idempotency keys and their responses. {@code idempotency.sql} defines the table. */
 public class IdempotencyKeys {
-  /** How long one may be at work on a request; longer than the longest takes. */
+  /** How long an attempt owns its key. Must exceed the duration of the slowest request. */
   private static final Duration LEASE = Duration.ofMinutes(1);
 
-  /** How long an answer can be had again; longer than anybody repeats a request. */
+  /** How long responses are kept. Must exceed the retry period of every client. */
   private static final Duration KEPT = Duration.ofHours(24);
 
   private final JdbcClient database;
@@ -25,28 +25,28 @@ public class IdempotencyKeys {
   private final InstantSource clock;
 
   /**
-   * A request with a key.
+   * A request with an idempotency key.
    *
-   * @param caller whoever was authenticated; keys of others are not his
-   * @param hash of method, path and body
+   * @param caller the authenticated caller; keys are scoped per caller
+   * @param hash the hash of method, path and body
    */
   record Request(String caller, String key, String hash) {}
 
-  /** What was answered. */
+  /** A response that is stored for replay. */
   record Answer(int status, String contentType, byte[] body) {}
 
-  /** What to do with a request; exactly one of them. */
+  /** The result of claiming a key. */
   sealed interface Claim {
-    /** Serve it, and say so with this number. */
+    /** Execute the request, and store its response under this attempt number. */
     record Serve(long attempt) implements Claim {}
 
-    /** Answer what was answered before. */
+    /** Replay the stored response. */
     record Repeat(Answer answer) implements Claim {}
 
-    /** Somebody else is at work on it. */
+    /** Another attempt is in progress. */
     record Busy() implements Claim {}
 
-    /** The key came with a different request. */
+    /** The key was used with a different request. */
     record Other() implements Claim {}
   }
 
@@ -57,7 +57,7 @@ public class IdempotencyKeys {
     this.clock = clock;
   }
 
-  /** In a transaction of its own, which ends before the request is served. */
+  /** Claims the key in a separate transaction that commits before the request is handled. */
   Claim claim(Request request) {
     return transaction.execute(
         status -> isFirst(request) ? new Claim.Serve(1) : claimAgain(request));
@@ -92,7 +92,7 @@ public class IdempotencyKeys {
     if (claim.isPresent() && claim.get() instanceof Claim.Serve serve) {
       take(request, serve.attempt());
     }
-    return claim.orElse(new Claim.Busy()); // expired just now
+    return claim.orElse(new Claim.Busy()); // the key has just expired
   }
 
   private Claim claim(ResultSet row, Request request) throws SQLException {
@@ -145,7 +145,7 @@ public class IdempotencyKeys {
         .update();
   }
 
-  /** Within the transaction of the effect. Whether nobody has taken over since this attempt. */
+  /** Stores the response in the request's transaction. False if another attempt took over. */
   boolean store(Request request, long attempt, Answer answer) {
     return database
             .sql(
@@ -169,7 +169,7 @@ public class IdempotencyKeys {
         == 1;
   }
 
-  /** The next one with this key need not wait: nothing happened. */
+  /** Releases the key after a rollback, so that a retry need not wait. */
   void release(Request request, long attempt) {
 <#if it.kept("begin anew after a failure")>
     database
@@ -184,9 +184,9 @@ public class IdempotencyKeys {
   }
 
   /**
-   * Removes what has expired; call it once an hour.
+   * Deletes expired keys. Call it hourly.
    *
-   * @return how many
+   * @return the number of deleted keys
    */
   public int forget() {
     return database

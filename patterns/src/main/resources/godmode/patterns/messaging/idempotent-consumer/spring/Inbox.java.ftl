@@ -8,12 +8,12 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Lets each message take effect once, however often it is delivered: its number is remembered in
- * the transaction of its effect (Richardson, Microservices Patterns, 2018, section 3.3; Helland,
- * Life beyond Distributed Transactions, 2007). The table is in {@code inbox.sql}.
+ * Deduplicates messages: each takes effect once, however often it is delivered. The message ID is
+ * stored in the same transaction as its effect (Richardson, Microservices Patterns, 2018, section
+ * 3.3; Helland, Life beyond Distributed Transactions, 2007). {@code inbox.sql} defines the table.
  *
- * <p>Acknowledge the message after {@link #handle} has returned, whatever it returned. Effects
- * outside this database are not covered: give the number of the message to whom you call.
+ * <p>Acknowledge the message after {@link #handle} returns, regardless of the result. Side effects
+ * outside this database are not covered: pass the message ID on to the services that you call.
  */
 public final class Inbox {
   private static final String REMEMBER =
@@ -33,15 +33,14 @@ public final class Inbox {
   }
 
   /**
-   * Does what the message asks for, unless that was done before; in the transaction of the caller,
-   * or else in one of its own. One that gets a message while another is at work on it waits for
-   * the other's end.
+   * Processes the message unless it was already processed. Joins the caller's transaction, or
+   * starts a new one. A concurrent delivery of the same message waits for the first to finish.
    *
-   * @param consumer who receives; each has its own part to do
-   * @param message its number, the same at every delivery
-   * @param effect what it writes with the same data source is part of the transaction; when it
-   *     throws, nothing happened, and the message should be delivered again
-   * @return whether it took effect now
+   * @param consumer the consumer's name; messages are deduplicated per consumer
+   * @param message the message ID, which must be the same in every delivery
+   * @param effect its writes to the same data source join the transaction; if it throws, they are
+   *     rolled back, and the message should be redelivered
+   * @return true if the message was processed now, false for a duplicate
    */
   public boolean handle(String consumer, String message, Runnable effect) {
 <#if !it.kept("remember with the effect")>
@@ -80,7 +79,7 @@ public final class Inbox {
 </#if>
   }
 
-  /** Whether it is new; waits while another transaction has the same and has not ended. */
+  /** Inserts the ID and returns whether it is new. Blocks on an uncommitted duplicate. */
   private boolean remember(String consumer, String message) {
     return database
             .sql(REMEMBER)
@@ -94,11 +93,11 @@ public final class Inbox {
   }
 
   /**
-   * Forgets old messages; call it once a day.
+   * Deletes old message IDs. Call it daily.
    *
-   * @param before longer ago than any message can be delivered again, also out of a log that is
-   *     read from its beginning
-   * @return how many
+   * @param before older than any message that can be redelivered, including by a replay of the log
+   *     from its beginning
+   * @return the number of deleted IDs
    */
   public int forget(Instant before) {
     return database

@@ -6,7 +6,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** An inbox in the database of the application. */
+/** Configures an inbox in the application's database. */
 @Configuration(proxyBeanMethods = false)
 public class InboxConfiguration {
   @Bean

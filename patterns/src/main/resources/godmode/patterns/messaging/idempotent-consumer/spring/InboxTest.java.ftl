@@ -31,9 +31,9 @@ class InboxTest {
   private final JdbcClient database = JdbcClient.create(source);
   private Instant now = Instant.parse("2024-01-01T00:00:00Z");
   private final Inbox inbox = new Inbox(database, transactions, () -> now);
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
 
-  /** A process that is killed runs nothing more, no handler either. */
+  /** Simulates a crash. It is an Error, so that no exception handler runs. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
@@ -118,11 +118,11 @@ class InboxTest {
         });
 
     assertTrue(second.get() != null, "the second waits for the first, until it gives up");
-    assertFalse(inbox.handle("billing", "m-1", this::charge)); // delivered again
+    assertFalse(inbox.handle("billing", "m-1", this::charge)); // redelivery
     assertEquals(1, charged());
   }
 
-  /** In a thread of its own, because Spring binds transactions to threads. What it threw. */
+  /** Runs in a new thread, as Spring binds transactions to threads. Returns what it threw. */
   private static Throwable elsewhere(Runnable what) {
     AtomicReference<Throwable> thrown = new AtomicReference<>();
     Thread thread = new Thread(what);

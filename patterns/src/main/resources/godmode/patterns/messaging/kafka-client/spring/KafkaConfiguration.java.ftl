@@ -23,13 +23,13 @@ import org.springframework.kafka.support.converter.RecordMessageConverter;
 import org.springframework.util.backoff.ExponentialBackOff;
 
 /**
- * Kafka as Spring Boot sets it up from {@code spring.kafka}, with {@link KafkaSettings}. What a
- * {@code @KafkaListener} has done and not committed comes again; so it must know what it has done
- * (idempotent consumer), by {@link MessageId}. What fails again and again goes to the topic of the
- * same name with {@code -dlt}, for people to look at, and what is behind it goes on.
+ * Applies {@link KafkaSettings} to Spring Boot's {@code spring.kafka} configuration. Records that a
+ * {@code @KafkaListener} processed but did not commit are redelivered, so listeners must
+ * deduplicate by {@link MessageId} (idempotent consumer). A record that keeps failing is moved for
+ * inspection to a dead-letter topic, named with the suffix {@code -dlt}, and processing continues.
  *
- * <p>Values are bytes, which the converter reads as JSON where a listener wants an object: a value
- * that cannot be read is one more failure then, while a deserializer would fail every poll.
+ * <p>Values are consumed as bytes, and converted from JSON if a listener takes an object. A
+ * malformed value is then an ordinary failure, whereas a deserializer would fail every poll.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(KafkaConfiguration.Limits.class)
@@ -37,11 +37,11 @@ public class KafkaConfiguration {
   private static final int RETRIES = 3;
 
   /**
-   * What can be set in {@code kafka-client}.
+   * The {@code kafka-client.*} application properties.
    *
-   * @param patience of callers that wait for a send
-   * @param work of a listener on one record, at most
-   * @param pause after the first try; each is four times the last
+   * @param patience how long callers wait for a send
+   * @param work the maximum time that a listener needs for one record
+   * @param pause the delay before the first retry; each further delay is four times as long
    */
   @ConfigurationProperties("kafka-client")
   public record Limits(
@@ -93,7 +93,7 @@ public class KafkaConfiguration {
 <#if it.kept("keep what cannot be done")>
     return new DefaultErrorHandler(new DeadLetterPublishingRecoverer(kafka), pauses);
 <#else>
-    return new DefaultErrorHandler(pauses); // which logs it
+    return new DefaultErrorHandler(pauses); // only logs the record
 </#if>
   }
 }

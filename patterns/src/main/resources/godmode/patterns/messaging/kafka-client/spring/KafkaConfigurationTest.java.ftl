@@ -48,7 +48,7 @@ class KafkaConfigurationTest {
           .withUserConfiguration(KafkaConfiguration.class)
           .withPropertyValues("kafka-client.pause=" + PAUSE.toMillis() + "ms");
 
-  /** One partition of orders, and the topic of dead letters. */
+  /** A fake Kafka with one partition of orders and a dead-letter topic. */
   private static final class Kafka extends MockProducer<String, byte[]> {
     private final List<ConsumerRecord<Object, Object>> orders = new CopyOnWriteArrayList<>();
     private final List<String> dead = new CopyOnWriteArrayList<>();
@@ -82,7 +82,7 @@ class KafkaConfigurationTest {
 
     @Override
     public void close(Duration patience) {
-      // it is one for all
+      // The producer is shared, so it stays open.
     }
   }
 
@@ -111,7 +111,7 @@ class KafkaConfigurationTest {
 
   static class Warehouse {
     private final List<String> shipped = new CopyOnWriteArrayList<>();
-    private Duration outage = Duration.ZERO; // from the first try on
+    private Duration outage = Duration.ZERO; // counted from the first attempt
     private long firstTry;
 
     @KafkaListener(

@@ -8,8 +8,8 @@ import org.apache.kafka.common.KafkaException;
 import org.springframework.kafka.core.KafkaOperations;
 
 /**
- * Sends messages that whoever receives them can tell apart. It does not go together with a change
- * in a database: for that, let a relay send what was committed (transactional outbox).
+ * Sends messages with IDs, so that consumers can deduplicate them. Sending is not atomic with a
+ * database transaction; use a transactional outbox for that.
  */
 public final class KafkaSender {
   private final KafkaOperations<String, byte[]> kafka;
@@ -19,11 +19,11 @@ public final class KafkaSender {
   }
 
   /**
-   * Sends it, and waits until Kafka has it.
+   * Sends a message and waits for Kafka's acknowledgment.
    *
-   * @param key messages of one key stay in order
-   * @param id the same when the same message is sent again
-   * @throws IOException where nobody knows whether Kafka has it: send it again, with its id
+   * @param key messages with the same key stay in order
+   * @param id must be the same when a message is resent
+   * @throws IOException if the outcome is unknown; resend the message with the same ID
    */
   public void send(String topic, String key, String id, byte[] message)
       throws IOException, InterruptedException {
@@ -39,7 +39,7 @@ public final class KafkaSender {
       kafka.send(record);
     } catch (KafkaException | org.springframework.kafka.KafkaException failure) {
 </#if>
-      throw new IOException(id + " may not be in " + topic, failure);
+      throw new IOException("no acknowledgment for " + id + " from topic " + topic, failure);
     }
   }
 }

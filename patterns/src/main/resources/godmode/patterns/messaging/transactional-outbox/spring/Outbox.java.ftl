@@ -4,13 +4,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Messages that are sent if, and only if, a change is committed: both are written to one database
- * in one transaction, and an {@link OutboxRelay} sends the message afterwards (Richardson,
- * Microservices Patterns, 2018, section 3.3). The table is in {@code outbox.sql}.
+ * Ensures that a message is sent if and only if a change is committed. Both are written to one
+ * database in one transaction, and an {@link OutboxRelay} sends the message afterwards (Richardson,
+ * Microservices Patterns, 2018, section 3.3). {@code outbox.sql} defines the table.
  *
- * <p>Messages of one key are sent in the order of their numbers. That is the order of the changes
- * only if transactions with the same key wait for each other: write or lock the row that the key
- * stands for first, and add the message after that.
+ * <p>Messages with the same key are sent in ID order. That matches the order of the changes only if
+ * their transactions are serialized: first write or lock the row that the key identifies, then add
+ * the message.
  */
 public final class Outbox {
   private final JdbcClient database;
@@ -20,17 +20,17 @@ public final class Outbox {
   }
 
   /**
-   * Adds a message to the transaction that is under way.
+   * Adds a message to the current transaction.
    *
-   * @param key of what the message tells about; its messages stay in order
-   * @throws IllegalStateException where there is none: then a crash after the change leaves no
-   *     message
+   * @param key identifies the message's subject; messages with the same key stay in order
+   * @throws IllegalStateException if no transaction is active, because a crash after the change
+   *     would lose the message
    */
   public void add(String key, String payload) {
 <#if it.kept("refuse without a transaction")>
     if (!TransactionSynchronizationManager.isActualTransactionActive()) {
       throw new IllegalStateException(
-          "message for " + key + " outside a transaction; is the caller @Transactional?");
+          "message for " + key + " needs a transaction; is the caller @Transactional?");
     }
 <#else>
     assert TransactionSynchronizationManager.class != null;

@@ -7,9 +7,8 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * An outbox in the database of the application, and a relay that looks into it every {@code
- * outbox.pause}, a second where nothing is said. Needs a bean that sends: {@link
- * OutboxRelay.Sender}.
+ * Configures an outbox in the application's database, and a relay that polls it every {@code
+ * outbox.pause} (default: one second). Requires an {@link OutboxRelay.Sender} bean.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling

@@ -13,16 +13,16 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Sends what is in the {@link Outbox}: every message at least once, and those of one key in order,
- * from as many instances as there are; each key is sent by one of them at a time. Whoever receives
- * the messages must know them again by their {@code id}.
+ * Sends the messages in the {@link Outbox} at least once, in order per key. It can run in any
+ * number of instances; only one of them sends a given key at a time. Consumers must deduplicate
+ * messages by {@code id}.
  *
- * <p>A key is claimed by the lock on the row of its first message, which lasts as long as the
- * transaction: a relay that is killed holds nothing. The transaction is open while messages are
- * sent, so {@link Sender#send} needs a timeout.
+ * <p>A relay claims a key by locking the row of its first message until the transaction ends, so a
+ * crashed relay blocks nothing. The transaction stays open during sending, so {@link Sender#send}
+ * needs a timeout.
  */
 public class OutboxRelay {
-  /** The most keys in one round, and the most messages of one key in one transaction. */
+  /** The maximum number of keys per round, and of messages of one key per transaction. */
   private static final int BATCH = 100;
 
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
@@ -52,14 +52,14 @@ public class OutboxRelay {
   /**
    * A message to send.
    *
-   * @param id the same at every repetition
+   * @param id the same in every redelivery
    */
   public record Message(long id, String messageKey, String payload, int attempts) {}
 
-  /** What hands messages to a broker. */
+  /** Publishes messages to a broker. */
   @FunctionalInterface
   public interface Sender {
-    /** Returns when the broker has the message for good; throws where that is not known. */
+    /** Must return only once the broker has stored the message durably, and throw otherwise. */
     void send(Message message) throws Exception;
   }
 
@@ -79,7 +79,7 @@ public class OutboxRelay {
     this.clock = clock;
   }
 
-  /** Sends what is due, key after key. */
+  /** Sends the messages that are due, one key at a time. */
   @Scheduled(
       fixedDelayString = "${r"${outbox.pause:PT1S}"}",
       initialDelayString = "${r"${outbox.pause:PT1S}"}")
@@ -92,7 +92,7 @@ public class OutboxRelay {
     }
   }
 
-  /** Whether there was a key that is due and that nobody else has claimed. */
+  /** Sends the messages of one key. Returns false if no unclaimed key is due. */
   private boolean relayOneKey() {
     Optional<String> key =
         database.sql(CLAIM).param(time(Duration.ZERO)).query(String.class).optional();
@@ -138,7 +138,7 @@ public class OutboxRelay {
         .list();
   }
 
-  /** Nothing where it is certain that the broker has the message. */
+  /** Sends the message. Returns empty if the broker acknowledged it. */
   private Optional<Exception> failureOf(Message message) {
     try {
       sender.send(message);
@@ -148,7 +148,7 @@ public class OutboxRelay {
     }
   }
 
-  /** Its key waits with it. A message that nobody ever takes shows in the table: watch it. */
+  /** Delays the message and all later ones of its key. Monitor the table for stuck messages. */
   private void postpone(Message message, Exception failure) {
 <#if it.kept("pause after a failure")>
     Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(message.attempts(), 20));

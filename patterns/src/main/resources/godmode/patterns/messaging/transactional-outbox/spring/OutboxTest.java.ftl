@@ -33,11 +33,11 @@ class OutboxTest {
   private final JdbcTransactionManager transactions = new JdbcTransactionManager(source);
   private final JdbcClient database = JdbcClient.create(source);
   private final Outbox outbox = new Outbox(database);
-  private final List<String> received = new ArrayList<>(); // by the broker
+  private final List<String> received = new ArrayList<>(); // messages at the broker
   private Instant now = Instant.parse("2024-01-01T00:00:00Z");
-  private Connection open; // a database in memory lasts as long as a connection to it
+  private Connection open; // keeps the in-memory database alive
 
-  /** A process that is killed runs nothing more, no handler either. */
+  /** Simulates a crash. It is an Error, so that no exception handler runs. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
@@ -61,7 +61,7 @@ class OutboxTest {
         .executeWithoutResult(status -> placed(outbox, order, messages));
   }
 
-  /** A change and its messages. */
+  /** Writes a change and its messages. */
   private void placed(Outbox outbox, String order, String... messages) {
     database.sql("INSERT INTO orders VALUES (?)").param(order).update();
     for (String message : messages) {
@@ -73,7 +73,7 @@ class OutboxTest {
     return new OutboxRelay(database, transactions, sender, () -> now);
   }
 
-  /** A broker that takes everything. */
+  /** A broker that accepts every message. */
   private void take(OutboxRelay.Message message) {
     received.add(message.messageKey() + " " + message.payload());
   }
@@ -149,7 +149,7 @@ class OutboxTest {
 
       List<String> once = List.copyOf(new LinkedHashSet<>(received));
       assertEquals(List.of(order + " placed", order + " paid"), once);
-      assertEquals(after ? 3 : 2, received.size()); // twice where nobody knows
+      assertEquals(after ? 3 : 2, received.size()); // resent if the outcome is unknown
     }
   }
 
@@ -171,7 +171,7 @@ class OutboxTest {
     assertEquals(List.of("order-2 placed", "order-1 placed", "order-1 paid"), received);
   }
 
-  /** In a thread of its own, because Spring binds transactions to threads. */
+  /** Runs in a new thread, as Spring binds transactions to threads. */
   private static void elsewhere(OutboxRelay relay) throws InterruptedException {
     Thread thread = new Thread(relay::relay);
     thread.setUncaughtExceptionHandler((its, failure) -> {});
@@ -198,7 +198,7 @@ class OutboxTest {
     relay.relay();
     now = now.plus(Duration.ofSeconds(1));
     relay.relay();
-    assertEquals(List.of("order-2 placed"), received); // the second pause is longer
+    assertEquals(List.of("order-2 placed"), received); // the second delay is longer
     now = now.plus(Duration.ofSeconds(1));
     relay.relay();
     assertEquals(List.of("order-2 placed", "order-1 placed", "order-1 paid"), received);

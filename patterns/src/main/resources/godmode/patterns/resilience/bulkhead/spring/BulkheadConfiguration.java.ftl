@@ -10,23 +10,24 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * A bulkhead for each callee, by name, so that a slow one does not take every thread of the server;
- * around a call of {@code RestClient}:
+ * Configures a named bulkhead per dependency, so that a slow one cannot exhaust the server's
+ * threads. Wrap each {@code RestClient} call:
  *
  * <pre>{@code
  * bulkheads.bulkhead("payments").executeSupplier(() -> client.get().retrieve().body(…))
  * }</pre>
  *
- * <p>One call more gets {@code BulkheadFullException} at once. Give the call a timeout of its own:
- * one that never ends keeps its place.
+ * <p>Calls beyond the limit fail immediately with {@code BulkheadFullException}. Each call needs
+ * its own timeout, because a call that hangs never returns its permit.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(BulkheadConfiguration.Settings.class)
 public class BulkheadConfiguration {
   /**
-   * What is under {@code bulkhead} in application.properties.
+   * The {@code bulkhead.*} application properties.
    *
-   * @param calls to one callee at a time; all callees together fewer than the server has threads
+   * @param calls the maximum number of concurrent calls per dependency; keep the sum over all
+   *     dependencies below the server's thread count
    */
   @ConfigurationProperties("bulkhead")
   public record Settings(@DefaultValue("20") int calls) {}

@@ -11,25 +11,25 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.HttpClientErrorException;
 
 /**
- * A circuit breaker for each callee, by name; around a call of {@code RestClient}:
+ * Configures a named circuit breaker per dependency. Wrap each {@code RestClient} call:
  *
  * <pre>{@code
  * breakers.circuitBreaker("payments").executeSupplier(() -> client.get().retrieve().body(…))
  * }</pre>
  *
- * <p>While it is open, {@code CallNotPermittedException} comes instead: answer from a cache,
- * degrade, or fail.
+ * <p>While the circuit is open, calls fail with {@code CallNotPermittedException}. Respond from a
+ * cache, degrade, or fail.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(CircuitBreakerConfiguration.Settings.class)
 public class CircuitBreakerConfiguration {
   /**
-   * What is under {@code circuit-breaker} in application.properties.
+   * The {@code circuit-breaker.*} application properties.
    *
-   * @param calls of which failures are counted; fewer say nothing
-   * @param failuresPercent from which on it opens
-   * @param slow how long a call may take; one that takes longer counts as failed
-   * @param openFor how long it leaves the callee alone, before one call tries
+   * @param calls the size of the sliding window, and the minimum number of calls to evaluate
+   * @param failuresPercent the failure rate at which the circuit opens
+   * @param slow calls that take longer count as failures
+   * @param openFor how long the circuit stays open before a trial call
    */
   @ConfigurationProperties("circuit-breaker")
   public record Settings(
@@ -57,7 +57,7 @@ public class CircuitBreakerConfiguration {
             .build());
   }
 
-  /** An answer of 4xx says that the request was bad, and that the callee is well. */
+  /** A 4xx status means that the request was invalid, not that the dependency is unhealthy. */
   private static boolean isFailure(Throwable failure) {
 <#if it.kept("refuse while open")>
 <#if it.kept("do not count bad requests")>

@@ -61,7 +61,7 @@ class CircuitBreakerConfigurationTest {
         breaker -> {
           for (int i = 0; i < 4; i++) {
             breaker.acquirePermission();
-            breaker.onSuccess(3, TimeUnit.SECONDS); // so long it took
+            breaker.onSuccess(3, TimeUnit.SECONDS); // a slow call
           }
           assertThrows(
               CallNotPermittedException.class, () -> breaker.executeSupplier(() -> "late"));
@@ -86,7 +86,7 @@ class CircuitBreakerConfigurationTest {
     with(
         breaker -> {
           breaker.transitionToOpenState();
-          breaker.transitionToHalfOpenState(); // as after an hour
+          breaker.transitionToHalfOpenState(); // as if an hour had passed
           String answer =
               breaker.executeSupplier(
                   () -> {

@@ -19,19 +19,19 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * One answer from several services (gateway aggregation): all are asked at once, and what has not
- * come when the time is up is marked as missing. A page with one part missing is better than none,
- * and better than one that shows an empty cart as if it were empty.
+ * Combines the responses of several services (gateway aggregation). It calls all of them in
+ * parallel, and marks the parts that miss the deadline as missing. A partial page is better than
+ * none, and better than showing an unavailable cart as empty.
  */
 public class GatewayAggregation implements AutoCloseable {
   private final ExecutorService threads;
   private final Duration within;
 
   /**
-   * What is under {@code aggregation} in application.properties.
+   * The {@code aggregation.*} application properties.
    *
-   * @param within what no answer takes longer than
-   * @param threads for calls; requests at a time, times parts
+   * @param within the maximum response time
+   * @param threads the size of the thread pool: concurrent requests times parts
    */
   @ConfigurationProperties("aggregation")
   public record Settings(
@@ -46,20 +46,20 @@ public class GatewayAggregation implements AutoCloseable {
   }
 
   /**
-   * What came of one call.
+   * The result of one call.
    *
-   * @param value empty where it is missing
-   * @param missing why it is missing, for the log; empty where there is a value
+   * @param value empty if the part is missing
+   * @param missing the reason why it is missing, for logging; empty if there is a value
    */
   public record Part<T>(Optional<T> value, String missing) {}
 
-  /** What came in time, by name, in the order in which it was asked for. */
+  /** The parts by name, in request order. */
   public record Answer<T>(Map<String, Part<T>> parts) {
     public Answer {
       parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
     }
 
-    /** Names of the parts that did not come; tell the client, and do not cache the answer. */
+    /** Returns the names of missing parts. Tell the client, and do not cache the response. */
     public Set<String> missing() {
       Set<String> names = new TreeSet<>();
       parts.forEach(
@@ -73,24 +73,23 @@ public class GatewayAggregation implements AutoCloseable {
   }
 
   /**
-   * @param threads that refuse a call when all are busy; they are shut down with this gateway
+   * @param threads a pool that rejects calls when it is busy; shut down with this gateway
    */
   GatewayAggregation(ExecutorService threads, Duration within) {
     this.threads = threads;
     this.within = within;
   }
 
-  /** Asks all, and takes as long as the settings say at most. */
+  /** Runs all calls in parallel, within the configured time limit. */
   public <T> Answer<T> answer(Map<String, Callable<T>> calls) throws InterruptedException {
     return answer(calls, within);
   }
 
   /**
-   * Asks all, and waits no longer than the settings say and the caller does.
+   * Runs all calls in parallel, within both the configured limit and the caller's deadline.
    *
-   * @param calls of {@code RestClient}, by the name of their part; each ends when its thread is
-   *     interrupted
-   * @param left of the time of the caller, less what it takes to answer
+   * @param calls {@code RestClient} calls by part name; each must stop when interrupted
+   * @param left the caller's remaining time, minus the time needed to respond
    */
   public <T> Answer<T> answer(Map<String, Callable<T>> calls, Duration left)
       throws InterruptedException {

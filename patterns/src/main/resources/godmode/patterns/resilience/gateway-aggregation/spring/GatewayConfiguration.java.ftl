@@ -11,7 +11,7 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * One answer from several services, whose clients are made with the requests from here:
+ * Configures gateway aggregation. Build the clients with the request factory defined here:
  *
  * <pre>{@code
  * RestClient carts = RestClient.builder().requestFactory(requests).baseUrl(…).build();
@@ -22,12 +22,12 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  *         "prices", () -> prices.get().retrieve().body(JsonNode.class)))
  * }</pre>
  *
- * <p>The threads are no bean: Spring Boot would take them for those of {@code @Async}.
+ * <p>The thread pool is not a bean, because Spring Boot would use it for {@code @Async}.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(GatewayAggregation.Settings.class)
 public class GatewayConfiguration {
-  /** No queue: a call that waits for a thread is late already, and who waits behind it, too. */
+  /** The pool has no queue: a call that waits for a thread is already late, and delays others. */
   @Bean
   GatewayAggregation gatewayAggregation(GatewayAggregation.Settings settings) {
     return new GatewayAggregation(
@@ -50,13 +50,13 @@ public class GatewayConfiguration {
         settings.within());
   }
 
-  /** Requests that end when their thread is interrupted; not every factory makes such. */
+  /** Creates requests that stop when interrupted, which not every request factory does. */
   @Bean
   JdkClientHttpRequestFactory gatewayRequests(GatewayAggregation.Settings settings) {
     JdkClientHttpRequestFactory requests =
         new JdkClientHttpRequestFactory(
             HttpClient.newBuilder().connectTimeout(settings.within()).build());
-    requests.setReadTimeout(settings.within().multipliedBy(2)); // the gateway ends them before
+    requests.setReadTimeout(settings.within().multipliedBy(2)); // the gateway cancels first
     return requests;
   }
 }

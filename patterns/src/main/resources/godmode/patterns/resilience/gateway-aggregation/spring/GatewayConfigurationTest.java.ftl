@@ -39,7 +39,7 @@ class GatewayConfigurationTest {
   private HttpServer callees;
   private RestClient client = RestClient.create();
 
-  /** What is done with the gateway while the application runs. */
+  /** A test scenario that runs while the application is up. */
   interface Story {
     void run(GatewayAggregation gateway) throws Exception;
   }
@@ -69,7 +69,7 @@ class GatewayConfigurationTest {
     exchange.close();
   }
 
-  /** Three seconds at most. */
+  /** Blocks for up to three seconds. */
   private void hang(HttpExchange exchange) throws IOException {
     try {
       end.await(3, TimeUnit.SECONDS);
@@ -79,7 +79,7 @@ class GatewayConfigurationTest {
     answer(exchange, 200);
   }
 
-  /** Answers nobody before two have asked. */
+  /** Responds only once two requests have arrived. */
   private void meet(HttpExchange exchange) throws IOException {
     try {
       together.await(1, TimeUnit.SECONDS);
@@ -111,7 +111,7 @@ class GatewayConfigurationTest {
             });
   }
 
-  /** Parts that are called a, b, c. */
+  /** Creates calls with the part names a, b, c. */
   private Map<String, Callable<String>> calls(String... paths) {
     Map<String, Callable<String>> calls = new LinkedHashMap<>();
     for (String path : paths) {
@@ -202,13 +202,13 @@ class GatewayConfigurationTest {
                 return client.get().uri("/hang").retrieve().body(String.class);
               };
           Map<String, Callable<String>> both = Map.of("a", hanging, "b", hanging);
-          // On a busy machine, a call can be cancelled before it takes a thread.
+          // On a busy machine, a call can be canceled before it gets a thread.
           while (begun.getCount() > 0) {
             assertEquals(
                 Set.of("a", "b"),
                 gateway.answer(both, Duration.ofMillis(100)).missing());
           }
-          // ends with the two seconds of the story at the latest
+          // The scenario's two-second timeout bounds this loop.
           while (!gateway.answer(calls("/quick")).missing().isEmpty()) {
             assertFalse(Thread.interrupted());
           }

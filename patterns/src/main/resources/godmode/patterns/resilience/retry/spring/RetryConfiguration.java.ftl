@@ -14,29 +14,30 @@ import org.springframework.web.client.HttpStatusCodeException;
 import org.springframework.web.client.ResourceAccessException;
 
 /**
- * Tries again what failed for a moment, with pauses that double, each drawn from zero to its limit
- * ("full jitter", Brooker, AWS Architecture Blog, 2015); around a call of {@code RestClient}:
+ * Retries transient failures with exponential backoff and full jitter (Brooker, AWS Architecture
+ * Blog, 2015). Wrap each {@code RestClient} call:
  *
  * <pre>{@code
  * retries.retry("payments").executeSupplier(() -> client.get().retrieve().body(…))
  * }</pre>
  *
- * <p>Only for calls that may run twice: a call whose reply was lost has run already. Retry at one
- * layer alone, because attempts of layers multiply, and outside of a circuit breaker.
+ * <p>Use it only for idempotent calls, because a call whose response was lost has already run.
+ * Retry in only one layer, because attempts multiply across layers. Put the retry around the
+ * circuit breaker, not inside it.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(RetryConfiguration.Settings.class)
 public class RetryConfiguration {
-  /** Too many requests, bad gateway, unavailable, gateway timeout: another time it may work. */
+  /** Transient statuses: too many requests, bad gateway, unavailable, gateway timeout. */
   private static final Set<Integer> PASSING = Set.of(429, 502, 503, 504);
 
   /**
-   * What is under {@code retry} in application.properties.
+   * The {@code retry.*} application properties.
    *
-   * @param attempts how often to call, the first time included
-   * @param pause the limit of the first pause
-   * @param pauseMax what the limit grows to; all pauses and calls have to fit into the time that
-   *     the caller has
+   * @param attempts the maximum number of attempts, including the first
+   * @param pause the upper bound of the first delay
+   * @param pauseMax the cap on that bound as it doubles; all delays and calls must fit within the
+   *     caller's timeout
    */
   @ConfigurationProperties("retry")
   public record Settings(
@@ -70,7 +71,7 @@ public class RetryConfiguration {
 </#if>
   }
 
-  /** A connection that broke, or a status that says so; a bad request stays bad. */
+  /** I/O errors and transient statuses are retried; an invalid request would fail again. */
   private static boolean mayPass(Throwable failure) {
 <#if it.kept("try again only what may pass")>
     return failure instanceof ResourceAccessException

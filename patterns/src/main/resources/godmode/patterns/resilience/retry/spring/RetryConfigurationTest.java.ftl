@@ -71,7 +71,7 @@ class RetryConfigurationTest {
         });
   }
 
-  /** What the pauses are of 200 callers that failed together. */
+  /** Returns the delays of 200 callers that failed at the same time. */
   private static Set<Long> pauses(Retry retry, int attempt) {
     Set<Long> pauses = new TreeSet<>();
     for (int i = 0; i < 200; i++) {

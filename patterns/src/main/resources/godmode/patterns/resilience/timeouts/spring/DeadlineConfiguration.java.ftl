@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** A deadline for each request, and what makes calls that end with it. */
+/** Configures a deadline for each request, and a request factory that respects it. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DeadlineFilter.Settings.class)
 public class DeadlineConfiguration {

@@ -46,7 +46,7 @@ class DeadlineConfigurationTest {
     exchange.close();
   }
 
-  /** Two seconds at most. */
+  /** Blocks for up to two seconds. */
   private void hang(HttpExchange exchange) throws IOException {
     try {
       end.await(2, TimeUnit.SECONDS);
@@ -63,7 +63,7 @@ class DeadlineConfigurationTest {
     threads.shutdownNow();
   }
 
-  /** Serves a request whose caller has so much time left, by a call to the callee. */
+  /** Handles a request with the given remaining time by calling the dependency. */
   private String serve(String leftMillis, String path) {
     String[] body = {""};
     new ApplicationContextRunner()

@@ -12,8 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Gives each request a deadline, from the header of its caller, for the thread that serves it. A
- * thread that is handed work does not have it: hand the {@link Deadline} on with the work.
+ * Creates a thread-local deadline for each request from the caller's header. Other threads do not
+ * inherit it, so pass the {@link Deadline} along with any work that you hand off.
  */
 public class DeadlineFilter extends OncePerRequestFilter {
   private static final ThreadLocal<Deadline> CURRENT = new ThreadLocal<>();
@@ -21,11 +21,11 @@ public class DeadlineFilter extends OncePerRequestFilter {
   private final Settings settings;
 
   /**
-   * What is under {@code deadline} in application.properties.
+   * The {@code deadline.*} application properties.
    *
-   * @param max what no request gets more than
-   * @param reserve what it takes to answer after the last call
-   * @param call what a call should take at most
+   * @param max the maximum time for any request
+   * @param reserve the time needed to respond after the last call
+   * @param call the maximum time for one call
    */
   @ConfigurationProperties("deadline")
   public record Settings(
@@ -37,7 +37,7 @@ public class DeadlineFilter extends OncePerRequestFilter {
     this.settings = settings;
   }
 
-  /** The deadline of the request that this thread serves. */
+  /** Returns the deadline of the current thread's request. */
   public static Optional<Deadline> current() {
     return Optional.ofNullable(CURRENT.get());
   }

@@ -10,16 +10,16 @@ import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 
 /**
- * Makes requests of {@code RestClient} that end with the deadline of the request that is served,
- * and tells callees how long they have: {@code RestClient.builder().requestFactory(…)}.
+ * Creates {@code RestClient} requests that respect the current request's deadline and propagate the
+ * remaining time. Use it with {@code RestClient.builder().requestFactory(…)}.
  */
 public class DeadlineRequestFactory implements ClientHttpRequestFactory {
   private final HttpClient http;
   private final Duration own;
 
   /**
-   * @param http with a connect timeout of its own, shorter than any call may take
-   * @param own what a call should take at most
+   * @param http a client whose connect timeout is shorter than any call's timeout
+   * @param own the maximum time for one call
    */
   DeadlineRequestFactory(HttpClient http, Duration own) {
     this.http = http;
@@ -27,9 +27,9 @@ public class DeadlineRequestFactory implements ClientHttpRequestFactory {
   }
 
   /**
-   * A request with its timeout.
+   * Creates a request whose timeout is limited by the deadline.
    *
-   * @throws Deadline.ExceededException where nothing is left, without sending
+   * @throws Deadline.ExceededException if no time remains; nothing is sent
    */
   @Override
   public ClientHttpRequest createRequest(URI uri, HttpMethod method) throws IOException {

@@ -9,8 +9,8 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Drives sagas that are due every {@code saga.pause}, a second where nothing is said. Each bean of
- * type {@link SagaOrchestrator.Definition} is a kind of saga.
+ * Runs due sagas every {@code saga.pause} (default: one second). Each {@link
+ * SagaOrchestrator.Definition} bean defines one kind of saga.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling

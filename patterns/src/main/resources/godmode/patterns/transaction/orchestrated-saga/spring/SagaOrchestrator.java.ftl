@@ -17,31 +17,31 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Steps in several systems of which all take effect, or none in the end: what was done is undone in
- * reverse order when a step fails (Garcia-Molina and Salem, Sagas, 1987). Progress is kept in a
- * database, and any instance goes on where another was killed: every instance looks
- * for those that are due. The table is in {@code saga.sql}.
+ * Runs steps in several systems so that eventually all of them take effect, or none. If a step
+ * fails, the steps so far are compensated in reverse order (Garcia-Molina and Salem, Sagas, 1987).
+ * Progress is stored in a database and every instance polls for due sagas, so any instance can
+ * resume after another has crashed. {@code saga.sql} defines the table.
  *
- * <p>Whoever drives a saga holds it for {@link #LEASE} a step, and has a number that is higher than
- * those of all before. A paused instance cannot know that its time is over, so the number goes with
- * every call, and the other system must refuse one that is lower than it has seen for that saga.
+ * <p>An instance holds a saga for {@link #LEASE} per step, with a fencing token higher than all
+ * earlier ones. A paused instance does not know that its lease has expired, so every call carries
+ * the token. The called system must reject tokens lower than the highest it has seen for that saga.
  *
- * <p>An undo that fails {@link #UNDO_ATTEMPTS} times is left for manual intervention, and the other
- * steps are undone. Such a saga ends in the state {@code MANUAL}.
+ * <p>A compensation that fails {@link #UNDO_ATTEMPTS} times is left for manual intervention, and
+ * the remaining steps are still compensated. The saga then ends in the state {@code MANUAL}.
  *
- * <p>Others see what steps did before the saga ends; there is no isolation.
+ * <p>Sagas have no isolation: each step's effects are visible before the saga ends.
  */
 public class SagaOrchestrator {
-  /** Longer than any step takes; clocks of instances should not differ by as much. */
+  /** Must exceed both the duration of any step and the clock skew between instances. */
   static final Duration LEASE = Duration.ofMinutes(1);
 
-  /** Until an undo that failed is tried again; twice as long after each further failure. */
+  /** The delay before a failed compensation is retried. It doubles after each failure. */
   static final Duration PAUSE = Duration.ofSeconds(10);
 
-  /** How often an undo is tried, over some 20 minutes, before it needs manual intervention. */
+  /** Attempts of a compensation, over about 20 minutes, before it needs manual intervention. */
   static final int UNDO_ATTEMPTS = 8;
 
-  /** The most sagas that are driven in one round. */
+  /** The maximum number of sagas per round. */
   private static final int ROUND = 100;
 
   private final JdbcClient database;
@@ -50,23 +50,24 @@ public class SagaOrchestrator {
   private final InstantSource clock;
 
   /**
-   * A call of another system.
+   * A call to another system.
    *
-   * @param key the same at every repetition, so that the other system does once what is asked twice
-   * @param fence of the instance that calls; the other system refuses lower ones than it has seen
+   * @param key an idempotency key, which is the same in every retry
+   * @param fence the calling instance's fencing token; the called system must reject stale ones
    */
   public record Call(String saga, String key, long fence, String input) {}
 
-  /** What calls another system; within {@link #LEASE}, so it needs a timeout. */
+  /** Calls another system. It needs a timeout, because it must finish within {@link #LEASE}. */
   @FunctionalInterface
   public interface Action {
     void call(Call call) throws Exception;
   }
 
   /**
-   * One step. Sagas that are under way know steps by their place: add new ones at the end.
+   * A step and its compensation. Running sagas refer to steps by position, so add new steps only at
+   * the end.
    *
-   * @param undo must do no harm where the step never happened: a reply can be lost
+   * @param undo must be harmless if the step never ran, because a lost response leaves that unknown
    */
   public record Step(String name, Action run, Action undo) {}
 
@@ -78,7 +79,7 @@ public class SagaOrchestrator {
     MANUAL
   }
 
-  /** Where a saga is, and who drives it. */
+  /** A saga's progress, and the fencing token of the instance that runs it. */
   private record Turn(
       String id,
       String kind,
@@ -114,9 +115,9 @@ public class SagaOrchestrator {
   }
 
   /**
-   * A kind of saga.
+   * Defines a kind of saga.
    *
-   * @param steps at least one; sagas that are under way know them by their place
+   * @param steps at least one; running sagas refer to steps by position
    */
   public record Definition(String kind, List<Step> steps) {
     public Definition {
@@ -140,18 +141,19 @@ public class SagaOrchestrator {
   }
 
   /**
-   * Adds a saga to the transaction that is under way; it is driven once that is committed.
+   * Adds a saga to the current transaction. It starts after the commit.
    *
-   * @throws IllegalStateException where there is none: then a crash after the change leaves no saga
+   * @throws IllegalStateException if no transaction is active, because a crash after the change
+   *     would lose the saga
    */
   public void begin(String kind, String id, String input) {
     if (!steps.containsKey(kind)) {
-      throw new IllegalArgumentException("no saga is defined as " + kind);
+      throw new IllegalArgumentException("unknown saga kind: " + kind);
     }
 <#if it.kept("refuse without a transaction")>
     if (!TransactionSynchronizationManager.isActualTransactionActive()) {
       throw new IllegalStateException(
-          "saga " + id + " outside a transaction; is the caller @Transactional?");
+          "saga " + id + " needs a transaction; is the caller @Transactional?");
     }
 <#else>
     assert TransactionSynchronizationManager.class != null;
@@ -162,20 +164,20 @@ public class SagaOrchestrator {
         .update();
   }
 
-  /** Drives what is due. */
+  /** Advances the sagas that are due. */
   @Scheduled(
       fixedDelayString = "${r"${saga.pause:PT1S}"}",
       initialDelayString = "${r"${saga.pause:PT1S}"}")
   public void driveAll() {
     for (int i = 0; i < ROUND && drive(); i++) {
-      // until nothing is due
+      // Repeat until no saga is due.
     }
   }
 
   /**
-   * Drives one saga as far as it goes.
+   * Advances one saga as far as possible.
    *
-   * @return whether there was one
+   * @return false if no saga was due
    */
   boolean drive() {
     Optional<Turn> claimed = transaction.execute(status -> claim());
@@ -190,7 +192,7 @@ public class SagaOrchestrator {
         break;
       }
       if (!keep(next.get(), LEASE)) {
-        break; // somebody has taken it over
+        break; // another instance has taken over
       }
       turn = next.get();
     }
@@ -216,7 +218,7 @@ public class SagaOrchestrator {
     return steps.get(turn.kind()).get(turn.step());
   }
 
-  /** Nothing where it must be tried again later. */
+  /** Compensates the current step. Returns empty if it must be retried later. */
   private Optional<Turn> undo(Turn turn) {
     if (succeeds(step(turn).undo(), turn, "-undo")) {
       return Optional.of(turn.afterUndo());
@@ -298,7 +300,7 @@ public class SagaOrchestrator {
         row.getLong("fence") + 1);
   }
 
-  /** Whether nobody has taken it over; then it is ours for so long again. */
+  /** Saves progress and extends the lease. Returns false if another instance has taken over. */
   private boolean keep(Turn turn, Duration time) {
 <#if !it.kept("remember that it failed")>
     if (turn.state() == State.UNDOING) {
