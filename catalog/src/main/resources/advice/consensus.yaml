@@ -16,23 +16,23 @@ choices:
   - when: {members: even}
     choose: run {voters} voters instead of {nodes}
     because: >-
-      {nodes} voters tolerate no more failures than one less, and a partition can split them into halves without a
-      majority. A majority of {voters} is {majority}, so {spare} may fail.
+      {nodes} voters tolerate no more failures than one voter fewer, and a partition can split them into halves without
+      a majority. A majority of {voters} is {majority}, so {spare} may fail.
     instead-of:
-      "{nodes} voters": the additional member must answer, but tolerates no further failure
+      "{nodes} voters": the additional member must respond, but tolerates no further failure
     generate: [raft]
   - when: {members: one}
-    choose: do without consensus while there is one member; take backups, and test restoring them
-    because: One member agrees with itself. Consensus pays off from three members on, when one of them may fail.
+    choose: skip consensus while there is only one member; take backups, and test restores
+    because: A single member needs no agreement. Consensus pays off with three or more members, where one of them may fail.
     instead-of:
-      consensus with one voter: it costs its overhead and tolerates no failure
+      consensus with one voter: it adds overhead and tolerates no failure
     generate: [raft]
   - when: {db: [etcd, consul, zookeeper], members: odd}
     choose: "{db} with {voters} voters, at most {spare} in each failure domain"
     because: A majority of {voters} is {majority}, so {spare} may fail. A maintained store has years of production behind it.
     instead-of:
-      a protocol of your own: its faults show under rare orders of events, after months
-      an even number of voters: it tolerates no more failures than one less
+      a protocol of your own: its bugs appear only under rare event orders, often after months
+      an even number of voters: it tolerates no more failures than one voter fewer
     generate: [etcd-kubernetes]
   - when: {algorithm: [paxos, multi-paxos]}
     choose: use Raft with {voters} voters, unless you need leaderless operation or already run Paxos
@@ -55,6 +55,6 @@ choices:
       and snapshots in one protocol.
     instead-of:
       Paxos: as safe, with more to design yourself
-      an even number of voters: it tolerates no more failures than one less
-      Byzantine fault tolerance: it needs 3f + 1 members, and pays off only if members may lie
+      an even number of voters: it tolerates no more failures than one voter fewer
+      Byzantine fault tolerance: it needs 3f + 1 members, and pays off only if members may be malicious
     generate: [raft]

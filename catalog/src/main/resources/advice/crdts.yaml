@@ -13,8 +13,8 @@ algorithms:
   rga: {generate: rga, simulate: crdt type=rga}
 choices:
   - when: {consistency: [strong, sequential]}
-    choose: do not use a CRDT; use one owner of the data or a quorum
-    because: Replicas accept writes without asking each other, so no invariant holds over all of them.
+    choose: do not use a CRDT; use a single owner for the data, or a quorum
+    because: Replicas accept writes without coordination, so they cannot enforce a global invariant.
     instead-of:
       a CRDT: it cannot keep a value above zero or unique
     generate: [fenced-write]
@@ -30,20 +30,20 @@ choices:
     because: Increments and decrements are counted separately for each replica, so both merge without loss.
     instead-of:
       a G-Counter: it cannot decrease
-      a limit such as "never below zero": no CRDT can keep it, because replicas do not ask each other
+      a limit such as "never below zero": no CRDT can enforce it, because replicas do not coordinate
     generate: [pn-counter]
   - when: {data: set}
     choose: an OR-Set
-    because: An addition wins over a concurrent removal, and removed members can return.
+    because: An addition wins over a concurrent removal, and removed elements can be added again.
     instead-of:
-      a 2P-Set: what was removed once can never return
+      a 2P-Set: a removed element can never be added again
       a set with last-writer-wins: concurrent additions are lost
     generate: [or-set]
   - when: {data: register}
-    choose: an MV-Register, which keeps concurrent values until somebody decides
+    choose: an MV-Register, which keeps concurrent values until the application resolves them
     because: No write is lost. Where either of two concurrent writes is acceptable, an LWW-Register is enough.
     instead-of:
-      an LWW-Register: of two concurrent writes one is lost
+      an LWW-Register: one of two concurrent writes is lost
     generate: [mv-register]
   - when: {data: object}
     choose: an OR-Map with a type for each field
@@ -53,13 +53,13 @@ choices:
     generate: [or-map]
   - when: {data: text}
     choose: an RGA (replicated growable array)
-    because: Each character has an identity of its own, so concurrent insertions keep their place in any order of arrival.
+    because: Each character has a unique ID, so concurrent insertions keep their position regardless of arrival order.
     instead-of:
       operational transformation: it needs a central server or proofs for each pair of operations
       positions as numbers: concurrent insertions shift them
     generate: [rga]
-  - choose: the type whose merge fits the data; an OR-Set for members, a PN-Counter for amounts, an RGA for text
-    because: All of them converge. They differ in which of two concurrent changes stays.
+  - choose: the type whose merge fits the data; an OR-Set for sets, a PN-Counter for amounts, an RGA for text
+    because: All of them converge. They differ in which of two concurrent changes wins.
     instead-of:
-      last-writer-wins for everything: of two concurrent changes one is lost
+      last-writer-wins for everything: one of two concurrent changes is lost
     generate: [or-set, pn-counter]

@@ -9,19 +9,19 @@ algorithms:
 choices:
   - when: {consistency: [strong, sequential]}
     choose: do not use eventual consistency for this data; read and write through a leader or overlapping quorums
-    because: Replicas converge at some time, and until then a read can return old data.
+    because: Replicas converge only eventually, and until then a read can return stale data.
     instead-of:
-      eventual consistency with short lag: a partition makes the lag as long as itself
+      eventual consistency with short lag: a partition extends the lag for its whole duration
     generate: [session-token]
   - when: {consistency: session}
-    choose: let replicas converge, and give sessions a token of what they have seen
+    choose: let replicas converge, and use session tokens to track what each session has seen
     because: Users then see their own writes and never older data, although replicas lag.
     instead-of:
       a quorum for each read: it costs a round trip that only the user's own writes need
     generate: [session-token]
   - when: {algorithm: last-writer-wins}
     choose: use last-writer-wins only where losing one of two concurrent writes is acceptable, with a hybrid logical clock
-    because: The later timestamp wins and the other write is gone. Clocks that differ by seconds let older writes win.
+    because: The later timestamp wins and the other write is lost. Clocks that differ by seconds let older writes win.
     instead-of:
       wall clocks: a clock that is ahead wins every conflict
       last-writer-wins on whole objects: changes of different fields overwrite each other
@@ -31,13 +31,13 @@ choices:
     because: Concurrent changes merge to the same result in any order, and none is lost.
     instead-of:
       last-writer-wins: one of two concurrent changes is lost
-      a merge by hand: it has to be commutative, associative and idempotent, which is easy to miss
+      a custom merge: it must be commutative, associative and idempotent, which is easy to get wrong
     generate: [or-set, pn-counter]
   - choose: keep both versions with version vectors and merge them in the application, or use a CRDT where one fits
     because: >-
-      A version vector tells whether one write knew of the other. Only real conflicts have to be merged, and no write
-      is lost unnoticed.
+      A version vector shows whether two writes were concurrent. Only real conflicts have to be merged, and no write is
+      silently lost.
     instead-of:
-      last-writer-wins: one of two concurrent writes is lost without a trace
+      last-writer-wins: one of two concurrent writes is silently lost
       no strategy: replicas stay different after a partition
     generate: [version-vector, or-set]

@@ -22,19 +22,19 @@ choices:
       microservices now: wrong boundaries lead to a distributed monolith
     generate: [transactional-outbox]
   - when: {algorithm: [circuit-breaker, bulkhead, retry]}
-    choose: give every remote call a timeout, repeat only idempotent calls, and limit each callee with a bulkhead and a circuit breaker
+    choose: give every remote call a timeout, retry only idempotent calls, and protect each dependency with a bulkhead and a circuit breaker
     because: >-
-      A callee that hangs takes the threads of its callers, and retries without limits multiply its load. Each mechanism
+      A dependency that hangs exhausts its callers' threads, and unlimited retries multiply its load. Each mechanism
       covers what the others do not.
     instead-of:
-      retries alone: they add load when the callee is already overloaded
-      a circuit breaker without timeouts: it does not notice a callee that hangs
+      retries alone: they add load when the dependency is already overloaded
+      a circuit breaker without timeouts: it does not notice a dependency that hangs
     generate: [timeouts, retry, circuit-breaker, bulkhead]
   - choose: one service for each stable business capability, with its own data, timeouts on every call, and messages between them
     because: >-
-      A request that needs 5 services with 99.9 % availability each has 99.5 %. Messages and private data keep a failure
-      within one service.
+      A request that needs 5 services with 99.9% availability each is only 99.5% available. Messages and private data
+      keep a failure within one service.
     instead-of:
       a shared database: every schema change has to be coordinated
-      chains of synchronous calls: the slowest and least available service decides
+      chains of synchronous calls: the slowest and least available service limits the whole chain
     generate: [timeouts, circuit-breaker, transactional-outbox, idempotent-consumer]

@@ -2,8 +2,8 @@ concept: partition
 simulate: quorum
 choices:
   - when: {members: two}
-    choose: add a third member or a witness in a failure domain of its own
-    because: When two members lose each other, neither has a majority. Either both stop, or both continue and diverge.
+    choose: add a third member or a witness in a separate failure domain
+    because: When two members lose contact, neither has a majority. Either both stop, or both continue and diverge.
     instead-of:
       automatic failover between two: both sides can become primary
     generate: [partition-toxiproxy]
@@ -14,23 +14,23 @@ choices:
       automatic failover between two zones: either both sides continue, or both stop
     generate: [partition-chaos-mesh]
   - when: {partition: serve}
-    choose: serve on both sides, record what each side has seen with version vectors, and reconcile after the partition
-    because: Both sides accept writes, so conflicts are certain to occur and need a rule before they do.
+    choose: serve on both sides, track writes with version vectors, and reconcile after the partition
+    because: Both sides accept writes, so conflicts will occur; define how to resolve them in advance.
     instead-of:
       last-writer-wins by default: one of two concurrent writes is lost
-      reconciliation by hand: nobody knows afterwards which side was right
+      manual reconciliation: nobody knows afterwards which side was right
     generate: [version-vector, partition-toxiproxy]
   - when: {consistency: eventual}
-    choose: serve on both sides, record what each side has seen with version vectors, and reconcile after the partition
-    because: Reads may be old, so no side has to refuse. Concurrent writes need a rule before they occur.
+    choose: serve on both sides, track writes with version vectors, and reconcile after the partition
+    because: Reads may be stale, so neither side has to reject requests. Define how concurrent writes merge before they occur.
     instead-of:
-      refusing on the minority side: requests fail without need
+      rejecting requests on the minority side: requests fail unnecessarily
     generate: [version-vector, partition-toxiproxy]
-  - choose: let the side with a majority continue, refuse on the other, and test it before production
+  - choose: let the side with a majority continue, reject requests on the other, and test it before production
     because: >-
-      A majority of {voters} voters is {majority}, and only one side can have it. After the partition the minority copies
-      what it missed; there is nothing to merge.
+      A majority of {voters} voters is {majority}, and only one side can have it. After the partition the minority
+      catches up; there is nothing to merge.
     instead-of:
       both sides continue: their writes conflict and must be merged
-      deciding during the incident: the first minutes decide what is lost
+      deciding during the incident: the first minutes determine how much data is lost
     generate: [partition-toxiproxy]

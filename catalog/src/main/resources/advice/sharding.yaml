@@ -13,7 +13,7 @@ choices:
       sharding in advance: the key is chosen before the queries are known
     generate: [consistent-hashing]
   - when: {key-order: increasing, algorithm: range}
-    choose: hash the key, or prefix it with an attribute that spreads
+    choose: hash the key, or prefix it with an evenly distributed attribute
     because: New values are always the largest, so range sharding sends every insert to the last shard.
     instead-of:
       range sharding of an increasing key: one shard takes all writes
@@ -29,7 +29,7 @@ choices:
     choose: range sharding with automatic splits, if queries read ranges of the key; otherwise hash it
     because: Ranges keep the order, so a range query needs few shards. They need splitting and moving as data grows.
     instead-of:
-      hash sharding: a range query has to ask every shard
+      hash sharding: a range query has to read every shard
     generate: [consistent-hashing]
   - when: {algorithm: hash}
     choose: consistent hashing with 100 to 200 virtual nodes for each shard, not the hash modulo the number of shards

@@ -7,25 +7,25 @@ choices:
       Every write waits for a majority, so it costs a round trip between regions. Three regions keep a majority when one
       is lost.
     instead-of:
-      two regions: losing the one with more voters stops the writes
+      two regions: losing the one with more voters blocks all writes
       a primary in each region: concurrent writes conflict
     generate: [cockroachdb-operator]
   - when: {regions: several}
     choose: a home region for each key, with asynchronous replicas elsewhere
-    because: Writes stay local and cannot conflict, and other regions read copies that lag slightly.
+    because: Writes stay local and cannot conflict, and other regions read from replicas that lag slightly.
     instead-of:
       several primaries for one key: concurrent writes conflict
       one region for all writes: distant users wait for a round trip
     generate: [session-token]
   - when: {members: one}
     choose: one server with backups and tested restores, until its downtime costs more than replicas
-    because: One copy has no conflicts and no failover. The price is downtime until it is restored.
+    because: A single server has no conflicts and no failover. The price is downtime until it is restored.
     instead-of:
-      a second server for high availability: two servers cannot tell a failed peer from a partition
+      a second server for high availability: two servers cannot distinguish a failed peer from a partition
     generate: [patroni-compose]
   - when: {members: two}
     choose: add a third member or a witness
-    because: Two members cannot tell a failed peer from a partition, so an automatic failover is unsafe.
+    because: Two members cannot distinguish a failed peer from a partition, so an automatic failover is unsafe.
     instead-of:
       automatic failover between two: both can become primary
     generate: [patroni-kubernetes]

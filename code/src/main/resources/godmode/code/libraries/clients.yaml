@@ -23,7 +23,7 @@ ending: [timeout, block, blockFirst, blockLast, blockOptional]
 # Annotations that stop a caller from waiting for an unresponsive service.
 breakers: [CircuitBreaker, Bulkhead, HystrixCommand, HystrixCollapser, SentinelResource, SentinelRestTemplate, ConcurrencyLimit, Fallback]
 
-# Import prefixes of the libraries that do so.
+# Import prefixes of circuit breaker and bulkhead libraries.
 breaker-libraries: [io.github.resilience4j.circuitbreaker, io.github.resilience4j.bulkhead, io.github.resilience4j.decorators,
   io.github.resilience4j.reactor, io.github.resilience4j.feign, com.netflix.hystrix, com.alibaba.csp.sentinel, dev.failsafe,
   net.jodah.failsafe, org.springframework.cloud.circuitbreaker, org.springframework.cloud.client.circuitbreaker, io.smallrye.faulttolerance]

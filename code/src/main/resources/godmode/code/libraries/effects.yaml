@@ -32,14 +32,14 @@ remote-call http:
   - types: [software.amazon.awssdk.services.s3.S3Client, com.amazonaws.services.s3.AmazonS3, io.minio.MinioClient]
     reads: [getObject, getObjectAsBytes, headObject, statObject, listObjects, listObjectsV2]
     writes: [putObject, deleteObject, deleteObjects, removeObject]
-    either: [copyObject] # what a broken move leaves behind, the next try overwrites
+    either: [copyObject] # a retry overwrites the remains of a failed move
   - types: [com.aliyun.oss.OSS, com.aliyun.oss.OSSClient, com.qcloud.cos.COSClient]
     reads: [getObject, getObjectMetadata, listObjects, doesObjectExist]
     writes: [putObject, deleteObject, deleteObjects]
   - types: [com.obs.services.ObsClient, com.obs.services.IObsClient]
     reads: [getObject, getObjectMetadata, listObjects, doesObjectExist]
     writes: [putObject]
-    either: [deleteObject, deleteObjects] # whoever failed to delete something does it again
+    either: [deleteObject, deleteObjects] # a failed deletion can be retried
   - types: [com.qiniu.storage.UploadManager, com.qiniu.storage.BucketManager]
     reads: [stat, listFiles]
     writes: [put]
@@ -49,8 +49,8 @@ remote-call http:
     writes: [create, createFrom]
     either: [delete]
   - types: [com.aliyuncs.IAcsClient, com.aliyuncs.DefaultAcsClient]
-    writes: [getCommonResponse] # mostly messages to people
-    either: [getAcsResponse] # the type of the request says which
+    writes: [getCommonResponse] # mostly notifications
+    either: [getAcsResponse] # depends on the request type
   - types: [com.aliyun.dysmsapi20170525.Client]
     reads: [querySendDetails]
     writes: [sendSms, sendSmsWithOptions, sendBatchSms, sendBatchSmsWithOptions]
@@ -60,7 +60,7 @@ remote-call http:
     reads: [queryOrder, queryOrderV3, refundQuery, refundQueryV3]
     writes: [unifiedOrder, createOrder, createOrderV3, refund, refundV2, refundV3, closeOrder, closeOrderV3, entPay, micropay]
   - types: [cn.binarywang.wx.miniapp.api.WxMaService]
-    reads: [jsCode2SessionInfo, getPaidUnionId] # an access token is kept, and rarely asked for
+    reads: [jsCode2SessionInfo, getPaidUnionId] # access tokens are cached and rarely fetched
   - types: [cn.binarywang.wx.miniapp.api.WxMaQrcodeService]
     reads: [createQrcode, createQrcodeBytes, createWxaCode, createWxaCodeBytes, createWxaCodeUnlimit, createWxaCodeUnlimitBytes]
   - types: [cn.binarywang.wx.miniapp.api.WxMaUserService]
@@ -77,10 +77,10 @@ remote-call http:
     reads: [qrCodeCreateTmpTicket, qrCodeCreateLastTicket, qrCodePicture]
   - types: [me.chanjar.weixin.mp.api.WxMpMenuService]
     reads: [menuGet, menuTryMatch, getSelfMenuInfo]
-    either: [menuCreate, menuDelete] # what is left of a broken try, the next one overwrites
+    either: [menuCreate, menuDelete] # a retry overwrites the remains of a failed attempt
   - types: [me.chanjar.weixin.mp.api.WxMpMaterialService]
     reads: [mediaDownload, materialImageOrVoiceDownload, materialNewsBatchGet, materialFileBatchGet]
-    either: [mediaUpload, mediaImgUpload, materialFileUpload, materialNewsUpload, materialDelete] # a copy too many harms nobody
+    either: [mediaUpload, mediaImgUpload, materialFileUpload, materialNewsUpload, materialDelete] # a duplicate upload is harmless
   - types: [me.chanjar.weixin.mp.api.WxMpKefuService, me.chanjar.weixin.mp.api.WxMpTemplateMsgService, me.chanjar.weixin.mp.api.WxMpSubscribeMsgService]
     reads: [getAllPrivateTemplate, kfList, kfOnlineList]
     writes: [sendKefuMessage, sendKefuMessageWithResponse, sendTemplateMsg, send, sendOnce]
@@ -88,7 +88,7 @@ remote-call http:
     reads: [retrieve, list, search]
     writes: [create, capture, confirm, cancel]
   - types: [com.twilio.rest.api.v2010.account.Message, com.twilio.rest.api.v2010.account.Call, com.twilio.rest.verify.v2.service.Verification]
-    writes: [creator] # what it returns is sent by create
+    writes: [creator] # create sends the returned request
   - types: [com.sendgrid.SendGrid]
     writes: [api]
   - types: [uk.gov.service.notify.NotificationClient, uk.gov.service.notify.NotificationClientApi]
@@ -97,7 +97,7 @@ remote-call http:
   - types: [software.amazon.awssdk.services.ses.SesClient, software.amazon.awssdk.services.sesv2.SesV2Client, com.amazonaws.services.simpleemail.AmazonSimpleEmailService, com.amazonaws.services.simpleemail.AmazonSimpleEmailServiceClient]
     writes: [sendEmail, sendRawEmail, sendTemplatedEmail, sendBulkEmail, sendBulkTemplatedEmail]
   - types: [com.google.firebase.messaging.FirebaseMessaging]
-    writes: [send, sendAll, sendEach, sendMulticast, sendEachForMulticast] # the asynchronous ones return at once
+    writes: [send, sendAll, sendEach, sendMulticast, sendEachForMulticast] # the async variants return immediately
   - types: [com.mailjet.client.MailjetClient]
     reads: [get]
     writes: [post]
@@ -110,16 +110,16 @@ remote-call http:
   - types: [cn.hutool.http.HttpUtil]
     reads: [get, createGet, downloadString, downloadBytes, downloadFile]
     writes: [post, createPost]
-    either: [createRequest] # what these return is sent by execute
+    either: [createRequest] # execute sends the returned request
   - types: [cn.hutool.http.HttpRequest]
     reads: [get, head]
-    writes: [post, put, patch, delete] # what they return is sent by execute
+    writes: [post, put, patch, delete] # execute sends the returned request
   - types: [org.apache.http.client.fluent.Request]
     reads: [Get, Head]
     writes: [Post, Put, Patch, Delete]
   - types: [kong.unirest.Unirest, kong.unirest.core.Unirest, com.mashape.unirest.http.Unirest]
     reads: [get, head]
-    writes: [post, put, patch, delete] # what they return is sent by whoever asks for the body
+    writes: [post, put, patch, delete] # the returned request is sent when its body is read
   - types: [retrofit2.Call]
     either: [execute]
   - types: [io.micronaut.http.client.BlockingHttpClient]
@@ -141,10 +141,10 @@ publish kafka:
     writes: [send, write]
 publish rabbitmq:
   - types: [org.springframework.amqp.rabbit.core.RabbitTemplate, org.springframework.amqp.core.AmqpTemplate, org.springframework.amqp.rabbit.core.RabbitOperations, org.springframework.amqp.rabbit.core.RabbitMessagingTemplate, org.springframework.amqp.rabbit.AsyncRabbitTemplate]
-    writes: [send, convertAndSend] # sendAndReceive asks, and waits for the answer: a request
+    writes: [send, convertAndSend] # sendAndReceive waits for a reply, so it is a request
   - types: [org.springframework.amqp.rabbit.core.RabbitTemplate, org.springframework.amqp.core.AmqpTemplate, org.springframework.amqp.rabbit.core.RabbitOperations]
     writes: [sendAndReceive, convertSendAndReceive]
-    if-unheard: true # nobody takes the answer
+    if-unheard: true # only if the reply is ignored
   - types: [com.rabbitmq.client.Channel]
     writes: [basicPublish]
 publish jms:

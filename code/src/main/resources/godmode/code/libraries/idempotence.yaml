@@ -17,12 +17,12 @@ deciding: [registerListener, setListeners, withListener, withListeners, customPo
 races: (?i).*(optimistic|lock|cannotacquire|concurrency|staleobject|duplicatekey).*
 not-begun: (?i).*(connect|too_?many|429|503|unavailable|permitted).*
 
-# Calls that add a row, that set a state elsewhere, and that delete.
+# Calls that insert a row, set a remote state, or delete.
 adding: (save|insert|persist|add).*
 setting: put(Object)?|delete.*|set.*|update.*
 deleting: (delete|remove|clean|purge|evict).*
 
-# Writes that also change one row when repeated, so that their update count detects no duplicate.
+# Writes that change one row even when repeated, so their update count cannot reveal a duplicate.
 always-one: ['(insert|add)(?!.*(Ignore|Absent|NotExist)).*', 'updateBy(PrimaryKey|Id)\w*']
 
 # Idempotent methods: they open a session or set a state.

@@ -1,4 +1,4 @@
-# How a broker's message starts a method.
+# The ways in which a broker's message invokes a method.
 
 # Annotations of listener methods.
 methods: [KafkaListener, RabbitListener, JmsListener, SqsListener, StreamListener, Incoming, PulsarListener]

@@ -1,6 +1,6 @@
 # Distributed locks.
 
-# Lock types, and what expires the lock of a silent holder: its session, a fixed time, or a time passed to the call.
+# Lock types, and what expires the lock of an unresponsive holder: its session, a fixed time, or a time passed to the call.
 types:
   com.hazelcast.cp.lock.FencedLock: session
   com.hazelcast.core.ILock: session
@@ -13,7 +13,7 @@ types:
   com.amazonaws.services.dynamodbv2.AmazonDynamoDBLockClient: time
   net.javacrumbs.shedlock.core.LockProvider: given
 
-# The same by their simple names, for types that methods return. Redisson renews a lock unless it is given a time.
+# The same, by simple name, for types that methods return. Redisson renews a lock unless it is given a time.
 named: {RLock: given, RFencedLock: given, RedissonLock: given, RedissonMultiLock: given, RedissonRedLock: given,
   InterProcessMutex: session, InterProcessSemaphoreMutex: session, InterProcessReadWriteLock: session, InterProcessLock: session,
   InterProcessMultiLock: session}
@@ -26,11 +26,11 @@ releasing: (?i)(force)?un_?lock.*|release.*|free.*
 guarding: [tryLock, lock, lockInterruptibly, acquire, tryAcquire, setIfAbsent, setnx, hasLeadership, isLeader, isMaster, executeWithLock,
   obtain, acquireLock, tryAcquireLock, tryGetLock, obtainLock]
 
-# Clients of Redis.
+# Redis clients.
 redis: ['.*Jedis.*', '.*Redis\w*Template', '(Bound)?ValueOperations', Redis(Operations|Connection), 'Redis\w*Commands']
 
-# Methods that set a key of Redis if it is absent.
+# Methods that set a Redis key if it is absent.
 setting: [setIfAbsent, setnx, setNX, setNx]
 
-# Methods that ask whether a lock is held.
+# Methods that check whether a lock is held.
 holding: [isHeldByCurrentThread, isHeldByThread, isAcquiredInThisProcess, isLocked]

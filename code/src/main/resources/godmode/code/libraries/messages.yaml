@@ -21,13 +21,13 @@ own-session: ['(CLIENT|INDIVIDUAL)_ACKNOWLEDGE', SESSION_TRANSACTED, 'setSession
 temporary: '(?i).*(reply|callback|response|temporary).*|temp|temp(Queue|[-_.]).*'
 to-all: '(?i).*(fan-?out|broadcast|invalidat|evict|cache|refresh).*'
 
-# The packages of listeners whose treatment of failures is known.
+# The packages of listeners whose error handling is known.
 containers:
   KafkaListener: org.springframework.kafka.annotation
   RabbitListener: org.springframework.amqp.rabbit.annotation
   StreamListener: org.springframework.cloud.stream
   Bean: ''
-# Types and methods by which a module changes that treatment: for all of them, and for each.
+# Types and methods that customize that error handling: for all containers, and per container.
 error-handling: ['.*ErrorHandler', RetryTemplate, 'set(Common|Batch)?(ErrorHandler|RetryTemplate|RecoveryCallback)', setAdviceChain]
 kafka-error-handling: [DeadLetterPublishingRecoverer, 'RetryTopicConfiguration(Builder)?', EnableKafkaRetryTopic]
 rabbit-error-handling: ['(Republish)?MessageRecoverer', RetryInterceptorBuilder, RetryOperationsInterceptor, setAcknowledgeMode,

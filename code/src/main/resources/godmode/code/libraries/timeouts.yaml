@@ -60,7 +60,7 @@
   types: *apache
   carriers: *configured
   plain: RequestConfig
-  default: 3 min # SocketConfig.DEFAULT, for each piece of an answer
+  default: 3 min # SocketConfig.DEFAULT, per read of the response
   traits: per-request
 - {client: HttpClientBuilder, makers: [org.apache.http.impl.client.HttpClientBuilder.create], types: *apache,
   carriers: *configured, plain: RequestConfig, traits: per-request}
