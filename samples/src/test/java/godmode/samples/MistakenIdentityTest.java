@@ -42,6 +42,30 @@ class MistakenIdentityTest {
   }
 
   @Test
+  void applications_that_write_to_one_claim_are_not_stores() throws IOException {
+    String workload =
+        """
+        ---
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: %s}
+        spec:
+          template:
+            spec:
+              containers: [{name: main, image: 'acme/%1$s:1', volumeMounts: [{name: data, mountPath: /data}]}]
+              volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}]
+        """;
+    Files.writeString(
+        folder.resolve("all.yaml"),
+        workload.formatted("web", "uploads")
+            + workload.formatted("resizer", "uploads")
+            + workload.formatted("ledger", "ledger"));
+
+    assertThat(Run.of("distributed", folder.toString(), "--failures").out())
+        .contains("ledger (1)", "1 store checked");
+  }
+
+  @Test
   void variables_that_several_images_share_make_no_server_of_them() throws IOException {
     Files.writeString(folder.resolve("search.env"), "discovery.type=single-node\n");
     Files.writeString(

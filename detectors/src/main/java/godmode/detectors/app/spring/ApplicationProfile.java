@@ -3,6 +3,7 @@ package godmode.detectors.app.spring;
 import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ComponentSeen;
 import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.Claim.SameAs;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
@@ -189,6 +190,17 @@ record ApplicationProfile(
     }
   }
 
+  /** Reports the hosts of one list as one store, unless the repository deploys one of them. */
+  void oneCluster(EvidenceSink.Scoped sink, List<String> hosts, SourceLocation at) {
+    if (hosts.stream().allMatch(this::isUndeployed)) {
+      hosts.stream().skip(1).forEach(host -> sink.stated(new SameAs(hosts.get(0), host), at));
+    }
+  }
+
+  private boolean isUndeployed(String host) {
+    return !ConnectionString.isLoopback(host) && around.hosts().service(host, "").isEmpty();
+  }
+
   /** Reports the technology of the hosts of an address. */
   void runningAt(
       EvidenceSink.Scoped sink,
@@ -196,8 +208,11 @@ record ApplicationProfile(
       String technology,
       ConnectionString address,
       SourceLocation at) {
+    if (known.byId(technology).filter(it -> it.type().keepsState()).isPresent()) {
+      oneCluster(sink, address.hosts(), at);
+    }
     for (String host : address.hosts()) {
-      if (!ConnectionString.isLoopback(host) && around.hosts().service(host, "").isEmpty()) {
+      if (isUndeployed(host)) {
         known
             .byId(technology)
             .ifPresent(

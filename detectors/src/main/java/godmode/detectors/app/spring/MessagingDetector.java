@@ -154,7 +154,8 @@ public final class MessagingDetector implements Detector {
         addresses.addAll(perspective.list(key));
       }
     }
-    if (addresses.isEmpty()) {
+    boolean isOneList = !addresses.isEmpty();
+    if (!isOneList) {
       addresses.addAll(ownKeys(perspective, broker));
     }
     addresses.removeIf(at -> !perspective.uses(at.place(), broker.dependency()));
@@ -180,6 +181,10 @@ public final class MessagingDetector implements Detector {
         }
       }
       return;
+    }
+    if (isOneList) {
+      List<String> hosts = addresses.stream().flatMap(it -> address(perspective, broker, it).hosts().stream()).toList();
+      perspective.oneCluster(sink, hosts, addresses.get(0).place());
     }
     for (ConfigNode address : addresses) {
       ConnectionString hosts =

@@ -59,6 +59,13 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
         && written.text("readOnly").filter("true"::equals).isEmpty();
   }
 
+  /** The claim, if this mount writes to all of it and not only to a folder of its own. */
+  Optional<String> sharedClaim() {
+    return source("persistentVolumeClaim")
+        .filter(claim -> isShared() && written.at("subPath").isEmpty())
+        .flatMap(claim -> claim.text("claimName"));
+  }
+
   boolean mayHoldData() {
     String path = path();
     return !path.isEmpty()

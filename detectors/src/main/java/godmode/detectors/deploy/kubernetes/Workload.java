@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -21,12 +22,14 @@ import java.util.regex.Pattern;
  * @param container the one the workload is for; never a sidecar, unless there is nothing else
  * @param labels those of its pods
  * @param product what that container runs
+ * @param sharedClaims the volume claims that other workloads write to as well
  */
 record Workload(
     KubernetesObject object,
     ConfigNode container,
     Map<String, String> labels,
-    ContainerProduct product) {
+    ContainerProduct product,
+    Set<String> sharedClaims) {
   private static final Pattern LOAD_GENERATOR =
       Pattern.compile(
           "(.*[-_])?(load-?gen(erator)?|load-?test(er|ing|s)?|user-sim(ulator)?|locust|k6|jmeter"
@@ -50,7 +53,7 @@ record Workload(
                     object,
                     container,
                     labels(object),
-                    ContainerProducts.of(object, container, known)));
+                    ContainerProducts.of(object, container, known), Set.of()));
   }
 
   private static Map<String, String> labels(KubernetesObject object) {
@@ -65,7 +68,11 @@ record Workload(
 
   /** The same workload, seen through another of its containers. */
   Workload in(ConfigNode other, TechnologyLookup known) {
-    return new Workload(object, other, labels, ContainerProducts.of(object, other, known));
+    return new Workload(object, other, labels, ContainerProducts.of(object, other, known), sharedClaims);
+  }
+
+  Workload withSharedClaims(Set<String> claims) {
+    return new Workload(object, container, labels, product, claims);
   }
 
   String name() {
@@ -106,6 +113,7 @@ record Workload(
                     mount.mayHoldData()
                         && !mount.isCache()
                         && (isAlone || !mount.isShared() || mount.source("emptyDir").isPresent()))
+            .filter(mount -> mount.sharedClaim().filter(sharedClaims::contains).isEmpty())
             .filter(mount -> product.type().filter(ComponentType.WEB_SERVER::equals).isEmpty())
             .toList();
     return mounts.stream()

@@ -6,7 +6,12 @@ import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
 import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The workloads of a repository, each with its product resolved once. */
 public final class Workloads {
@@ -14,10 +19,30 @@ public final class Workloads {
 
   private Workloads(ParsedRepository units, TechnologyLookup known) {
     for (KubernetesObjects unit : units.of(KubernetesObjects.class)) {
-      for (KubernetesObject object : unit.objects()) {
-        Workload.resolve(object, known).ifPresent(workload -> byObject.put(object, workload));
+      List<Workload> workloads =
+          unit.objects().stream().flatMap(it -> Workload.resolve(it, known).stream()).toList();
+      Set<String> shared = sharedClaims(workloads);
+      workloads.forEach(it -> byObject.put(it.object(), it.withSharedClaims(shared)));
+    }
+  }
+
+  /** Jobs do not count: a backup mounts the volume of a store. */
+  private static Set<String> sharedClaims(List<Workload> workloads) {
+    Map<String, Set<String>> writers = new HashMap<>();
+    for (Workload workload : workloads) {
+      if (!workload.isJob()) {
+        VolumeMount.of(workload).stream()
+            .filter(mount -> mount.mayHoldData() && !mount.isCache())
+            .flatMap(mount -> mount.sharedClaim().stream())
+            .forEach(
+                claim ->
+                    writers
+                        .computeIfAbsent(claim, unused -> new HashSet<>())
+                        .add(workload.object().name()));
       }
     }
+    writers.values().removeIf(names -> names.size() < 2);
+    return Set.copyOf(writers.keySet());
   }
 
   /** The workloads of all manifests. */
