@@ -13,6 +13,7 @@ public enum OutcomeLabel {
   SPLIT_BRAIN("split brain", "bad", "two sides accept conflicting writes"),
   MAY_LOSE_ALL("may lose all", "bad", ""),
   MAY_SPLIT("may split", "bad", "two sides may accept conflicting writes"),
+  STOP_AND_LOSS("stop + loss", "warning", "writes stop, and the latest acknowledged ones are lost"),
   NO_WRITES("no writes", "warning", ""),
   DOWN("down", "warning", ""),
   SOME_LOST("some lost", "warning", "the latest acknowledged writes are lost"),
@@ -50,6 +51,9 @@ public enum OutcomeLabel {
     }
     if (outcome.writes() == Writes.SPLIT) {
       return certain ? SPLIT_BRAIN : MAY_SPLIT;
+    }
+    if (outcome.writes() == Writes.STOP && loss == Loss.RECENT && certain) {
+      return STOP_AND_LOSS;
     }
     if (outcome.writes() == Writes.STOP) {
       return !certain ? MAY_STOP : outcome.reads() == Reads.STOP ? DOWN : NO_WRITES;

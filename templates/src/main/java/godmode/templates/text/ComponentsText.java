@@ -74,7 +74,10 @@ final class ComponentsText {
     int name =
         widest(
             topology.components().stream()
-                .filter(one -> one.presence() != ExistenceEvidenceKind.ADDRESSED)
+                .filter(
+                    one ->
+                        one.presence() != ExistenceEvidenceKind.ADDRESSED
+                            || one.type().keepsState())
                 .map(Component::id)
                 .toList(),
             NAME_MAX);

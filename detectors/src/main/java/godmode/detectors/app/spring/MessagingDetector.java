@@ -183,7 +183,10 @@ public final class MessagingDetector implements Detector {
       return;
     }
     if (isOneList) {
-      List<String> hosts = addresses.stream().flatMap(it -> address(perspective, broker, it).hosts().stream()).toList();
+      List<String> hosts =
+          addresses.stream()
+              .flatMap(it -> address(perspective, broker, it).hosts().stream())
+              .toList();
       perspective.oneCluster(sink, hosts, addresses.get(0).place());
     }
     for (ConfigNode address : addresses) {

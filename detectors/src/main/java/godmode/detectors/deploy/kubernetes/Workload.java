@@ -53,7 +53,8 @@ record Workload(
                     object,
                     container,
                     labels(object),
-                    ContainerProducts.of(object, container, known), Set.of()));
+                    ContainerProducts.of(object, container, known),
+                    Set.of()));
   }
 
   private static Map<String, String> labels(KubernetesObject object) {
@@ -68,7 +69,8 @@ record Workload(
 
   /** The same workload, seen through another of its containers. */
   Workload in(ConfigNode other, TechnologyLookup known) {
-    return new Workload(object, other, labels, ContainerProducts.of(object, other, known), sharedClaims);
+    return new Workload(
+        object, other, labels, ContainerProducts.of(object, other, known), sharedClaims);
   }
 
   Workload withSharedClaims(Set<String> claims) {
