@@ -251,6 +251,7 @@ hazards:
         consequence: >-
           If one member crashes or the network is partitioned, the other has no majority and rejects queries. A clean shutdown
           does not have this effect.
+        edit: {members: '3'}
         remedy: Run 3 members. The third can be an arbitrator (garbd) without data.
         steps: Start the third member with the addresses of the others, without a bootstrap option, and wait until it is synced.
         accept-when: An arbitrator runs elsewhere.
@@ -262,6 +263,7 @@ hazards:
         consequence: >-
           If one member crashes or the network is partitioned, the other has no majority and blocks all writes. A clean
           shutdown does not have this effect.
+        edit: {members: '3'}
         remedy: Run 3 members.
         steps: Join the third member to the running group, without bootstrapping it, and wait until it is ONLINE.
         accept-when: Someone forces a new membership after a crash.

@@ -33,6 +33,11 @@ hazards:
     accept-when: The consumer is idempotent, or always answers within the deadline.
     checked: https://googleapis.dev/dotnet/Google.Apis.Pubsub.v1beta2/latest/api/Google.Apis.Pubsub.v1beta2.Data.Subscription.html
     source: https://cloud.google.com/pubsub/docs/reference/rest/v1/projects.subscriptions
-    bad: {ackDeadlineSeconds: 10, consumer-timeout: 300}
     good: {ackDeadlineSeconds: 300, consumer-timeout: 300}
+    variants:
+      - when: {consumer-timeout: {at-most: 600}}
+        edit: {ackDeadlineSeconds: '{consumer-timeout}'}
+        bad: {ackDeadlineSeconds: 10, consumer-timeout: 300}
+      - when: {consumer-timeout: {above: 600}}
+        bad: {ackDeadlineSeconds: 10, consumer-timeout: 900}
 sources: ['https://cloud.google.com/pubsub/docs']

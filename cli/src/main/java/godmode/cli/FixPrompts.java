@@ -37,7 +37,13 @@ final class FixPrompts {
     }
     try (Terminal terminal = around.terminals().open()) {
       FixPrompts prompts = new FixPrompts(terminal, page);
-      return fixer.fix(wanted.and(it -> !prompts.ended), prompts::accepts);
+      try {
+        return fixer.fix(wanted.and(it -> !prompts.ended), prompts::accepts);
+      } catch (TerminalAnswers.Interrupted stopped) {
+        terminal.writer().println("godmode: interrupted; no edit was written");
+        terminal.flush();
+        throw stopped;
+      }
     }
   }
 

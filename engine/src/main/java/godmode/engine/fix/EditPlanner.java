@@ -1,6 +1,7 @@
 package godmode.engine.fix;
 
 import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.SourceFile;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
@@ -75,7 +76,7 @@ final class EditPlanner {
     try {
       targets.forEach(target -> plan(target, finding, draft));
     } catch (EditRefused refused) {
-      targets.forEach(it -> it.sites().forEach(site -> requireOwn(site.at().file())));
+      targets.forEach(it -> it.sites().forEach(site -> requireEditable(site.at().file())));
       throw refused;
     }
     List<Addition.Caution> cautions = new ArrayList<>();
@@ -109,11 +110,15 @@ final class EditPlanner {
     if (candidates.get(0).isEmpty()) {
       throw new EditRefused("no edit is known for it");
     }
-    candidates.get(0).keySet().forEach(this::requireOwn);
+    candidates.get(0).keySet().forEach(this::requireEditable);
     return candidates;
   }
 
-  private void requireOwn(String file) {
+  private void requireEditable(String file) {
+    String text = files.file(file).flatMap(SourceFile::text).orElse("");
+    if (text.contains("\r") && !text.contains("\n")) {
+      throw new EditRefused("the lines of " + file + " end in CR alone; convert them to LF");
+    }
     if (file.endsWith(".java")) {
       throw new EditRefused("the value is set in Java code");
     }
