@@ -196,7 +196,7 @@ final class Run {
       member.restart();
     }
     boolean leads = new Deadline(patience).isMet(() -> stale.contains(driver.leader()));
-    log(names(stale) + " started and " + (leads ? "became" : "did not become") + " leader");
+    log(names(stale) + " started; " + (leads ? leader() : "no member") + " leads");
   }
 
   private void replace(List<Node> nodes) throws IOException {
