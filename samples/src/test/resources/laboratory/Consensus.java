@@ -4,7 +4,7 @@ import godmode.simulate.timed.fault.FaultSchedule;
 import godmode.simulate.timed.experiment.RegisterHistoryChecker;
 import godmode.simulate.timed.kernel.SimulatedCluster;
 import godmode.simulate.timed.kernel.ClientJournal;
-import godmode.simulate.timed.kernel.Kernel;
+import godmode.simulate.timed.kernel.EventLoop;
 import godmode.simulate.timed.kernel.Observer;
 import godmode.simulate.timed.kernel.Outbox;
 import godmode.simulate.timed.kernel.Protocol;
@@ -131,7 +131,7 @@ public final class Consensus implements Protocol<Consensus.State, Object> {
   private State opened(int self, byte[] disk, Outbox<Object> out) {
     Live live = new Live(new Disk(disk, out));
     RandomGenerator random =
-        () -> (long) live.disk.out.draw(1 << 30) << 34 ^ (long) live.disk.out.draw(1 << 30) << 8;
+        () -> (long) live.disk.out.random(1 << 30) << 34 ^ (long) live.disk.out.random(1 << 30) << 8;
     try {
       live.node =
           new NAMENode(
@@ -145,7 +145,7 @@ public final class Consensus implements Protocol<Consensus.State, Object> {
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
-    out.arm(0, TICK_MILLIS * MILLI, TICK_MILLIS * MILLI);
+    out.setTimer(0, TICK_MILLIS * MILLI, TICK_MILLIS * MILLI);
     return new State(self, live.disk.read(), live);
   }
 
@@ -155,7 +155,7 @@ public final class Consensus implements Protocol<Consensus.State, Object> {
     live.disk.out = out;
     live.now += TICK_MILLIS;
     live.node.tick(live.now);
-    out.arm(0, TICK_MILLIS * MILLI, TICK_MILLIS * MILLI);
+    out.setTimer(0, TICK_MILLIS * MILLI, TICK_MILLIS * MILLI);
     return new State(state.self(), live.disk.read(), live);
   }
 
@@ -223,8 +223,8 @@ public final class Consensus implements Protocol<Consensus.State, Object> {
         NetworkConditions.of(nodes.size(), new Latency.Uniform(MILLI / 2, 3 * MILLI / 2))
             .withFaultRates(20_000, 20_000, 20_000);
     Checks checks = new Checks();
-    Kernel<Object> kernel =
-        new Kernel<>(new SimulatedCluster<>(nodes, members, conditions), schedule, seed, checks);
+    EventLoop<Object> kernel =
+        new EventLoop<>(new SimulatedCluster<>(nodes, members, conditions), schedule, seed, checks);
     try {
       while (checks.wrong == null && kernel.now() < END && kernel.step()) {}
     } catch (RuntimeException failure) {
@@ -263,7 +263,7 @@ public final class Consensus implements Protocol<Consensus.State, Object> {
       }
     }
 
-    Optional<String> verdict(Kernel<Object> kernel, int members) {
+    Optional<String> verdict(EventLoop<Object> kernel, int members) {
       if (wrong != null) {
         return Optional.of(wrong);
       }

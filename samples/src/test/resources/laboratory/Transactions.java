@@ -3,7 +3,7 @@ package com.example;
 import godmode.simulate.timed.fault.Fault;
 import godmode.simulate.timed.fault.FaultSchedule;
 import godmode.simulate.timed.kernel.SimulatedCluster;
-import godmode.simulate.timed.kernel.Kernel;
+import godmode.simulate.timed.kernel.EventLoop;
 import godmode.simulate.timed.kernel.Observer;
 import godmode.simulate.timed.kernel.Outbox;
 import godmode.simulate.timed.kernel.Protocol;
@@ -118,7 +118,7 @@ public final class Transactions implements Protocol<Transactions.State, Object> 
           } else {
             live.participant = new NAMEParticipant("0", journal, transport, live.store);
           }
-          out.arm(0, TICK_MILLIS * MILLI, TICK_MILLIS * MILLI);
+          out.setTimer(0, TICK_MILLIS * MILLI, TICK_MILLIS * MILLI);
         });
   }
 
@@ -155,10 +155,10 @@ public final class Transactions implements Protocol<Transactions.State, Object> 
           } else {
             live.coordinator.tick(live.now);
             if (out.clock() < BEGINS) {
-              begin(live, out.draw(ITEMS));
+              begin(live, out.random(ITEMS));
             }
           }
-          out.arm(0, TICK_MILLIS * MILLI, TICK_MILLIS * MILLI);
+          out.setTimer(0, TICK_MILLIS * MILLI, TICK_MILLIS * MILLI);
         });
   }
 
@@ -199,8 +199,8 @@ public final class Transactions implements Protocol<Transactions.State, Object> 
         NetworkConditions.of(members, new Latency.Uniform(MILLI / 2, 3 * MILLI / 2))
             .withFaultRates(20_000, 20_000, 20_000);
     Checks checks = new Checks(members);
-    Kernel<Object> kernel =
-        new Kernel<>(new SimulatedCluster<>(nodes, members, conditions), schedule, seed, checks);
+    EventLoop<Object> kernel =
+        new EventLoop<>(new SimulatedCluster<>(nodes, members, conditions), schedule, seed, checks);
     while (checks.wrong == null && kernel.now() < END && kernel.step()) {}
     int committed = Collections.frequency(told.values(), true);
     return new Result(committed, Optional.ofNullable(checks.verdict(kernel, told)));
@@ -264,7 +264,7 @@ public final class Transactions implements Protocol<Transactions.State, Object> 
       }
     }
 
-    String verdict(Kernel<Object> kernel, Map<String, Boolean> told) {
+    String verdict(EventLoop<Object> kernel, Map<String, Boolean> told) {
       if (wrong != null) {
         return wrong;
       }
