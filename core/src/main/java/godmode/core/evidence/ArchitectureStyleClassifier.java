@@ -2,6 +2,7 @@ package godmode.core.evidence;
 
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.fact.Facts;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -113,12 +114,17 @@ final class ArchitectureStyleClassifier {
 
   private static boolean isSingle(Component store) {
     return store.members().isEmpty()
+        && store.facts().values().stream().noneMatch(ArchitectureStyleClassifier::isClusterOfUnknownSize)
         && store.facts().values().stream()
             .flatMap(
                 facts ->
                     Stream.of(Attributes.MEMBERS, Attributes.VOTERS, Attributes.PEERS)
                         .flatMap(attribute -> numbers(facts.get(attribute))))
             .allMatch(members -> members <= 1);
+  }
+
+  private static boolean isClusterOfUnknownSize(Facts facts) {
+    return facts.get(Attributes.MEMBERS).isAbsent() && facts.get(Attributes.JOINED).value().orElse(false);
   }
 
   /** Files that disagree on the member count still agree that there are members. */

@@ -4,6 +4,7 @@ import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.ComponentSeen;
 import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.Claim.SameAs;
+import godmode.core.fact.Attributes;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
@@ -192,7 +193,8 @@ record ApplicationProfile(
 
   /** Reports the hosts of one list as one store, unless the repository deploys one of them. */
   void oneCluster(EvidenceSink.Scoped sink, List<String> hosts, SourceLocation at) {
-    if (hosts.stream().allMatch(this::isUndeployed)) {
+    if (hosts.stream().distinct().count() > 1 && hosts.stream().allMatch(this::isUndeployed)) {
+      sink.attribute(hosts.get(0), ObservedValue.inferred(Attributes.JOINED, true, at));
       hosts.stream().skip(1).forEach(host -> sink.stated(new SameAs(hosts.get(0), host), at));
     }
   }

@@ -59,6 +59,9 @@ public final class EvidenceLines {
     if (claim instanceof Claim.CalledAlso also) {
       return also.name() + " also " + also.other();
     }
+    if (claim instanceof Claim.AttributeSeen seen) {
+      return seen.component() + " " + seen.said().attribute() + "=" + seen.said().value();
+    }
     return claim.toString();
   }
 }
