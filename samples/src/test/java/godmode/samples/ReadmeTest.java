@@ -33,6 +33,14 @@ class ReadmeTest {
     }
   }
 
+  @Test
+  void the_failure_table_in_the_readme_is_that_of_the_shop() throws IOException {
+    String printed = Run.of("distributed", "--failures", "shop").out();
+    String table = printed.substring(0, printed.indexOf("\n\n"));
+
+    assertThat(README).content().contains("--failures samples/shop\n" + table + "\n…");
+  }
+
   private static String shown(String printed) {
     List<String> lines = Arrays.asList(printed.split("\n"));
     int end = 2;

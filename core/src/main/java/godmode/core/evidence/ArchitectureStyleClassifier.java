@@ -114,7 +114,8 @@ final class ArchitectureStyleClassifier {
 
   private static boolean isSingle(Component store) {
     return store.members().isEmpty()
-        && store.facts().values().stream().noneMatch(ArchitectureStyleClassifier::isClusterOfUnknownSize)
+        && store.facts().values().stream()
+            .noneMatch(ArchitectureStyleClassifier::isClusterOfUnknownSize)
         && store.facts().values().stream()
             .flatMap(
                 facts ->
@@ -124,7 +125,8 @@ final class ArchitectureStyleClassifier {
   }
 
   private static boolean isClusterOfUnknownSize(Facts facts) {
-    return facts.get(Attributes.MEMBERS).isAbsent() && facts.get(Attributes.JOINED).value().orElse(false);
+    return facts.get(Attributes.MEMBERS).isAbsent()
+        && facts.get(Attributes.JOINED).value().orElse(false);
   }
 
   /** Files that disagree on the member count still agree that there are members. */

@@ -45,7 +45,7 @@ class SpringDetectorsTest {
     assertThat(data())
         .containsExactly(
             YML + ":1 ~db-a joined=true",
-YML + ":1 db-a = db-b",
+            YML + ":1 db-a = db-b",
             YML + ":1 db-a is database postgresql",
             YML + ":1 db-b is database postgresql",
             YML + ":1 path:orders -> db-a data postgresql orders",
@@ -277,7 +277,7 @@ YML + ":1 db-a = db-b",
     assertThat(EvidenceLines.by(new MessagingDetector(), files))
         .containsExactly(
             YML + ":2 ~k1 joined=true",
-YML + ":2 k1 = k2",
+            YML + ":2 k1 = k2",
             YML + ":2 k1 is broker kafka",
             YML + ":3 path:orders -> k1 consume kafka",
             YML + ":2 k2 is broker kafka",
