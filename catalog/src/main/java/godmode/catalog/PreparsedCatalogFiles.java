@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The catalog's files as maps, lists and strings. The build stores them in one file in the jar,
@@ -52,7 +53,11 @@ final class PreparsedCatalogFiles {
     try (DataOutputStream out =
         new DataOutputStream(
             new BufferedOutputStream(Files.newOutputStream(Path.of(args[0], NAME))))) {
-      write(Map.of(TECHNOLOGIES, technologies(), REPLICATION, replication(), RULES, rules()), out);
+      // Map.of has another order in each JVM, and packages must be reproducible.
+      write(
+          new TreeMap<>(
+              Map.of(TECHNOLOGIES, technologies(), REPLICATION, replication(), RULES, rules())),
+          out);
     }
   }
 

@@ -54,7 +54,12 @@ public final class Godmode implements Callable<Integer> {
     }
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-    int code = run(out, err, RunContext.ofProcess(), args);
+    int code;
+    try {
+      code = run(out, err, RunContext.ofProcess(), args);
+    } catch (OutOfMemoryError full) {
+      code = failed(full, err);
+    }
     out.flush();
     err.flush();
     System.exit(code);
@@ -125,7 +130,12 @@ public final class Godmode implements Callable<Integer> {
     return ExitCode.USAGE.value();
   }
 
-  private static int failed(Exception failure, PrintWriter err) {
+  private static int failed(Throwable failure, PrintWriter err) {
+    if (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError) {
+      err.println(
+          "godmode: out of memory, no result; give it more, or skip folders with paths.ignore");
+      return ExitCode.DEFECT.value();
+    }
     if (failure instanceof UserError error) {
       StandardErrorMessages.failed(error, err);
       return ExitCode.USAGE.value();

@@ -15,7 +15,8 @@ public final class ParseCache {
   public static final ParseCache NONE = new ParseCache(0);
 
   /** A syntax tree takes up to ten times the memory of its text. */
-  private static final long CHARACTERS_MAX = 48L * 1024 * 1024;
+  private static final long CHARACTERS_MAX =
+      Math.min(64L * 1024 * 1024, Runtime.getRuntime().maxMemory() / 16);
 
   private final long charactersMax;
   private final AtomicLong characters = new AtomicLong();
@@ -27,7 +28,7 @@ public final class ParseCache {
     this(CHARACTERS_MAX);
   }
 
-  ParseCache(long charactersMax) {
+  private ParseCache(long charactersMax) {
     this.charactersMax = charactersMax;
   }
 

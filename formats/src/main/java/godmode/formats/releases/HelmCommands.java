@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -90,10 +91,11 @@ final class HelmCommands {
   private HelmCommands(String file, String text, ReferenceResolver around) {
     this.file = file;
     this.text = text;
-    this.lineStarts =
-        IntStream.rangeClosed(0, text.length())
-            .filter(i -> i == 0 || text.charAt(i - 1) == '\n')
-            .toArray();
+    IntStream.Builder starts = IntStream.builder().add(0);
+    for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) {
+      starts.add(end + 1);
+    }
+    this.lineStarts = starts.build().toArray();
     this.around = around;
   }
 
@@ -104,23 +106,33 @@ final class HelmCommands {
    */
   static List<ChartReference> in(
       String file, String text, ReferenceResolver around, Map<String, ChartName> vendored) {
+    List<MatchResult> written = helmCommands(COMMAND, text);
+    if (written.isEmpty()) {
+      return List.of();
+    }
     HelmCommands commands = new HelmCommands(file, text, around);
-    List<ChartReference> found = new ArrayList<>();
-    Matcher command = COMMAND.matcher(text);
-    for (boolean first = true; command.find(); first = false) {
-      if (first) {
-        commands.prepare();
+    helmCommands(REPOSITORY, text)
+        .forEach(add -> commands.repositories.put(add.group(1), add.group(2)));
+    if (written.stream().anyMatch(command -> command.group(2).contains("$"))) {
+      commands.readVariables();
+    }
+    return written.stream().flatMap(command -> commands.read(command, vendored).stream()).toList();
+  }
+
+  /** Tries a pattern only where "helm" stands, because READMEs of charts are long. */
+  private static List<MatchResult> helmCommands(Pattern pattern, String text) {
+    List<MatchResult> found = new ArrayList<>();
+    Matcher command = pattern.matcher(text).useTransparentBounds(true);
+    for (int at = text.indexOf("helm"); at >= 0; at = text.indexOf("helm", at + 1)) {
+      if (command.region(at, text.length()).lookingAt()) {
+        found.add(command.toMatchResult());
+        at = command.end() - 1;
       }
-      commands.read(command, vendored).ifPresent(found::add);
     }
     return found;
   }
 
-  private void prepare() {
-    Matcher repository = REPOSITORY.matcher(text);
-    while (repository.find()) {
-      repositories.put(repository.group(1), repository.group(2));
-    }
+  private void readVariables() {
     Matcher assignment = ASSIGNMENT.matcher(text);
     while (assignment.find()) {
       Optional<String> value = Optional.of(assignment.group(2));
@@ -146,7 +158,7 @@ final class HelmCommands {
 
   private record Option(String name, String value, SourceLocation at) {}
 
-  private Optional<ChartReference> read(Matcher command, Map<String, ChartName> vendored) {
+  private Optional<ChartReference> read(MatchResult command, Map<String, ChartName> vendored) {
     List<String> plain = new ArrayList<>();
     List<Option> options = new ArrayList<>();
     Matcher word = WORD.matcher(text).region(command.start(2), command.end(2));

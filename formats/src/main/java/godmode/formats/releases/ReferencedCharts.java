@@ -139,12 +139,13 @@ public final class ReferencedCharts {
     }
     boolean manifest = text.contains("apiVersion:") && text.contains("kind:") && !ci;
     if (!ReleaseSyntax.isCode(path) && text.contains("helm") && !manifest) {
-      Environment world = TRIAL.matcher(text).find() ? Environment.TEST : Environment.DEFAULT;
       boolean told = INSTRUCTIONS.matcher(path).matches();
-      HelmCommands.in(path, text, around, vendored).stream()
-          .filter(one -> !told || hasOwnFile(one, path, snapshot))
-          .map(one -> in(one, world))
-          .forEach(found::add);
+      List<ChartReference> commands =
+          HelmCommands.in(path, text, around, vendored).stream()
+              .filter(one -> !told || hasOwnFile(one, path, snapshot))
+              .toList();
+      boolean isTrial = !commands.isEmpty() && TRIAL.matcher(text).find();
+      commands.forEach(one -> found.add(in(one, isTrial ? Environment.TEST : Environment.DEFAULT)));
     }
     return found;
   }

@@ -90,7 +90,7 @@ final class ReleaseSyntax {
 
   /** Whether a file may refer to charts in this form, by its path and text. */
   boolean isIn(String path, String text) {
-    return (says.isEmpty() || says.stream().anyMatch(text::contains)) && isAt(path);
+    return isAt(path) && (says.isEmpty() || says.stream().anyMatch(text::contains));
   }
 
   /** Functions and types of code that take a chart. */

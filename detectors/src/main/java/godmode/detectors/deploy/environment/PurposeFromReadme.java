@@ -46,6 +46,8 @@ final class PurposeFromReadme {
 
   private static final Pattern SENTENCE = Pattern.compile("[.!?:;](?=\\s)|\\n\\s*\\n|\\n#");
 
+  private static final Pattern SPACING = Pattern.compile("[\\s*_`]+");
+
   private final List<Line> lines;
   private final List<Stated> stated;
   private final Optional<SourceLocation> title;
@@ -79,21 +81,40 @@ final class PurposeFromReadme {
     Optional<SourceLocation> title = Optional.empty();
     for (SourceFile file : units.files().ending("md", "adoc", "rst", "txt")) {
       if (DOCUMENT.matcher(file.name()).matches()) {
-        String text = file.text().orElse("");
-        add(file, text, lines);
-        SENTENCE
-            .splitAsStream(text)
-            .map(one -> one.strip().replaceAll("[\\s*_`]+", " "))
-            .flatMap(one -> purpose(one, file.folder()).stream())
-            .findFirst()
-            .map(purpose -> new Stated(file.folder(), purpose, SourceLocation.startOf(file.path())))
-            .ifPresent(stated::add);
-        if (file.folder().isEmpty() && EXAMPLE.matcher(title(text)).find()) {
-          title = Optional.of(SourceLocation.startOf(file.path()));
+        PurposeFromReadme document = file.parse(PurposeFromReadme.class, text -> read(file, text));
+        lines.addAll(document.lines);
+        stated.addAll(document.stated);
+        if (document.title.isPresent()) {
+          title = document.title;
         }
       }
     }
     return new PurposeFromReadme(lines, stated, title);
+  }
+
+  private static PurposeFromReadme read(SourceFile file, String text) {
+    SourceLocation at = SourceLocation.startOf(file.path());
+    List<Line> lines = new ArrayList<>();
+    add(file, text, lines);
+    List<Stated> stated =
+        SENTENCE
+            .splitAsStream(text)
+            .filter(PurposeFromReadme::mayStatePurpose)
+            .map(one -> SPACING.matcher(one.strip()).replaceAll(" "))
+            .flatMap(one -> purpose(one, file.folder()).stream())
+            .findFirst()
+            .map(purpose -> List.of(new Stated(file.folder(), purpose, at)))
+            .orElse(List.of());
+    boolean isExample = file.folder().isEmpty() && EXAMPLE.matcher(title(text)).find();
+    return new PurposeFromReadme(lines, stated, isExample ? Optional.of(at) : Optional.empty());
+  }
+
+  /**
+   * A cheap filter for {@link #purpose}: something is, or is not, "for" a use; or is an example.
+   */
+  private static boolean mayStatePurpose(String sentence) {
+    String lower = sentence.toLowerCase(Locale.ROOT);
+    return lower.contains("for") || lower.contains("not") || lower.contains("ample");
   }
 
   /** The document of a folder may also just say what lies there. */
