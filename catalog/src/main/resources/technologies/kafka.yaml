@@ -139,6 +139,9 @@ written-in:
   options: ['--override {key}={value}']
   voter: process.roles=controller
   joins: [zookeeper.connect, controller.quorum.voters, controller.quorum.bootstrap.servers]
+  patterns:
+    # Only Bitnami's image and those built on it read this variable.
+    - {key: ALLOW_PLAINTEXT_LISTENER, value: '.', says: {sample-configuration: 'true'}}
 settings:
   - key: min.insync.replicas
     scopes: [server, topic]
@@ -314,7 +317,11 @@ hazards:
   unwritable-offsets:
     title: single broker cannot create the offsets topic
     item: replication-topology
-    when: {offsets.topic.replication.factor: {written: false}, advertised.listeners: {written: true}, members: 1}
+    when:
+      offsets.topic.replication.factor: {written: false}
+      advertised.listeners: {written: true}
+      sample-configuration: {written: false}
+      members: 1
     severity: error
     in-development: warning
     problem: 'no consumer group works on {component}: its offsets topic needs 3 replicas, and there is 1 broker'

@@ -11,6 +11,11 @@ fingerprints:
   server-configuration-keys: [spring.application.name]
   java-imports: [org.springframework.boot.]
   server-annotations: [SpringBootApplication, EnableAutoConfiguration, SpringCloudApplication]
+written-in:
+  patterns:
+    - key: 'spring\.datasource\.url'
+      value: 'jdbc:(h2:(?!tcp|ssl)|hsqldb:(?:mem|file)|derby:(?!//)|sqlite:)'
+      says: {embedded-database: $1}
 settings:
   - key: spring.datasource.hikari.max-lifetime
     scopes: [client]
@@ -26,6 +31,7 @@ hazards:
     item: replication-topology
     when:
       spring.jpa.hibernate.ddl-auto: {one-of: [create, create-drop]}
+      embedded-database: {written: false}
       members: {at-least: 2}
     severity: error
     problem: each of the {members} instances of {component} drops all tables when it starts (ddl-auto={spring.jpa.hibernate.ddl-auto})
@@ -37,7 +43,7 @@ hazards:
       - 'Back up the database: with create-drop, the old instances drop the tables once more when they stop.'
       - Check that scripts such as data.sql can run on tables that already have rows.
       - Stop all old instances, restore the backup if the tables are gone, and start the new ones.
-    accept-when: Each instance has its own in-memory database.
+    accept-when: Each instance has a database of its own.
     checked: repo:hibernate/hibernate-orm:hibernate-core/src/main/java/org/hibernate/tool/schema/Action.java
     bad: {members: 2, spring.jpa.hibernate.ddl-auto: create}
     good: {members: 2, spring.jpa.hibernate.ddl-auto: validate}

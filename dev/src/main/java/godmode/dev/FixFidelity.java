@@ -129,7 +129,8 @@ public final class FixFidelity {
   }
 
   private static String value(String leaf) {
-    return leaf.substring(leaf.indexOf(" = ") + 3);
+    // Compose puts the name of the project before that of a volume.
+    return leaf.substring(leaf.indexOf(" = ") + 3).replaceFirst("^x_", "");
   }
 
   private static String changedLines(Path before, Path after) throws Exception {

@@ -208,7 +208,7 @@ class FixCommandTest {
 
     assertThat(fix("--apply", "--preview").out()).contains("Nothing was changed", "decision;");
     assertThat(fix("--apply", "--unsafe", "--rule", "volatile-store").out())
-        .contains("1. Back up the data first");
+        .contains(". Back up the data first");
 
     assertThat(read("db.yaml"))
         .isEqualTo(

@@ -124,6 +124,81 @@ class StructuralFixesTest {
   }
 
   @Test
+  void postgresql_without_root_gets_a_volume_only_above_its_directory() throws IOException {
+    String workload =
+        WORKLOAD.formatted("StatefulSet", 1, "postgres:16")
+            + "          securityContext: {runAsUser: 999}\n";
+    String below =
+        workload + "          env: [{name: PGDATA, value: /var/lib/postgresql/data/pg}]\n";
+
+    assertThat(fixed("volatile-store", "db.yaml", workload)).isEqualTo(workload);
+    assertThat(fixed("volatile-store", "db.yaml", below))
+        .contains("fsGroup: 999", "mountPath: /var/lib/postgresql/data\n")
+        .doesNotContain("subPath");
+  }
+
+  @Test
+  void a_probe_gets_a_path_only_if_nothing_blocks_it() throws IOException {
+    String manifests =
+        WORKLOAD.formatted("Deployment", 1, "postgres:16")
+            + "---\n"
+            + WORKLOAD.formatted("Deployment", 2, "shop/api:1").replace("db", "api")
+            + """
+                      env: [{name: SPRING_DATASOURCE_URL, value: "jdbc:postgresql://db/shop"}]
+                      livenessProbe: {httpGet: {path: /actuator/health, port: 8080}}
+            """;
+
+    assertThat(fixed("cascading-restart", "shop.yaml", manifests)).contains("/health/liveness,");
+    Files.writeString(
+        folder.resolve("Security.java"), "class Security { SecurityFilterChain chain; }");
+    assertThat(fixed("cascading-restart", "shop.yaml", manifests)).isEqualTo(manifests);
+  }
+
+  @Test
+  void a_probe_that_does_not_ask_the_server_needs_no_startup_probe() throws IOException {
+    String workload =
+        WORKLOAD.formatted("StatefulSet", 1, "postgres:16")
+            + "          livenessProbe: {exec: {command: [%s]}}\n";
+
+    assertThat(fixed("impatient-liveness", "db.yaml", workload.formatted("pg_isready")))
+        .contains("startupProbe");
+    assertThat(fixed("impatient-liveness", "db.yaml", workload.formatted("sh, -c, pgrep postgres")))
+        .doesNotContain("startupProbe");
+  }
+
+  @Test
+  void an_image_with_the_sample_settings_needs_no_offsets_factor() throws IOException {
+    String compose =
+        "services:\n  kafka:\n    image: %s\n    environment:\n      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092\n";
+
+    assertThat(fixed("unwritable-offsets", "compose.yaml", compose.formatted("apache/kafka:3.9.0")))
+        .contains("OFFSETS_TOPIC");
+    assertThat(fixed("unwritable-offsets", "compose.yaml", compose.formatted("bitnami/kafka:3.9")))
+        .doesNotContain("OFFSETS_TOPIC");
+  }
+
+  @Test
+  void an_embedded_database_keeps_its_schema_setting() throws IOException {
+    String file = "src/main/resources/application.properties";
+    String properties =
+        "spring.application.name=api\nspring.jpa.hibernate.ddl-auto=create\nspring.datasource.url=";
+    Files.writeString(
+        folder.resolve("pom.xml"),
+        """
+        <project><artifactId>api</artifactId><dependencies><dependency>
+          <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId>
+        </dependency></dependencies></project>
+        """);
+    Files.writeString(folder.resolve("Dockerfile"), "FROM eclipse-temurin:17");
+    Files.writeString(
+        folder.resolve("compose.prod.yaml"), "services: {api: {build: ., deploy: {replicas: 2}}}");
+
+    assertThat(fixed("emptied-schema", file, properties + "jdbc:mysql://db/shop"))
+        .contains("=update");
+    assertThat(fixed("emptied-schema", file, properties + "jdbc:h2:mem:shop")).contains("=create");
+  }
+
+  @Test
   void a_grace_period_is_replaced() throws IOException {
     String workload =
         WORKLOAD.formatted("StatefulSet", 1, "mongo:7")

@@ -7,10 +7,8 @@ import godmode.core.fact.SourceLocation;
 import godmode.formats.edit.EditRefused;
 import godmode.formats.edit.EditedSnapshot;
 import godmode.formats.edit.YamlSource;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,21 +21,12 @@ final class ClaimEdits {
 
   private static final List<String> TEMPLATES = path("spec", "volumeClaimTemplates");
   private static final List<String> VOLUMES = path(POD, "volumes");
-  private static final List<String> GROUP = path(POD, "securityContext", "fsGroup");
   private static final Pattern CLASS =
       Pattern.compile("(?m)^ *storageClassName: *[\"']?([\\w.-]+)");
 
   /** These servers refuse a data directory with the lost+found of a new file system. */
   private static final Pattern MUST_BE_EMPTY =
-      Pattern.compile("/var/lib/(postgresql/data|mysql)(/.*)?|(?!/bitnami).*kafka.*");
-
-  /** Images that do not start as root, and so cannot take ownership of a new volume. */
-  private static final Map<Pattern, String> USERS =
-      Map.of(
-          Pattern.compile("(^|/)bitnami\\w*/"), "1001",
-          Pattern.compile("(^|/)mssql/"), "10001",
-          Pattern.compile("(^|/)(confluentinc/|apache/kafka|opensearchproject/|elasticsearch[:/])"),
-              "1000");
+      Pattern.compile("/var/lib/(postgresql/data|mysql)|(?!/bitnami).*kafka.*");
 
   private ClaimEdits() {}
 
@@ -59,7 +48,8 @@ final class ClaimEdits {
             .filter(it -> containers.size() == 1 || hasImage(yaml, it, images))
             .findFirst()
             .orElseThrow(() -> new EditRefused("the container of the server is unknown"));
-    Addition data = addition(files, at, yaml, container, directory);
+    String folder = VolumePermissions.mountPoint(yaml, container, directory);
+    Addition data = addition(files, at, yaml, container, folder);
     return log.map(it -> data.then(edited -> mountLog(edited, container, directory, it)))
         .orElse(data);
   }
@@ -107,7 +97,9 @@ final class ClaimEdits {
             .findFirst()
             .orElseThrow(() -> new EditRefused("the hostPath is not a volume of the pod itself"));
     String directory = yaml.scalar(path(mount, "mountPath")).orElse("");
-    return addition(files, at, yaml, mount.subList(0, mount.size() - 2), directory);
+    List<String> container = mount.subList(0, mount.size() - 2);
+    VolumePermissions.requireOwnable(yaml, container, directory);
+    return addition(files, at, yaml, container, directory);
   }
 
   /** Moves the mount at a place; empty if that is no mount of a plain workload. */
@@ -120,12 +112,13 @@ final class ClaimEdits {
     }
     List<String> mount = path.subList(0, index + 2);
     String name = workload.scalar(path(mount, "name")).orElse("");
+    String folder = VolumePermissions.mountPoint(workload, path.subList(0, index), directory);
     return Optional.of(
         Addition.ofYaml(
             at,
             yaml ->
-                writable(
-                    inSubdirectory(yaml.set(path(mount, "mountPath"), directory), name),
+                VolumePermissions.writable(
+                    inSubdirectory(yaml.set(path(mount, "mountPath"), folder), name),
                     path.subList(0, index))));
   }
 
@@ -155,7 +148,10 @@ final class ClaimEdits {
     Optional<String> storageClass = storageClass(files);
     Addition addition =
         Addition.ofYaml(
-            at, it -> claim(writable(it, container), container, directory, storageClass));
+            at,
+            it ->
+                claim(
+                    VolumePermissions.writable(it, container), container, directory, storageClass));
     if (!workload.items(TEMPLATES).isEmpty()) {
       return addition.withStep("Check that the existing claim is meant for this data.");
     }
@@ -187,22 +183,6 @@ final class ClaimEdits {
       CLASS.matcher(text).results().forEach(it -> names.add(it.group(1)));
     }
     return names.size() == 1 ? names.stream().findFirst() : Optional.empty();
-  }
-
-  /** A new volume belongs to root; fsGroup lets another user write to it. */
-  private static YamlSource writable(YamlSource yaml, List<String> container) {
-    String image = yaml.scalar(path(container, "image")).orElse("");
-    Optional<String> user =
-        yaml.scalar(path(container, "securityContext", "runAsUser"))
-            .or(() -> yaml.scalar(path(POD, "securityContext", "runAsUser")))
-            .or(
-                () ->
-                    USERS.entrySet().stream()
-                        .filter(it -> it.getKey().matcher(image).find())
-                        .map(Map.Entry::getValue)
-                        .max(Comparator.naturalOrder()))
-            .filter(it -> !it.equals("0"));
-    return user.isEmpty() || yaml.has(GROUP) ? yaml : yaml.set(GROUP, user.get());
   }
 
   private static YamlSource claim(
@@ -256,6 +236,7 @@ final class ClaimEdits {
     List<List<String>> mounts = mountsOf(yaml, volume);
     YamlSource edited = yaml;
     if (MUST_BE_EMPTY.matcher(yaml.scalar(path(mounts.get(0), "mountPath")).orElse("")).matches()
+        && !yaml.document().contains("/var/lib/postgresql/data/")
         && mounts.stream().noneMatch(it -> yaml.has(path(it, "subPath")))) {
       for (List<String> mount : mounts) {
         edited = edited.set(path(mount, "subPath"), "data");

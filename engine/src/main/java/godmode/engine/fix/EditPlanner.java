@@ -129,6 +129,9 @@ final class EditPlanner {
   }
 
   private void plan(Target target, Finding finding, Draft draft) {
+    if (target.attribute().equals(Attributes.LIVENESS_PATH)) {
+      LivenessEndpoint.requireReachable(finding.component(), review, files);
+    }
     List<ChartEdits.Assignment> values = charts.of(target, finding);
     for (ChartEdits.Assignment value : values) {
       value

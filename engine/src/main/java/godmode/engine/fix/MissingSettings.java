@@ -35,7 +35,8 @@ final class MissingSettings {
 
   /** Pseudo settings that describe the container. Nothing can be added beside them. */
   private static final Set<String> OF_CONTAINER =
-      Set.of("FLOATING_IMAGE", "CONTAINER_MEMORY", "PROBE", "NETWORK_STORAGE");
+      Set.of(
+          "FLOATING_IMAGE", "CONTAINER_MEMORY", "PROBE", "NETWORK_STORAGE", "SAMPLE_CONFIGURATION");
 
   private final EditedSnapshot files;
   private final TechnologyLookup catalog;

@@ -73,15 +73,23 @@ final class Precautions {
               + ", and move its data to a volume before you deploy this. No volume is known to"
               + " hold it, so a replaced member can start empty and fail to rejoin.");
     }
-    if (store.fact(Attributes.MEMBERS).value().equals(Optional.of(1))) {
+    boolean isSingle = store.fact(Attributes.MEMBERS).value().equals(Optional.of(1));
+    if (isSingle) {
       last.add(
           "Plan for an outage: " + store.id() + " has one member, and is down while it restarts.");
     } else if (runner == Orchestrator.COMPOSE) {
       last.add(
           "Deploy to one member at a time with 'docker compose up -d --no-deps SERVICE'; without a"
               + " name, all members restart at once.");
+    } else if (store.fact(Attributes.MEMBERS).value().equals(Optional.of(2))) {
+      last.add("Expect writes to pause: " + store.id() + " has two members, and each restarts.");
     } else if (hasPrimary(store, review)) {
       last.add("Expect writes to pause while the primary of " + store.id() + " restarts.");
+    }
+    if (!isSingle && store.fact(Attributes.READINESS_PROBE).value().equals(Optional.of(false))) {
+      last.add(
+          "Restart the members by hand, each after the last has caught up (updateStrategy:"
+              + " OnDelete). Without a readiness probe, a rollout does not wait for that.");
     }
   }
 

@@ -13,7 +13,9 @@ import godmode.formats.kubernetes.KubernetesObjects;
 import godmode.formats.kubernetes.PodSpecs;
 import godmode.formats.yaml.ConfigNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Detects how long a store's members may take to start, respond and stop before they are killed.
@@ -61,7 +63,7 @@ public final class LifecycleTimeoutsDetector implements Detector {
             .container()
             .at("livenessProbe")
             .filter(ConfigNode::isMapping)
-            .filter(probe -> probe.at("tcpSocket").isEmpty());
+            .filter(probe -> probe.at("tcpSocket").isEmpty() && !ignoresServer(probe));
     Optional<ConfigNode> startup =
         workload.container().at("startupProbe").filter(ConfigNode::isMapping);
     return liveness.map(
@@ -71,6 +73,18 @@ public final class LifecycleTimeoutsDetector implements Detector {
                 Duration.ofSeconds(
                     seconds(probe) + startup.map(LifecycleTimeoutsDetector::seconds).orElse(0L)),
                 probe.place()));
+  }
+
+  /** A command that only looks at files, processes or ports succeeds during a recovery. */
+  private static boolean ignoresServer(ConfigNode probe) {
+    String command =
+        probe.get("exec.command").map(ConfigNode::items).orElse(List.of()).stream()
+            .map(ConfigNode::written)
+            .collect(Collectors.joining(" "));
+    return command
+        .strip()
+        .matches(
+            "(\\S*sh -c )?(\\S*/)?(ls|true|cat|echo|test|stat|pgrep|pidof|ps|nc -z)( [^|;&$`]*)?");
   }
 
   private static long seconds(ConfigNode probe) {

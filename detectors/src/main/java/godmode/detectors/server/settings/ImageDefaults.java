@@ -12,6 +12,10 @@ public final class ImageDefaults {
   private static final Pattern BITNAMI_REDIS =
       Pattern.compile("(.*/)?bitnami[a-z]*/(redis|valkey)(-cluster)?([:@].*)?");
 
+  /** These start from Kafka's sample server.properties, which is made for one broker. */
+  private static final Pattern SAMPLE_KAFKA =
+      Pattern.compile("(.*/)?(bitnami[a-z]*|soldevelo|wurstmeister)/kafka(:(?![4-9]\\b).*|@.*)?");
+
   private ImageDefaults() {}
 
   /** The weakest settings of a container; anything that is written overrides them. */
@@ -19,6 +23,9 @@ public final class ImageDefaults {
     List<RawSetting> defaults = new ArrayList<>(RawSettingParser.ofImage(image, at));
     if (BITNAMI_REDIS.matcher(image).matches()) {
       defaults.add(new RawSetting("REDIS_AOF_ENABLED", "yes", at));
+    }
+    if (SAMPLE_KAFKA.matcher(image).matches()) {
+      defaults.add(new RawSetting("SAMPLE_CONFIGURATION", "true", at));
     }
     return defaults;
   }

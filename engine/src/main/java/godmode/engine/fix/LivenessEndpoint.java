@@ -1,0 +1,55 @@
+package godmode.engine.fix;
+
+import godmode.core.review.Review;
+import godmode.formats.edit.EditRefused;
+import godmode.formats.edit.EditedSnapshot;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Checks in the sources of a Spring Boot service that a probe can call its liveness endpoint. */
+final class LivenessEndpoint {
+  private static final Pattern BUILD_FILE = Pattern.compile("(pom\\.xml|build\\.gradle(\\.kts)?)$");
+  private static final Pattern SOURCE =
+      Pattern.compile(".*\\.(java|kts?|gradle|xml|ya?ml|properties)");
+  private static final Pattern SECURED =
+      Pattern.compile("starter-(security|oauth2)|Security(Web)?FilterChain|WebSecurityConfigurer");
+  private static final Pattern PERMITTED =
+      Pattern.compile(
+          "/(actuator|management|health)/\\*\\*\"|/health/liveness\"|EndpointRequest\\.");
+  private static final Pattern WITHOUT_HEALTH =
+      Pattern.compile("exposure(\\.|:\\s+)include *[=:] *+(?!.*(health|\\*|\\$))\\S");
+  private static final Pattern BEFORE_PROBES =
+      Pattern.compile("spring-boot-starter-parent</artifactId>\\s*<version>(1|2\\.[012])\\.");
+
+  private LivenessEndpoint() {}
+
+  /**
+   * Reads the module of the service, or all files if the module is unknown.
+   *
+   * @throws EditRefused if the endpoint may not respond
+   */
+  static void requireReachable(String service, Review review, EditedSnapshot files) {
+    List<String> modules =
+        review.topology().component(service).stream()
+            .flatMap(it -> it.detectionSites().stream())
+            .map(it -> BUILD_FILE.matcher(it.at().file()))
+            .filter(Matcher::find)
+            .map(it -> it.replaceFirst(""))
+            .toList();
+    List<String> texts =
+        files.files().stream()
+            .filter(it -> SOURCE.matcher(it.path()).matches() && !it.path().contains("src/test/"))
+            .filter(it -> modules.isEmpty() || modules.stream().anyMatch(it.path()::startsWith))
+            .flatMap(it -> it.text().stream())
+            .toList();
+    Predicate<Pattern> found = it -> texts.stream().anyMatch(text -> it.matcher(text).find());
+    if (found.test(SECURED) && !found.test(PERMITTED)) {
+      throw new EditRefused("Spring Security is not known to permit the liveness endpoint");
+    }
+    if (found.test(WITHOUT_HEALTH) || found.test(BEFORE_PROBES)) {
+      throw new EditRefused("the application may not expose the liveness endpoint");
+    }
+  }
+}
