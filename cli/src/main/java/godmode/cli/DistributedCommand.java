@@ -193,7 +193,7 @@ final class DistributedCommand implements Callable<Integer> {
         review,
         request(session, asked, written)
             .withGate(gate)
-            .withFixes(Fixer.forReport(session, gate.shown(review.findings())))
+            .withFixes(progress.following(Fixer.forReport(session, gate.shown(review.findings()))))
             .withChanges(check.changes())
             .after(first)
             .withExit(ending.reason()),

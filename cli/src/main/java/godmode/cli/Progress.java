@@ -1,11 +1,15 @@
 package godmode.cli;
 
+import godmode.core.report.AutomaticFixes;
+import godmode.core.review.Finding;
+import godmode.core.review.Patch;
 import godmode.engine.Phase;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Timer;
@@ -61,9 +65,29 @@ final class Progress implements AutoCloseable {
     }
   }
 
-  /** Follows the engine within {@link #during}. The review of a revision counts as comparing. */
+  /** The same edits; their verification is shown and timed when a report asks for it. */
+  AutomaticFixes following(AutomaticFixes fixes) {
+    return new AutomaticFixes() {
+      @Override
+      public boolean hasEdit(Finding finding) {
+        return fixes.hasEdit(finding);
+      }
+
+      @Override
+      public List<Patch> verified() {
+        switchTo(Phase.VERIFY);
+        try {
+          return fixes.verified();
+        } finally {
+          switchTo(Phase.OTHER);
+        }
+      }
+    };
+  }
+
+  /** Follows the engine within {@link #during}. Further reviews count as comparing or verifying. */
   synchronized void enter(Phase next) {
-    if (phase != Phase.OTHER && phase != Phase.COMPARE) {
+    if (phase != Phase.OTHER && phase != Phase.COMPARE && phase != Phase.VERIFY) {
       switchTo(next);
     }
   }

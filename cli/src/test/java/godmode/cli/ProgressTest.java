@@ -17,10 +17,13 @@ class ProgressTest {
   @Test
   void timings_list_each_phase_and_leave_the_report_alone(@TempDir Path folder) throws IOException {
     Repository shop =
-        new Repository(folder).with("compose.yaml", "services: {db: {image: 'postgres:17'}}\n");
+        new Repository(folder)
+            .with(
+                "compose.yaml",
+                "services: {db: {image: 'postgres:17', command: '-c fsync=off'}}\n");
 
-    Repository.Run plain = shop.validate();
-    Repository.Run timed = shop.validate("--timings");
+    Repository.Run plain = shop.validate("--format=sarif", "--preview");
+    Repository.Run timed = shop.validate("--format=sarif", "--preview", "--timings");
 
     assertThat(timed.out()).isEqualTo(plain.out());
     assertThat(timed.code()).isEqualTo(plain.code());

@@ -10,6 +10,7 @@ public enum Phase {
   JUDGE("applying rules"),
   SEARCH("searching for counterexamples"),
   COMPARE("comparing with known findings"),
+  VERIFY("verifying edits"),
   OTHER("writing, and waiting for answers");
 
   private final String activity;
