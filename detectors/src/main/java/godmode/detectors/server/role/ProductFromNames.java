@@ -39,6 +39,7 @@ public final class ProductFromNames {
           "operator",
           "producer",
           "proxy",
+          "router",
           "scheduler",
           "service",
           "sink",

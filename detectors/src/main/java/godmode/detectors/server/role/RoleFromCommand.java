@@ -65,7 +65,7 @@ public final class RoleFromCommand {
           "sleep|tail|cat|watch|true|crond?|date|echo|printf|set|cd|mkdir|chown|chmod|cp|mv|ln|rm"
               + "|find|grep|sed|awk|test|\\[+|fi|done|export|source|trap|wait|until|curl|wget|nc|gzip"
               + "|tar|aws|rclone|restic|kubectl|psql|pg_(dump|dumpall|restore|isready|basebackup)"
-              + "|createdb|mysql|mysql(admin|dump|import)|mariadb(-dump|-admin)?"
+              + "|createdb|mysql|mysql(admin|dump|import|sh)|mariadb(-dump|-admin)?"
               + "|mongo(sh|dump|restore|export|import)?|mc|cqlsh|nodetool|influx|nats"
               + "|.*(-cli|-admin|-client|-perf|ctl|Cli)"
               + "|kafka-(topics|configs|acls|consumer-groups|console-\\w+|storage)|rabbitmqadmin");

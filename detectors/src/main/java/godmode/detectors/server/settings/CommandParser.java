@@ -91,7 +91,7 @@ public final class CommandParser {
         || AS_USER.contains(name(word))
         || ASSIGNMENT.matcher(word).matches()
         || SHELL.matcher(word).matches()
-        || word.endsWith(".sh")
+        || (word.endsWith(".sh") && !words.get(at + 1).matches("--?\\w.*"))
         || option;
   }
 

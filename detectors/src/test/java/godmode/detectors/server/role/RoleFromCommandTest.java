@@ -29,6 +29,10 @@ final class RoleFromCommandTest {
     "mongodb, mongod --shardsvr & mongos --configdb c, mongodb",
     "mongodb, start --config /etc/mongos.conf, mongodb",
     "redis, mongos, redis",
+    "kafka, bin/kafka-console-consumer.sh --bootstrap-server kafka:9092, command-line-client",
+    "zookeeper, zkCli.sh -server zk:2181, command-line-client",
+    "mysql, mysqlsh --uri root@db, command-line-client",
+    "redis, docker-entrypoint.sh --appendonly yes, redis",
     "redis, redis-cli -h redis ping, command-line-client",
     "redis, redis-server --appendonly yes, redis"
   })
