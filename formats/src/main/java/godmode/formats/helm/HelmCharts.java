@@ -2,54 +2,39 @@ package godmode.formats.helm;
 
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.RepositorySnapshot;
-import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
-import godmode.formats.FileTypes;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
-import godmode.formats.yaml.ConfigContent;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The charts of a repository, rendered once with their own values and once more with each values
  * file beside them. A chart is released under its own name, into the namespace {@code default}.
  */
 public final class HelmCharts {
-  /** The maximum nesting depth of subcharts. */
-  private static final int DEPTH_MAX = 8;
 
   /** The maximum number of values files per chart; the rest are reported as unread. */
   private static final int WORLDS_MAX = 20;
 
-  private static final String SKIPPED = "this Helm template was skipped: ";
-
-  /** Helm renders every other file in {@code templates}, whatever its extension. */
-  private static final Set<String> NOT_RENDERED = Set.of("txt", "md", "bak", "orig", "swp", "tmp");
-
   private final RepositorySnapshot snapshot;
   private final ChartFinder charts;
-  private final AtomicLong steps = new AtomicLong();
+  private final TemplateFiles templates;
   private final RenderCache cache;
-  private final Map<String, Optional<String>> templateTexts = new HashMap<>();
-  private final Map<String, Optional<TemplateParser.Parsed>> parsed = new HashMap<>();
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
   private final List<RenderedChart> rendered = new ArrayList<>();
 
   private HelmCharts(RepositorySnapshot snapshot, Predicate<String> deployed) {
     this.snapshot = PackagedSubchartUnpacker.unpacked(snapshot);
     this.charts = new ChartFinder(this.snapshot, deployed);
-    this.cache = new RenderCache(this.snapshot, steps);
+    this.templates = new TemplateFiles(this.snapshot, problems::add);
+    this.cache = new RenderCache(this.snapshot);
   }
 
   /**
@@ -71,11 +56,10 @@ public final class HelmCharts {
       snapshot
           .valuesFiles()
           .forEach(path -> charts.read(path).ifPresent(values -> files.add(0, values)));
-      rendered.add(new Rendering(chart, Environment.DEFAULT, files, chart.name()).result());
+      rendered.add(render(chart, Environment.DEFAULT, files, chart.name()));
       return;
     }
-    rendered.add(
-        new Rendering(chart, Environment.DEFAULT, List.of(chart.values()), chart.name()).result());
+    rendered.add(render(chart, Environment.DEFAULT, List.of(chart.values()), chart.name()));
     int worlds = 0;
     for (Map.Entry<Environment, String> world : ValuesFiles.of(chart, snapshot).entrySet()) {
       if (++worlds > WORLDS_MAX) {
@@ -90,290 +74,15 @@ public final class HelmCharts {
       Optional<ConfigNode> values = charts.read(world.getValue());
       if (values.isPresent()) {
         List<ConfigNode> files = List.of(values.get(), chart.values());
-        rendered.add(new Rendering(chart, world.getKey(), files, chart.name()).result());
+        rendered.add(render(chart, world.getKey(), files, chart.name()));
       }
     }
   }
 
-  /** One chart with one set of values. */
-  private final class Rendering {
-    private final Chart chart;
-    private final Environment environment;
-    private final List<ConfigNode> files;
-    private final String release;
-    private final List<ConfigNode> documents = new ArrayList<>();
-    private final List<ReadProblem> templateProblems = new ArrayList<>();
-    private final Map<String, String> filesRead = new HashMap<>();
-    private long characters;
-    private final List<ExternalChart> absent = new ArrayList<>();
-    private final Map<String, List<TemplateNode>> named = new TreeMap<>();
-
-    /**
-     * A chart or subchart in a rendering.
-     *
-     * @param path Helm's path for its templates: {@code shop/charts/orders}
-     * @param values its own, with those of its subcharts under their keys
-     * @param inner the contexts of its subcharts, by name
-     * @param root the context of its templates
-     */
-    private record Part(
-        Chart chart,
-        String path,
-        Map<String, Object> values,
-        Map<String, Object> inner,
-        Map<String, Object> root) {}
-
-    private final List<Part> parts = new ArrayList<>();
-
-    Rendering(Chart chart, Environment environment, List<ConfigNode> files, String release) {
-      this.chart = chart;
-      this.release = release;
-      this.environment = environment;
-      this.files = files;
-    }
-
-    RenderedChart result() {
-      Map<String, Object> values = new TreeMap<>();
-      for (int i = files.size() - 1; i >= 0; i--) {
-        values = TemplateValueOperations.over(TemplateValueOperations.map(files.get(i)), values);
-      }
-      part(chart, chart.name(), chart.name(), values, 0);
-      RenderCache.Output output =
-          cache.get(
-              new RenderCache.Input(
-                  environment,
-                  release,
-                  contents(files.stream()),
-                  parts.stream().map(this::input).toList()),
-              this::renderTemplates);
-      problems.addAll(output.problems());
-      return new RenderedChart(chart.folder(), environment, output.documents(), absent);
-    }
-
-    private RenderCache.Part input(Part part) {
-      Chart own = part.chart();
-      Map<String, Optional<String>> templates = new HashMap<>();
-      own.templates().forEach(path -> templates.put(path, templateText(path)));
-      return new RenderCache.Part(
-          part.path(),
-          own.folder(),
-          contents(Stream.concat(Stream.of(own.root(), own.values()), own.dependencies().stream())),
-          templates,
-          List.copyOf(charts.ownFiles(own).keySet()));
-    }
-
-    private static List<ConfigContent> contents(Stream<ConfigNode> trees) {
-      return trees.map(ConfigContent::new).toList();
-    }
-
-    private String readFile(SourceFile file) {
-      return filesRead.computeIfAbsent(file.path(), path -> file.text().orElse(""));
-    }
-
-    private RenderCache.Output renderTemplates() {
-      Renderer renderer = new Renderer(named, steps);
-      for (Part part : parts) {
-        for (String path : part.chart().templates()) {
-          if (isRendered(path)) {
-            template(path, part, renderer);
-          }
-        }
-      }
-      return new RenderCache.Output(documents, templateProblems, filesRead, characters);
-    }
-
-    private static boolean isRendered(String path) {
-      String name = path.substring(path.lastIndexOf('/') + 1);
-      return !name.startsWith("_")
-          && !name.startsWith(".")
-          && !NOT_RENDERED.contains(FileTypes.extension(name));
-    }
-
-    /**
-     * Adds a chart and its subcharts, the subcharts first so that the parent's templates win.
-     *
-     * @param name that of the chart, or the alias that a dependency gives it
-     */
-    private Part part(
-        Chart chart, String name, String path, Map<String, Object> values, int depth) {
-      Map<String, Object> inner = new TreeMap<>();
-      Part part = new Part(chart, path, values, inner, root(chart, name, values, inner));
-      if (depth < DEPTH_MAX) {
-        for (ConfigNode dependency : chart.dependencies()) {
-          charts
-              .dependency(chart, dependency)
-              .ifPresent(other -> ImportedValues.add(dependency, other, values));
-        }
-        for (ConfigNode dependency : chart.dependencies()) {
-          dependency(part, dependency, depth);
-        }
-        for (Chart other : charts.unlisted(chart)) {
-          inner(part, other, other.name(), depth);
-        }
-      }
-      for (String file : chart.templates()) {
-        Optional<TemplateParser.Parsed> found = parse(file);
-        if (found.isPresent()) {
-          named.putAll(found.get().defined());
-          named.put(name(part, file), found.get().nodes());
-        }
-      }
-      parts.add(part);
-      return part;
-    }
-
-    private void dependency(Part part, ConfigNode dependency, int depth) {
-      String name = dependency.text("name").orElse("");
-      String key = dependency.text("alias").orElse(name);
-      Optional<Chart> found = charts.dependency(part.chart(), dependency);
-      Map<String, Object> own =
-          found.map(other -> TemplateValueOperations.map(other.values())).orElseGet(TreeMap::new);
-      Map<String, Object> all = new TreeMap<>(part.values());
-      all.put(
-          key,
-          TemplateValueOperations.over(
-              TemplateValueOperations.asMap(all.getOrDefault(key, TemplateValueOperations.NOTHING)),
-              own));
-      if (name.isEmpty() || !DependencyConditions.enabled(dependency, all)) {
-        return;
-      }
-      if (found.isPresent()) {
-        inner(part, found.get(), key, depth);
-      } else if (part.chart().folder().equals(chart.folder())) {
-        List<ConfigNode> set =
-            files.stream()
-                .flatMap(file -> file.isUnresolved() ? Stream.of(file) : file.at(key).stream())
-                .toList();
-        absent.add(
-            new ExternalChart(
-                chart.folder(),
-                environment,
-                charts.name(chart, dependency),
-                key,
-                release,
-                set,
-                dependency.at("name").map(ConfigNode::place).orElse(dependency.place())));
-      }
-    }
-
-    /** A subchart sees the values under its key, and the global ones. */
-    private void inner(Part outer, Chart other, String key, int depth) {
-      Map<String, Object> values = outer.values();
-      Map<String, Object> own =
-          TemplateValueOperations.over(
-              TemplateValueOperations.asMap(
-                  values.getOrDefault(key, TemplateValueOperations.NOTHING)),
-              TemplateValueOperations.map(other.values()));
-      own.put(
-          "global",
-          TemplateValueOperations.over(
-              TemplateValueOperations.asMap(
-                  values.getOrDefault("global", TemplateValueOperations.NOTHING)),
-              TemplateValueOperations.asMap(
-                  own.getOrDefault("global", TemplateValueOperations.NOTHING))));
-      Part made = part(other, key, outer.path() + "/charts/" + key, own, depth + 1);
-      values.put(key, made.values());
-      outer.inner().put(key, made.root());
-    }
-
-    private Map<String, Object> root(
-        Chart part, String name, Map<String, Object> values, Map<String, Object> inner) {
-      Map<String, Object> root = new TreeMap<>();
-      root.put(
-          "Values",
-          Stream.concat(files.stream(), Stream.of(part.values()))
-              .filter(ConfigNode::isUnresolved)
-              .<Object>map(file -> new TemplateValueOperations.Unknown(file.reason()))
-              .findFirst()
-              .orElse(values));
-      Map<String, Object> described = part.described();
-      described.put("Name", name);
-      root.put("Chart", described);
-      root.put("Files", new ChartFiles(charts.ownFiles(part), this::readFile));
-      root.put("Capabilities", Capabilities.described());
-      root.put(
-          "Release",
-          CollectionFunctions.dict(
-              List.of(
-                  "Name",
-                  release,
-                  "Namespace",
-                  "default",
-                  "Service",
-                  "Helm",
-                  "IsInstall",
-                  true,
-                  "IsUpgrade",
-                  false,
-                  "Revision",
-                  1L)));
-      root.put("Subcharts", inner);
-      return root;
-    }
-
-    /** The name of a template file as a whole, by which others include it. */
-    private static String name(Part part, String path) {
-      String folder = part.chart().folder();
-      return part.path() + "/" + path.substring(folder.isEmpty() ? 0 : folder.length() + 1);
-    }
-
-    private void template(String path, Part part, Renderer renderer) {
-      Optional<TemplateParser.Parsed> found = parse(path);
-      if (found.isEmpty()) {
-        return;
-      }
-      Map<String, Object> root = new TreeMap<>(part.root());
-      root.put(
-          "Template",
-          CollectionFunctions.dict(
-              List.of("Name", name(part, path), "BasePath", part.path() + "/templates")));
-      try {
-        SourceMappedOutput output = renderer.render(found.get().nodes(), root);
-        characters += output.length();
-        RenderedYamlParser text = new RenderedYamlParser(path, output);
-        documents.addAll(text.documents());
-        templateProblems.addAll(text.problems());
-      } catch (InvalidTemplateException e) {
-        templateProblems.add(problem(path, e));
-      } catch (StackOverflowError e) {
-        templateProblems.add(
-            problem(
-                path,
-                new InvalidTemplateException("its calls or values are nested too deeply", 1)));
-      }
-    }
-  }
-
-  private Optional<TemplateParser.Parsed> parse(String path) {
-    Optional<TemplateParser.Parsed> known = parsed.get(path);
-    if (known != null) {
-      return known;
-    }
-    Optional<TemplateParser.Parsed> read = Optional.empty();
-    try {
-      read =
-          templateText(path)
-              .map(
-                  text ->
-                      snapshot
-                          .cache()
-                          .parse(TemplateParser.Parsed.class, path, text, TemplateParser::parse));
-    } catch (InvalidTemplateException e) {
-      problems.add(problem(path, e));
-    }
-    parsed.put(path, read);
-    return read;
-  }
-
-  private Optional<String> templateText(String path) {
-    return templateTexts.computeIfAbsent(
-        path, unused -> snapshot.file(path).flatMap(SourceFile::text));
-  }
-
-  private static ReadProblem problem(String path, InvalidTemplateException e) {
-    return new ReadProblem(
-        new SourceLocation(path, Math.max(1, e.line()), 1),
-        SKIPPED + e.what() + "; review the output of `helm template` instead");
+  private RenderedChart render(
+      Chart chart, Environment environment, List<ConfigNode> values, String release) {
+    return new ChartRendering(charts, templates, cache, chart, environment, values, release)
+        .result(problems::add);
   }
 
   /** Every top-level chart with each of its values files, sorted by folder. */
@@ -395,7 +104,7 @@ public final class HelmCharts {
             chart -> {
               List<ConfigNode> files = new ArrayList<>(values);
               files.add(chart.values());
-              return new Rendering(chart, environment, files, release).result();
+              return render(chart, environment, files, release);
             });
   }
 
@@ -418,14 +127,10 @@ public final class HelmCharts {
                                     Environment.CLUSTER_MODE,
                                     List.of(values),
                                     chart.name())));
-    boolean isWhole = problems.stream().skip(known.size()).noneMatch(HelmCharts::isSkipped);
+    boolean isWhole = problems.stream().skip(known.size()).noneMatch(TemplateFiles::isSkipped);
     problems.retainAll(Set.copyOf(known));
     return mode.filter(chart -> isWhole)
         .map(chart -> new RenderedChart(folder, chart.environment(), chart.documents(), List.of()));
-  }
-
-  private static boolean isSkipped(ReadProblem problem) {
-    return problem.what().startsWith(SKIPPED);
   }
 
   /** Whether a chart names its maintainers, as one does that is published for others. */

@@ -7,12 +7,14 @@ import java.util.regex.Pattern;
 
 /** Splits the inside of an action into tokens. */
 final class Lexer {
+  private static final String SPACES = " \t\n\u000B\f\r";
+
+  /** All tokens but names, which are the most frequent and are faster to read without a pattern. */
   private static final Pattern TOKEN =
       Pattern.compile(
-          "(?<space>\\s+)|(?<text>\"(?:[^\"\\\\]|\\\\.)*+\")|`(?<raw>[^`]*)`|'(?<char>(?:[^'\\\\]|\\\\.)++)'"
+          "(?<text>\"(?:[^\"\\\\]|\\\\.)*+\")|`(?<raw>[^`]*)`|'(?<char>(?:[^'\\\\]|\\\\.)++)'"
               + "|(?<number>[-+]?(?:0[xX][0-9a-fA-F]+|\\d+(?:\\.\\d+)?(?:[eE][-+]?\\d+)?))"
-              + "|(?<variable>\\$\\w*)|(?<field>\\.\\w+)|(?<dot>\\.)|(?<sign>:=|=|\\||\\(|\\)|,)"
-              + "|(?<word>\\w+)");
+              + "|(?<variable>\\$\\w*)|(?<sign>:=|=|\\||\\(|\\)|,)");
 
   private Lexer() {}
 
@@ -22,16 +24,22 @@ final class Lexer {
     boolean spaced = true;
     int at = 0;
     while (at < action.length()) {
-      if (!matcher.region(at, action.length()).lookingAt()) {
-        throw new InvalidTemplateException(
-            "'" + action.charAt(at) + "' is not valid in an expression", line);
-      }
-      at = matcher.end();
-      if (matcher.group("space") != null) {
+      char first = action.charAt(at);
+      if (SPACES.indexOf(first) >= 0) {
+        at++;
         spaced = true;
         continue;
       }
-      tokens.add(token(matcher, spaced));
+      if (first == '.' || isLetter(first)) {
+        int end = endOfWord(action, at + 1);
+        tokens.add(name(action.substring(at, end), spaced));
+        at = end;
+      } else if (matcher.region(at, action.length()).lookingAt()) {
+        tokens.add(token(matcher, spaced));
+        at = matcher.end();
+      } else {
+        throw new InvalidTemplateException("'" + first + "' is not valid in an expression", line);
+      }
       spaced = false;
     }
     tokens.add(new Token(Token.Kind.END, "", true));
@@ -57,16 +65,32 @@ final class Lexer {
     if (matcher.group("variable") != null) {
       return new Token(Token.Kind.VARIABLE, matcher.group("variable").substring(1), spaced);
     }
-    if (matcher.group("field") != null) {
-      return new Token(Token.Kind.FIELD, matcher.group("field").substring(1), spaced);
+    return new Token(Token.Kind.SIGN, matcher.group("sign"), spaced);
+  }
+
+  private static Token name(String written, boolean spaced) {
+    if (written.equals(".")) {
+      return new Token(Token.Kind.DOT, written, spaced);
     }
-    if (matcher.group("dot") != null) {
-      return new Token(Token.Kind.DOT, ".", spaced);
+    return written.startsWith(".")
+        ? new Token(Token.Kind.FIELD, written.substring(1), spaced)
+        : new Token(Token.Kind.WORD, written, spaced);
+  }
+
+  private static int endOfWord(String action, int from) {
+    int end = from;
+    while (end < action.length() && (isLetter(action.charAt(end)) || isDigit(action.charAt(end)))) {
+      end++;
     }
-    if (matcher.group("sign") != null) {
-      return new Token(Token.Kind.SIGN, matcher.group("sign"), spaced);
-    }
-    return new Token(Token.Kind.WORD, matcher.group("word"), spaced);
+    return end;
+  }
+
+  private static boolean isLetter(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
+  }
+
+  private static boolean isDigit(char c) {
+    return c >= '0' && c <= '9';
   }
 
   private static String unescaped(String text) {

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Reuses the output of a chart's templates if nothing that they can see has changed. */
 final class RenderCache {
   private final RepositorySnapshot snapshot;
-  private final AtomicLong steps;
+  private final AtomicLong steps = new AtomicLong();
 
   /**
    * All that a rendering depends on, except the texts that it gets from {@code .Files}.
@@ -54,17 +54,20 @@ final class RenderCache {
 
   private record Entry(Output output, long steps) {}
 
-  /** A reused rendering costs the same steps, so that the limit skips the same charts. */
-  RenderCache(RepositorySnapshot snapshot, AtomicLong steps) {
+  RenderCache(RepositorySnapshot snapshot) {
     this.snapshot = snapshot;
-    this.steps = steps;
   }
 
-  Output get(Input input, Supplier<Output> render) {
+  /**
+   * A reused rendering costs the same steps, so that the limit skips the same charts.
+   *
+   * @param render gets the step counter that all renderings share
+   */
+  Output get(Input input, Function<AtomicLong, Output> render) {
     long before = steps.get();
     Entry entry = snapshot.cache().find(Entry.class, input).filter(this::isValid).orElse(null);
     if (entry == null) {
-      entry = new Entry(render.get(), steps.get() - before);
+      entry = new Entry(render.apply(steps), steps.get() - before);
     } else {
       steps.addAndGet(entry.steps());
     }

@@ -1,0 +1,61 @@
+package godmode.formats.helm;
+
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.ProblemSink;
+import godmode.formats.ReadProblem;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The template files of all charts, each read and parsed once. */
+final class TemplateFiles {
+  private static final String SKIPPED = "this Helm template was skipped: ";
+
+  private final RepositorySnapshot snapshot;
+  private final ProblemSink problems;
+  private final Map<String, Optional<String>> templateTexts = new HashMap<>();
+  private final Map<String, Optional<TemplateParser.Parsed>> parsed = new HashMap<>();
+
+  TemplateFiles(RepositorySnapshot snapshot, ProblemSink problems) {
+    this.snapshot = snapshot;
+    this.problems = problems;
+  }
+
+  Optional<TemplateParser.Parsed> parse(String path) {
+    Optional<TemplateParser.Parsed> known = parsed.get(path);
+    if (known != null) {
+      return known;
+    }
+    Optional<TemplateParser.Parsed> read = Optional.empty();
+    try {
+      read =
+          text(path)
+              .map(
+                  text ->
+                      snapshot
+                          .cache()
+                          .parse(TemplateParser.Parsed.class, path, text, TemplateParser::parse));
+    } catch (InvalidTemplateException e) {
+      problems.accept(skipped(path, e));
+    }
+    parsed.put(path, read);
+    return read;
+  }
+
+  Optional<String> text(String path) {
+    return templateTexts.computeIfAbsent(
+        path, unused -> snapshot.file(path).flatMap(SourceFile::text));
+  }
+
+  static ReadProblem skipped(String path, InvalidTemplateException e) {
+    return new ReadProblem(
+        new SourceLocation(path, Math.max(1, e.line()), 1),
+        SKIPPED + e.what() + "; review the output of `helm template` instead");
+  }
+
+  static boolean isSkipped(ReadProblem problem) {
+    return problem.what().startsWith(SKIPPED);
+  }
+}
