@@ -30,6 +30,7 @@ class ManualPagesTest {
     assertThat(MANUAL.resolve("patterns.md"))
         .content()
         .contains(
-            "\n### bulkhead\n", "| refuse when full | a callee that hangs takes every thread |\n");
+            "\n### bulkhead\n",
+            "| refuse when full | a hanging dependency uses up all threads |\n");
   }
 }

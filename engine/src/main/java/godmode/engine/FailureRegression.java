@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 @RuleMetadata(
     title = "change loses data or the tolerance of one failure",
     item = ChecklistItem.REPLICATION_TOPOLOGY,
-    since = "0.2.0",
+    since = "0.1",
     answers = false,
     sources = "https://sre.google/sre-book/introduction/#change-management")
 public final class FailureRegression implements RuleProvider, Rule.OfDesign, DataDefinedRule {

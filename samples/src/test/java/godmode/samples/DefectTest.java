@@ -104,7 +104,7 @@ class DefectTest {
     assertThat(run.code()).isEqualTo(70);
     assertThat(run.out()).contains("[replication-beyond-members]", "1 finding of a preview rule");
     assertThat(run.out()).contains("Verdict: WITHHELD").doesNotContain("NEEDS REVISION");
-    assertThat(run.err()).contains("broken-rule", "on purpose, at kafka");
+    assertThat(run.err()).contains("rule broken failed", "on purpose, at kafka");
   }
 
   @Test
