@@ -54,7 +54,9 @@ final class ComposeEdits {
     SourceLocation mounts = mountsInOverride ? override : at;
     return List.of(
         Addition.ofYaml(mounts, it -> mount(it, service, name, directory)),
-        Addition.ofYaml(declared.isEmpty() ? mounts : at, it -> declare(it, name)));
+        Addition.ofYaml(
+            SourceLocation.startOf((declared.isEmpty() ? mounts : at).file()),
+            it -> declare(it, name)));
   }
 
   private static boolean hasMounts(YamlSource yaml) {

@@ -27,11 +27,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Proposes edits for the changes of a fix. Whether they work is for {@link Verification}. */
 final class EditPlanner {
   /** How many definitions of a reference are tried, one by one. */
   private static final int DEFINITIONS_MAX = 3;
+
+  private static final Pattern GENERATED_FOLDER =
+      Pattern.compile("(^|/)(builds|generated|rendered)/");
+  private static final Pattern GENERATED_HEAD =
+      Pattern.compile("(?i)(---\\s*)?# (Source: \\S+/templates/|.{0,200}do not edit)");
 
   private static final String IMMUTABLE_CLAIMS =
       "Claim templates are immutable, so 'helm upgrade' fails until you delete the StatefulSet"
@@ -118,6 +124,9 @@ final class EditPlanner {
     String text = files.file(file).flatMap(SourceFile::text).orElse("");
     if (text.contains("\r") && !text.contains("\n")) {
       throw new EditRefused("the lines of " + file + " end in CR alone; convert them to LF");
+    }
+    if (GENERATED_FOLDER.matcher(file).find() || GENERATED_HEAD.matcher(text).lookingAt()) {
+      throw new EditRefused(file + " seems to be generated; change its source");
     }
     if (file.endsWith(".java")) {
       throw new EditRefused("the value is set in Java code");

@@ -20,7 +20,6 @@ import godmode.formats.edit.SettingInserter.Setting;
 import godmode.formats.edit.YamlSource;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,10 +28,6 @@ import java.util.function.Function;
 
 /** Finds the place and the spelling for a setting that no file has yet. */
 final class MissingSettings {
-  /** Their images turn every variable into a setting. Others read only documented variables. */
-  private static final Set<String> ANY_VARIABLE =
-      Set.of("kafka", "kafka-connect", "etcd", "keycloak", "elasticsearch", "opensearch", "pulsar");
-
   /** Pseudo settings that describe the container. Nothing can be added beside them. */
   private static final Set<String> OF_CONTAINER =
       Set.of(
@@ -193,7 +188,7 @@ final class MissingSettings {
                         ? SettingInserter.beside(now, place, neighbor.get(), setting)
                         : SettingInserter.toContainer(now, place, setting));
     Setting setting = spelled(wanted, place, neighbor.orElse(""), near, text);
-    Optional<String> guess = undocumentedVariable(wanted, neighbor.orElse(""), text);
+    Optional<String> guess = variables(wanted).guess(neighbor.orElse(""), text);
     if (setting.variable().isPresent() || guess.isEmpty()) {
       return insert.apply(setting);
     }
@@ -207,19 +202,6 @@ final class MissingSettings {
                 + " in the server's configuration file instead.");
   }
 
-  /** For a server that has variables or nothing, and a setting for which no image documents one. */
-  private static Optional<String> undocumentedVariable(
-      Wanted wanted, String neighbor, String text) {
-    return neighbor.matches("[A-Z0-9_]*") && documented(wanted).isEmpty()
-        ? byPattern(wanted, neighbor, text)
-            .or(
-                () ->
-                    wanted.technology().spelling().environment().stream()
-                        .findFirst()
-                        .map(it -> variable(it, wanted)))
-        : Optional.empty();
-  }
-
   private static Setting spelled(
       Wanted wanted, SourceLocation at, String neighbor, List<Site> near, String text) {
     SettingSyntax syntax = wanted.technology().spelling();
@@ -231,7 +213,10 @@ final class MissingSettings {
             .map(it -> it.replace("{key}", singleDash ? dashed : wanted.key()))
             .map(it -> it.replace("{value}", wanted.value()));
     return new Setting(
-        nestedKey(wanted, at, near), wanted.value(), variable(wanted, at, neighbor, text), option);
+        nestedKey(wanted, at, near),
+        wanted.value(),
+        variables(wanted).known(SettingInserter.imageAt(text, at), !near.isEmpty(), neighbor, text),
+        option);
   }
 
   /** The key with the sections above it, for products whose settings have some. */
@@ -254,43 +239,7 @@ final class MissingSettings {
         .orElse(key);
   }
 
-  /** The variable in the pattern that the file uses, or else the documented one. */
-  private static Optional<String> variable(
-      Wanted wanted, SourceLocation at, String neighbor, String text) {
-    Technology technology = wanted.technology();
-    return ANY_VARIABLE.contains(technology.id())
-        ? byPattern(wanted, neighbor, text).or(() -> documented(wanted))
-        : documented(wanted)
-            .filter(unused -> isOfficial(technology, SettingInserter.imageAt(text, at)));
-  }
-
-  private static Optional<String> documented(Wanted wanted) {
-    return wanted.technology().setting(wanted.key()).flatMap(DocumentedSetting::environment);
-  }
-
-  private static Optional<String> byPattern(Wanted wanted, String neighbor, String text) {
-    List<String> patterns = wanted.technology().spelling().environment();
-    return patterns.stream()
-        .filter(it -> neighbor.startsWith(start(it)))
-        .findFirst()
-        .or(() -> patterns.stream().filter(it -> text.contains(start(it))).findFirst())
-        .or(() -> patterns.size() == 1 ? Optional.of(patterns.get(0)) : Optional.empty())
-        .map(it -> variable(it, wanted));
-  }
-
-  private static String variable(String pattern, Wanted wanted) {
-    String upper = wanted.key().toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
-    return pattern.replace("{KEY}", upper).replace("{key}", wanted.key());
-  }
-
-  /** The catalog documents the variables of its first image; other images have their own. */
-  private static boolean isOfficial(Technology technology, Optional<String> image) {
-    return image
-        .map(it -> it.replaceFirst("^([^/]*\\.[^/]*/)?(library/)?([^:@]*).*", "$3"))
-        .equals(technology.fingerprints().images().stream().findFirst());
-  }
-
-  private static String start(String pattern) {
-    return pattern.substring(0, pattern.indexOf('{'));
+  private static SettingVariables variables(Wanted wanted) {
+    return new SettingVariables(wanted.technology(), wanted.key());
   }
 }
