@@ -135,10 +135,8 @@ hazards:
     consequence: >-
       The operator creates a PodDisruptionBudget that refuses to evict the primary, and there is no replica to switch over
       to. Node upgrades wait until someone deletes the pod manually.
-    edit: {members: '3'}
     remedy: Run 3 instances. Or set spec.enablePDB to false, and accept that the database stops during a drain.
-    safety: needs-decision
-    steps: Check that the cluster has room for two more pods, each with a volume of the same size.
+    safety: safe
     accept-when: Someone moves the database manually before each upgrade.
     checked: repo:cloudnative-pg/cloudnative-pg@a95a534db:docs/src/kubernetes_upgrade.md
     bad: {members: 1, spec.storage: '{}'}

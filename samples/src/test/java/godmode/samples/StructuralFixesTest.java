@@ -199,6 +199,15 @@ class StructuralFixesTest {
   }
 
   @Test
+  void a_budget_is_not_added_for_a_cluster_that_is_too_old() throws IOException {
+    String workload = WORKLOAD.formatted("StatefulSet", 3, "zookeeper:3.9");
+
+    assertThat(fixed("disruption-below-quorum", "zk.yaml", workload)).contains("policy/v1");
+    Files.writeString(folder.resolve("up.sh"), "minikube start --kubernetes-version=v1.20.4");
+    assertThat(fixed("disruption-below-quorum", "zk.yaml", workload)).isEqualTo(workload);
+  }
+
+  @Test
   void a_grace_period_is_replaced() throws IOException {
     String workload =
         WORKLOAD.formatted("StatefulSet", 1, "mongo:7")

@@ -7,10 +7,8 @@ import godmode.core.fact.SourceLocation;
 import godmode.formats.edit.EditRefused;
 import godmode.formats.edit.EditedSnapshot;
 import godmode.formats.edit.YamlSource;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,8 +19,6 @@ final class ClaimEdits {
 
   private static final List<String> TEMPLATES = path("spec", "volumeClaimTemplates");
   private static final List<String> VOLUMES = path(POD, "volumes");
-  private static final Pattern CLASS =
-      Pattern.compile("(?m)^ *storageClassName: *[\"']?([\\w.-]+)");
 
   /** These servers refuse a data directory with the lost+found of a new file system. */
   private static final Pattern MUST_BE_EMPTY =
@@ -145,7 +141,10 @@ final class ClaimEdits {
       YamlSource workload,
       List<String> container,
       String directory) {
-    Optional<String> storageClass = storageClass(files);
+    if (WorkloadEdits.is(workload, "Deployment")) {
+      ExistingClaims.requireAllUsed(files);
+    }
+    Optional<String> storageClass = ExistingClaims.storageClass(files);
     Addition addition =
         Addition.ofYaml(
             at,
@@ -170,19 +169,6 @@ final class ClaimEdits {
 
   private static boolean recreates(YamlSource yaml) {
     return yaml.scalar(path("spec", "strategy", "type")).orElse("").equals("Recreate");
-  }
-
-  /** The class that all claims of the repository name, unless it creates its volumes by hand. */
-  private static Optional<String> storageClass(EditedSnapshot files) {
-    Set<String> names = new HashSet<>();
-    for (var file : files.files()) {
-      String text = YamlSource.isYaml(file.path()) ? file.text().orElse("") : "";
-      if (text.lines().anyMatch(it -> it.strip().equals("kind: PersistentVolume"))) {
-        return Optional.empty();
-      }
-      CLASS.matcher(text).results().forEach(it -> names.add(it.group(1)));
-    }
-    return names.size() == 1 ? names.stream().findFirst() : Optional.empty();
   }
 
   private static YamlSource claim(

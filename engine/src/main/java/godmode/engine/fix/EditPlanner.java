@@ -35,7 +35,7 @@ final class EditPlanner {
   private static final int DEFINITIONS_MAX = 3;
 
   private static final Pattern GENERATED_FOLDER =
-      Pattern.compile("(^|/)(builds|generated|rendered)/");
+      Pattern.compile("(^|/)(builds|generated|rendered|backup|archive|deprecated)/");
   private static final Pattern GENERATED_HEAD =
       Pattern.compile("(?i)(---\\s*)?# (Source: \\S+/templates/|.{0,200}do not edit)");
 
@@ -126,7 +126,7 @@ final class EditPlanner {
       throw new EditRefused("the lines of " + file + " end in CR alone; convert them to LF");
     }
     if (GENERATED_FOLDER.matcher(file).find() || GENERATED_HEAD.matcher(text).lookingAt()) {
-      throw new EditRefused(file + " seems to be generated; change its source");
+      throw new EditRefused(file + " seems to be generated or retired");
     }
     if (file.endsWith(".java")) {
       throw new EditRefused("the value is set in Java code");

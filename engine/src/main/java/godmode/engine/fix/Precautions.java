@@ -85,12 +85,21 @@ final class Precautions {
       last.add("Expect writes to pause: " + store.id() + " has two members, and each restarts.");
     } else if (hasPrimary(store, review)) {
       last.add("Expect writes to pause while the primary of " + store.id() + " restarts.");
+    } else if (!hasCopies(store, review)) {
+      last.add("Expect data with only one replica to be unavailable while its member restarts.");
     }
     if (!isSingle && store.fact(Attributes.READINESS_PROBE).value().equals(Optional.of(false))) {
       last.add(
           "Restart the members by hand, each after the last has caught up (updateStrategy:"
               + " OnDelete). Without a readiness probe, a rollout does not wait for that.");
     }
+  }
+
+  private static boolean hasCopies(Cluster store, Review review) {
+    return review.designs().stream()
+        .filter(design -> design.clusters().contains(store))
+        .allMatch(
+            design -> FailureModel.of(design, store).replication().copies().matches(n -> n > 1));
   }
 
   /** Members that elect a leader, or have none, take over from each other within seconds. */

@@ -21,6 +21,9 @@ final class WorkloadEdits {
   private static final List<String> SELECTOR = path("spec", "selector");
   private static final Pattern OLD_API =
       Pattern.compile("apiVersion: *[\"']?(policy|apps|extensions)/v1beta");
+  private static final Pattern OLD_CLUSTER =
+      Pattern.compile(
+          "(?i)(kube[a-z]{0,7}|k8s|kindest/node)([-_ ]?version)?[ =:\"'${A-Z_-]{1,40}v?1\\.(1\\d|20)\\b");
   private static final String HOSTNAME = "kubernetes.io/hostname";
 
   /** A repository that names one of these runs on a single node. */
@@ -68,6 +71,12 @@ final class WorkloadEdits {
     if (selects) {
       target.owners().forEach(owner -> requireOneSelector(owner, target.attribute(), files));
     }
+    if (selects
+        && places.size() == 1
+        && isSingle(document(files, places.get(0)))
+        && files.files().stream().noneMatch(it -> it.path().contains("kustomization."))) {
+      throw new EditRefused("the other members are in another workload");
+    }
     if (target.attribute().equals(Attributes.MAX_UNAVAILABLE)) {
       places.stream()
           .map(at -> document(files, at))
@@ -106,6 +115,10 @@ final class WorkloadEdits {
     List<String> labels = selector(workload).stream().map(it -> it.replace("=", ": ")).toList();
     for (var file : files.files()) {
       String text = YamlSource.isYaml(file.path()) ? file.text().orElse("") : "";
+      if (file.path().matches("(?i).*(\\.(sh|md|tf|ya?ml)|makefile)")
+          && OLD_CLUSTER.matcher(file.text().orElse("")).find()) {
+        throw new EditRefused(file.path() + " names a Kubernetes version without policy/v1");
+      }
       if (OLD_API.matcher(text).find()) {
         throw new EditRefused(file.path() + " uses a beta API, so the cluster may lack policy/v1");
       }
