@@ -116,7 +116,10 @@ final class Precautions {
 
   private Fix addTo(Fix fix, boolean needsDecision) {
     List<String> steps = new ArrayList<>(first);
-    steps.addAll(fix.steps());
+    boolean backsUp = first.stream().anyMatch(it -> it.startsWith("Back up "));
+    fix.steps().stream() // the rule's own warning about a missing volume says less
+        .filter(it -> !(backsUp && it.matches("Back up .*no volume.*")))
+        .forEach(steps::add);
     steps.addAll(last);
     Applicability applicability =
         needsDecision || fix.applicability() == Applicability.NEEDS_DECISION

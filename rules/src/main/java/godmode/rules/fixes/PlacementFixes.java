@@ -101,8 +101,9 @@ public final class PlacementFixes {
   /** Stops the old pod of a Deployment before the new one starts. */
   public static Fix recreate(RuleSubject workload) {
     return Fix.needsSteps(
-            "Set strategy.type: Recreate for " + workload.id() + ".",
-            "Deploy it together with strategy.rollingUpdate: null; otherwise Kubernetes can reject the change.",
+            "Set strategy.type: Recreate for "
+                + workload.id()
+                + ", and strategy.rollingUpdate: null.",
             "Plan for a short outage with every later update.")
         .changing(workload.fact(Attributes.UPDATE_ORDER), UpdateOrder.STOP_FIRST);
   }
