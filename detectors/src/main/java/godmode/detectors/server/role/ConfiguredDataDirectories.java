@@ -9,7 +9,7 @@ public final class ConfiguredDataDirectories {
   private static final Pattern KEY =
       Pattern.compile(
           "(?i)(.*[-_.])?(data-?_?dir(ectory)?s?|log[-_.]?dirs?|db-?path|pg-?data|path\\.data"
-              + "|storage\\.dbpath|data-?path|store-?dir|data_file_directories)");
+              + "|storage\\.dbpath|data-?path|store[-_]?dir|data_file_directories)");
 
   private ConfiguredDataDirectories() {}
 
