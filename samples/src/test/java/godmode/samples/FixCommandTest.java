@@ -203,6 +203,14 @@ class FixCommandTest {
   }
 
   @Test
+  void a_trade_is_shown_as_an_effect() {
+    Run run = Run.of("fix", "shop", "--rule", "min-isr-without-spare");
+
+    assertThat(run.out().replaceAll("\\s+", " "))
+        .contains("Effect: kafka now survives the loss of a broker", "but a failover may lose");
+  }
+
+  @Test
   void a_claim_is_inserted_in_the_style_of_the_file() throws IOException {
     write("db.yaml", STATEFUL_SET);
 

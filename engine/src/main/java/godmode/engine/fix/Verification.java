@@ -199,11 +199,9 @@ final class Verification {
                     && old.severity().atLeast(now.severity()));
   }
 
-  /** What gets better or worse for these components. */
+  /** What changes for these components, including trades, which are neutral. */
   List<Change> effects(Set<String> scope) {
-    return changes.stream()
-        .filter(it -> scope.contains(it.component()) && it.direction() != ChangeDirection.NEUTRAL)
-        .toList();
+    return changes.stream().filter(it -> scope.contains(it.component())).toList();
   }
 
   /** The findings of these components that are gone. */
