@@ -9,8 +9,7 @@ public enum MessageAckTiming {
   /** Also when processing fails. */
   ALWAYS,
   /** When another message fails. */
-  AT_A_FAILURE,
-  BY_ITS_ERROR_HANDLER;
+  AT_A_FAILURE;
 
   @Override
   public String toString() {
