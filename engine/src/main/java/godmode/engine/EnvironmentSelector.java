@@ -110,6 +110,7 @@ record EnvironmentSelector(
         design.flows(),
         design.facts(),
         design.installations(),
-        design.wiring());
+        design.wiring(),
+        design.functions());
   }
 }

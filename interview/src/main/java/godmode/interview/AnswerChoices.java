@@ -23,6 +23,29 @@ public final class AnswerChoices {
           new AnswerChoice("must-survive", "it must keep working during a network partition"),
           new AnswerChoice("one-data-centre", "it runs in one data center only"));
 
+  /** What the failure of one instance may do to a function. */
+  public static final List<AnswerChoice> ON_FAILURE =
+      List.of(
+          new AnswerChoice("may-stop", "it may stop until the instance is back"),
+          new AnswerChoice("may-be-late", "it must accept work, and may finish it later"),
+          new AnswerChoice("keeps-working", "it must keep working"));
+
+  /** The CAP choice of a function. */
+  public static final List<AnswerChoice> UNREACHABLE =
+      List.of(
+          new AnswerChoice("refuse", "it returns an error (CP)"),
+          new AnswerChoice("continue", "it goes on, and catches up later or does without (AP)"));
+
+  public static final List<AnswerChoice> MAY_LOSE =
+      List.of(
+          new AnswerChoice("false", "work that it has accepted must not be lost"),
+          new AnswerChoice("true", "a failure may lose accepted work"));
+
+  public static final List<AnswerChoice> MAY_REPEAT =
+      List.of(
+          new AnswerChoice("true", "doing its work twice does no harm"),
+          new AnswerChoice("false", "its work must take effect only once"));
+
   /** What happens when an operation runs twice. */
   public static final List<AnswerChoice> REPEATED =
       List.of(

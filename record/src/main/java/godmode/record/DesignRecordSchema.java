@@ -3,7 +3,9 @@ package godmode.record;
 import static godmode.record.FileSchema.required;
 import static godmode.record.FileSchema.row;
 
+import godmode.core.design.DeclaredFunction;
 import godmode.core.design.DesignRecordKey;
+import godmode.core.design.FunctionPromise;
 import godmode.interview.AnswerChoice;
 import godmode.interview.AnswerChoices;
 import godmode.record.ValueSchema.Day;
@@ -85,6 +87,27 @@ public final class DesignRecordSchema {
               row("system.growth", GROWTH, "how its data grows"),
               row("system.read-write-ratio", RATIO, "reads for each write"),
               row("system.regions", COUNT, "in how many regions a planned system runs"),
+              row(
+                  DeclaredFunction.COVERS,
+                  TEXTS,
+                  "the routes, listeners, entry points or services that do this for users"),
+              row(
+                  FunctionPromise.ON_FAILURE,
+                  new OneOf(AnswerChoices.ON_FAILURE),
+                  "what the failure of one instance may do to it"),
+              row(
+                  FunctionPromise.UNREACHABLE,
+                  new OneOf(AnswerChoices.UNREACHABLE),
+                  "what it does when it cannot reach what it needs"),
+              row(
+                  FunctionPromise.MAY_LOSE,
+                  new OneOf(AnswerChoices.MAY_LOSE),
+                  "whether work that it has accepted may be lost"),
+              row(
+                  FunctionPromise.MAY_REPEAT,
+                  new OneOf(AnswerChoices.MAY_REPEAT),
+                  "whether its work may be done twice"),
+              row(DeclaredFunction.BECAUSE, TEXT, "why these decisions"),
               row(
                   "map.*.technology",
                   TEXT,

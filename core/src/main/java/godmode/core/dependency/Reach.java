@@ -33,11 +33,20 @@ public final class Reach {
     }
   }
 
-  /**
-   * The steps by component, the nearest first. Each edge is followed a bounded number of times,
-   * also in a cycle.
-   */
+  /** The most harmful step to each component, the nearest first. */
   public Map<String, Step> from(List<SystemFunction> functions) {
+    Map<String, Step> worst = new LinkedHashMap<>();
+    for (Step step : steps(functions)) {
+      worst.merge(
+          step.component(), step, (old, next) -> Step.BY_HARM.compare(next, old) > 0 ? next : old);
+    }
+    return worst;
+  }
+
+  /**
+   * All steps, the nearest first. Each edge is followed a bounded number of times, also in a cycle.
+   */
+  public List<Step> steps(List<SystemFunction> functions) {
     Deque<Step> open = new ArrayDeque<>();
     for (SystemFunction function : functions) {
       // Several handlers of one entry can stand in for each other, or each serve a part of it.
@@ -46,20 +55,17 @@ public final class Reach {
       function.starts().forEach(start -> open.addAll(firstSteps(start, hasOneHandler)));
     }
     Set<State> visited = new HashSet<>();
-    Map<String, Step> worst = new LinkedHashMap<>();
+    List<Step> steps = new ArrayList<>();
     while (!open.isEmpty()) {
       Step step = open.remove();
       if (visited.add(
           new State(
               step.component(), step.route(), step.isPassed(), step.type(), step.certain()))) {
-        worst.merge(
-            step.component(),
-            step,
-            (old, next) -> Step.BY_HARM.compare(next, old) > 0 ? next : old);
+        steps.add(step);
         addNext(step, open);
       }
     }
-    return worst;
+    return steps;
   }
 
   private static List<Step> firstSteps(SystemFunction.Start start, boolean isOnlyHandler) {

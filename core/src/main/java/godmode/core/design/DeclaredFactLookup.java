@@ -78,6 +78,11 @@ final class DeclaredFactLookup {
     return guards;
   }
 
+  /** The functions that the record names. */
+  List<DeclaredFunction> functions() {
+    return DeclaredFunction.allOf(declarations);
+  }
+
   /** The operations that the record names. */
   List<BusinessOperation> operations() {
     List<BusinessOperation> operations = new ArrayList<>();

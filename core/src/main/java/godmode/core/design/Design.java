@@ -26,6 +26,7 @@ import java.util.function.Predicate;
  * @param facts the decisions about the system as a whole
  * @param installations what the platform keeps for each component, by its id
  * @param wiring entries, shared parts and the evidence for the types of edges
+ * @param functions those that the design record names
  */
 public record Design(
     String id,
@@ -40,7 +41,8 @@ public record Design(
     List<CodeFlow> flows,
     Facts facts,
     Map<String, List<Installation>> installations,
-    List<DetectedWiring> wiring)
+    List<DetectedWiring> wiring,
+    List<DeclaredFunction> functions)
     implements RuleSubject {
   public Design {
     clusters = new RuleSubjectIndex<>(clusters);
@@ -51,6 +53,7 @@ public record Design(
     links = new DependencyLinkIndex(links);
     flows = List.copyOf(flows);
     wiring = List.copyOf(wiring);
+    functions = List.copyOf(functions);
   }
 
   /** A design that no platform runs. */
@@ -79,6 +82,7 @@ public record Design(
         flows,
         facts,
         Map.of(),
+        List.of(),
         List.of());
   }
 
@@ -131,7 +135,8 @@ public record Design(
         flows.stream().filter(isKept).toList(),
         facts,
         installations,
-        wiring);
+        wiring,
+        functions);
   }
 
   /** The cluster with that id. */

@@ -113,7 +113,8 @@ public final class DesignBuilder {
         Stream.concat(
                 own.wiring().stream().filter(it -> it.environments().contains(environment)),
                 declared.needs(topology, environment).stream())
-            .toList());
+            .toList(),
+        declared.functions());
   }
 
   /** An environment can hold several deployments, and each has only those of its components. */

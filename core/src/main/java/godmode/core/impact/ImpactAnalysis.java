@@ -154,7 +154,8 @@ public final class ImpactAnalysis {
     }
   }
 
-  private Impact under(Fault fault, String function, Collection<Step> steps) {
+  /** The effect of a fault on a function that comes to these places. */
+  public Impact under(Fault fault, String function, Collection<Step> steps) {
     Optional<Fault> asked = Optional.of(fault);
     return steps.stream()
         .flatMap(step -> outage(step.component(), fault).map(it -> new Hit(step, it)).stream())

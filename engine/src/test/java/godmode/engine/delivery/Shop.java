@@ -90,7 +90,8 @@ record Shop(Review review) {
             design.flows(),
             design.facts(),
             design.installations(),
-            Stream.concat(design.wiring().stream(), added).toList()),
+            Stream.concat(design.wiring().stream(), added).toList(),
+            design.functions()),
         review);
   }
 

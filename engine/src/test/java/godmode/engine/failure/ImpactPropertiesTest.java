@@ -82,7 +82,8 @@ class ImpactPropertiesTest {
           List.of(),
           plain.facts(),
           Map.of(),
-          wiring);
+          wiring,
+          List.of());
     }
 
     /** The results by {@code down COMPONENT} or by fault. */

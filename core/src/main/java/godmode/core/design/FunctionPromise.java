@@ -1,0 +1,73 @@
+package godmode.core.design;
+
+import godmode.core.vocabulary.EnumSpelling;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * What people require of a function. An empty part is not decided.
+ *
+ * @param onFailure what the failure of one instance may do to it
+ * @param unreachable what it does when it cannot reach something that it needs
+ * @param mayLose whether work that it has accepted may be lost
+ * @param mayRepeat whether its work may be done twice
+ */
+public record FunctionPromise(
+    Optional<OnFailure> onFailure,
+    Optional<WhenUnreachable> unreachable,
+    Optional<Boolean> mayLose,
+    Optional<Boolean> mayRepeat) {
+  public static final String ON_FAILURE = "functions.*.on-failure";
+  public static final String UNREACHABLE = "functions.*.unreachable";
+  public static final String MAY_LOSE = "functions.*.may-lose";
+  public static final String MAY_REPEAT = "functions.*.may-repeat";
+
+  public static final FunctionPromise NONE =
+      new FunctionPromise(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** The most that a failure may do to a function, from the least to the most. */
+  public enum OnFailure {
+    KEEPS_WORKING,
+    MAY_BE_LATE,
+    MAY_STOP
+  }
+
+  /** The CAP choice of a function. */
+  public enum WhenUnreachable {
+    /** It returns an error (CP). */
+    REFUSE,
+    /** It accepts the work, and catches up later or does without (AP). */
+    CONTINUE
+  }
+
+  /** What a design record says about the function with this name. */
+  static FunctionPromise of(DeclaredValues declared, String function) {
+    Function<String, Optional<String>> text =
+        pattern -> declared.text(DesignRecordKey.of(pattern, function));
+    return new FunctionPromise(
+        text.apply(ON_FAILURE).flatMap(word -> constant(OnFailure.values(), word)),
+        text.apply(UNREACHABLE).flatMap(word -> constant(WhenUnreachable.values(), word)),
+        text.apply(MAY_LOSE).map(Boolean::parseBoolean),
+        text.apply(MAY_REPEAT).map(Boolean::parseBoolean));
+  }
+
+  private static <T extends Enum<T>> Optional<T> constant(T[] constants, String word) {
+    return Stream.of(constants).filter(it -> EnumSpelling.of(it).equals(word)).findFirst();
+  }
+
+  /** The decided parts as the design record holds them, by path. */
+  public Map<String, String> values(String function) {
+    Map<String, String> values = new LinkedHashMap<>();
+    BiConsumer<String, String> put =
+        (pattern, text) -> values.put(DesignRecordKey.of(pattern, function), text);
+    onFailure.ifPresent(it -> put.accept(ON_FAILURE, EnumSpelling.of(it)));
+    unreachable.ifPresent(it -> put.accept(UNREACHABLE, EnumSpelling.of(it)));
+    mayLose.ifPresent(it -> put.accept(MAY_LOSE, it.toString()));
+    mayRepeat.ifPresent(it -> put.accept(MAY_REPEAT, it.toString()));
+    return values;
+  }
+}

@@ -1,0 +1,111 @@
+package godmode.core.function;
+
+import godmode.core.delivery.Delivery;
+import godmode.core.delivery.DeliveryCause;
+import godmode.core.delivery.Guarantee;
+import godmode.core.design.Design;
+import godmode.core.design.FunctionPromise;
+import godmode.core.failure.FailureOutcome;
+import godmode.core.impact.Impact;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a function does today when something fails.
+ *
+ * @param needs the nearest component first
+ * @param onFailure the worst that the failure of one instance does, or of the larger unit that the
+ *     design record names
+ * @param deliveries the message paths that carry its work
+ * @param storeLosses the ordinary faults that lose data of the stores that it needs
+ * @param isDurable whether evidence shows, for all its stores and paths, that they lose nothing
+ */
+public record FunctionBehavior(
+    UserFunction function,
+    List<ComponentNeed> needs,
+    TradeOff tradeOff,
+    Impact onFailure,
+    List<Delivery> deliveries,
+    List<StoreLoss> storeLosses,
+    boolean isDurable) {
+  public FunctionBehavior {
+    needs = List.copyOf(needs);
+    deliveries = List.copyOf(deliveries);
+    storeLosses = List.copyOf(storeLosses);
+  }
+
+  /** A fault that loses some or all data of a store. */
+  public record StoreLoss(String store, FailureOutcome outcome) {}
+
+  private record All(List<FunctionBehavior> behaviors) {}
+
+  /** That of each of the {@link UserFunctions} of a deployment, computed once. */
+  public static List<FunctionBehavior> allOf(Design design) {
+    return design
+        .derived(
+            All.class,
+            it -> new All(UserFunctions.of(it).stream().map(new BehaviorAnalysis(it)::of).toList()))
+        .behaviors();
+  }
+
+  public String name() {
+    return function.name();
+  }
+
+  /** Empty if it is not known to need the component. */
+  public Optional<ComponentNeed> need(String component) {
+    return needs.stream().filter(it -> it.component().equals(component)).findFirst();
+  }
+
+  /** The ways in which its messages are lost. */
+  public List<DeliveryCause> messageLosses() {
+    return deliveries.stream().flatMap(it -> it.whole().losses().stream()).distinct().toList();
+  }
+
+  /** The ways in which its messages arrive twice at a consumer that is not known to notice it. */
+  public List<DeliveryCause> repeats() {
+    return deliveries.stream()
+        .map(Delivery::whole)
+        .filter(it -> !it.idempotent())
+        .flatMap(it -> it.repeats().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Whether accepted work can be lost; empty if that is unknown, or it keeps nothing. */
+  public Optional<Boolean> canLose() {
+    if (!storeLosses.isEmpty() || !messageLosses().isEmpty()) {
+      return Optional.of(true);
+    }
+    return isDurable ? Optional.of(false) : Optional.empty();
+  }
+
+  /** Whether its messages can take effect twice; empty if that is unknown, or it has none. */
+  public Optional<Boolean> canRepeat() {
+    if (!repeats().isEmpty()) {
+      return Optional.of(true);
+    }
+    boolean isKnown =
+        !deliveries.isEmpty()
+            && deliveries.stream().noneMatch(it -> it.guarantee() == Guarantee.UNKNOWN);
+    return isKnown ? Optional.of(false) : Optional.empty();
+  }
+
+  /** The promise that describes exactly this behavior. What is unknown stays undecided. */
+  public FunctionPromise asPromise() {
+    return new FunctionPromise(
+        tolerance(onFailure.effect()),
+        tradeOff.choice().filter(unused -> tradeOff.isCertain()),
+        canLose(),
+        canRepeat());
+  }
+
+  private static Optional<FunctionPromise.OnFailure> tolerance(Impact.Effect effect) {
+    return switch (effect) {
+      case WORKS, DEGRADED -> Optional.of(FunctionPromise.OnFailure.KEEPS_WORKING);
+      case LATE -> Optional.of(FunctionPromise.OnFailure.MAY_BE_LATE);
+      case STOPS -> Optional.of(FunctionPromise.OnFailure.MAY_STOP);
+      case UNKNOWN -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,31 @@
+package godmode.core.function;
+
+import godmode.core.dependency.SystemFunction;
+import godmode.core.design.FunctionPromise;
+import java.util.List;
+
+/**
+ * Something that users do, such as "place an order": a named group of the routes, listeners and
+ * entry points of one deployment.
+ *
+ * @param covers how the design record refers to its members
+ * @param members empty if the record names something that this deployment does not have
+ * @param promise what the design record requires of it
+ */
+public record UserFunction(
+    String name, List<String> covers, List<SystemFunction> members, FunctionPromise promise) {
+  public UserFunction {
+    covers = List.copyOf(covers);
+    members = List.copyOf(members);
+  }
+
+  /** Where its work begins. */
+  public List<SystemFunction.Start> starts() {
+    return members.stream().flatMap(it -> it.starts().stream()).toList();
+  }
+
+  /** Whether no caller waits for it: messages or a schedule start all of its work. */
+  public boolean isBackgroundWork() {
+    return starts().stream().noneMatch(it -> it.by() == SystemFunction.Cause.REQUEST);
+  }
+}

@@ -1,0 +1,46 @@
+package godmode.core.function;
+
+import godmode.core.dependency.DependencyGraph;
+import godmode.core.dependency.SystemFunction;
+import godmode.core.design.Design;
+import java.util.List;
+
+/** The functions of a deployment: those that the design record names, or else proposed ones. */
+public final class UserFunctions {
+  private UserFunctions() {}
+
+  private record All(List<UserFunction> functions) {}
+
+  /** Those that have members in this deployment, the most important first. */
+  public static List<UserFunction> of(Design design) {
+    return design.derived(All.class, it -> new All(find(it))).functions();
+  }
+
+  private static List<UserFunction> find(Design design) {
+    List<UserFunction> declared =
+        declared(design).stream().filter(it -> !it.members().isEmpty()).toList();
+    return declared.isEmpty() ? ProposedFunctions.of(design) : declared;
+  }
+
+  /** All that the design record names, also those without members in this deployment. */
+  public static List<UserFunction> declared(Design design) {
+    if (design.functions().isEmpty()) {
+      return List.of();
+    }
+    List<SystemFunction> detected = DependencyGraph.of(design).functions();
+    return design.functions().stream()
+        .map(
+            it ->
+                new UserFunction(
+                    it.name(),
+                    it.covers(),
+                    detected.stream().filter(found -> isCovered(found, it.covers())).toList(),
+                    it.promise()))
+        .toList();
+  }
+
+  private static boolean isCovered(SystemFunction function, List<String> covers) {
+    return covers.contains(function.name())
+        || function.starts().stream().anyMatch(it -> covers.contains(it.handler()));
+  }
+}
