@@ -6,6 +6,7 @@ import godmode.core.report.ExitReason;
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.review.Review;
+import godmode.engine.SessionFiles;
 import godmode.patterns.CodeGenerator;
 import godmode.patterns.PatternRegistry;
 import godmode.patterns.PatternSelector;
@@ -59,18 +60,22 @@ final class ClosingMessages {
   /**
    * The result of {@code --check}.
    *
-   * @param stale the files that are out of date
    * @param arguments of this run
    */
-  static String check(List<String> stale, List<String> arguments, RunOutcome outcome) {
-    StringBuilder text =
-        new StringBuilder(stale.isEmpty() ? "The documents are up to date.\n" : "Out of date:\n");
-    stale.forEach(path -> text.append("  ").append(UntrustedTextEscaper.line(path)).append('\n'));
-    if (!stale.isEmpty()) {
+  static String check(SessionFiles.Checked checked, List<String> arguments, RunOutcome outcome) {
+    List<String> stale = checked.stale();
+    List<String> changing =
+        Stream.concat(stale.stream(), checked.inOlderFormat().stream()).toList();
+    StringBuilder text = new StringBuilder();
+    text.append(listed("Out of date:", stale));
+    text.append(listed("Written in an older format, and not compared:", checked.inOlderFormat()));
+    if (changing.isEmpty()) {
+      text.append("The documents are up to date.\n");
+    } else {
       text.append("Rewrite ")
-          .append(stale.size() == 1 ? "it" : "them")
+          .append(changing.size() == 1 ? "it" : "them")
           .append(" with:\n  ")
-          .append(rewrite(stale, arguments, outcome.asked().isEmpty()))
+          .append(rewrite(changing, arguments, outcome.asked().isEmpty()))
           .append('\n');
     }
     ExitReason exit = outcome.reason();
@@ -83,6 +88,14 @@ final class ClosingMessages {
           .append("; add --explain to list them.\n");
     }
     return text.toString();
+  }
+
+  private static String listed(String heading, List<String> paths) {
+    return paths.isEmpty()
+        ? ""
+        : paths.stream()
+            .map(path -> "  " + UntrustedTextEscaper.line(path) + "\n")
+            .collect(Collectors.joining("", heading + "\n", ""));
   }
 
   /** Any part updates all existing documents; naming one avoids creating the others. */

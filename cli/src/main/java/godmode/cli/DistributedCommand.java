@@ -166,7 +166,9 @@ class DistributedCommand implements Callable<Integer> {
     boolean gated = designing && interview.isGateClosed();
     SessionFiles artifacts =
         new SessionFiles(session, files.documents(asked), around.user(), around.clock().instant());
-    List<String> stale = files.isCheck() ? artifacts.stale() : List.of();
+    SessionFiles.Checked checked =
+        files.isCheck() ? artifacts.check() : SessionFiles.Checked.NOTHING;
+    List<String> stale = checked.stale();
     List<String> written = List.of();
     Review review = progress.during(Phase.SEARCH, session::withCounterexamples);
     if (designing && !gated && !files.isCheck()) {
@@ -200,7 +202,8 @@ class DistributedCommand implements Callable<Integer> {
             && !asked.contains(ReviewSection.VALIDATE);
     if (onlyCheck) {
       out.print(
-          ClosingMessages.check(stale, spec.commandLine().getParseResult().originalArgs(), ending));
+          ClosingMessages.check(
+              checked, spec.commandLine().getParseResult().originalArgs(), ending));
       out.flush();
       if (!around.interactive()) {
         stale.forEach(path -> StandardErrorMessages.say(path + " is out of date", err));
@@ -225,6 +228,11 @@ class DistributedCommand implements Callable<Integer> {
         session, check, input.isWholeRepository() ? known : Optional.empty(), mayWrite, whole, err);
     StandardErrorMessages.notices(review, err);
     stale.forEach(path -> StandardErrorMessages.say(path + " is out of date", err));
+    checked
+        .inOlderFormat()
+        .forEach(
+            path ->
+                StandardErrorMessages.say(path + " has an older format and was not compared", err));
     List<OpenDecision> shown = outputs.isTextOnly() ? listed(review, asked) : List.of();
     StandardErrorMessages.open(
         needed, gated, interactive ? needed : shown, further, around.columns(), err);

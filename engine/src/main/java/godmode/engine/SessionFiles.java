@@ -9,6 +9,7 @@ import godmode.record.DesignRecord;
 import godmode.record.DesignRecordWriter;
 import godmode.record.ExclusiveLock;
 import godmode.templates.document.Document;
+import godmode.templates.document.DocumentFormat;
 import godmode.templates.document.DocumentRequest;
 import godmode.templates.document.Documents;
 import godmode.templates.log.SessionLog;
@@ -202,31 +203,45 @@ public final class SessionFiles {
   }
 
   /**
-   * What this session would change: the record, if something else is answered than it says, and the
-   * documents that are out of date; where there is none, those that would be written.
+   * The files that this session would change.
+   *
+   * @param stale the record, if something else is answered than it says, and the documents that are
+   *     out of date; where there is none, those that would be written
+   * @param inOlderFormat the documents that an earlier version wrote, which cannot be compared
    */
-  public List<String> stale() throws IOException {
+  public record Checked(List<String> stale, List<String> inOlderFormat) {
+    public static final Checked NOTHING = new Checked(List.of(), List.of());
+  }
+
+  /** Compares the files with what {@link #write} would leave behind. */
+  public Checked check() throws IOException {
     boolean gated = session.review().open().stream().anyMatch(OpenDecision::isGate);
     if (gated) {
-      return stale(session.documented(session.answers().declared(), session.withCounterexamples()));
+      return check(
+          session.documented(session.answers().declared(), session.withCounterexamples()),
+          List.of());
     }
     Planned plan = plan();
-    List<String> stale = new ArrayList<>();
     Document record = plan.files().get(0);
     boolean answered =
         !session.answers().answered().isEmpty() || !session.answers().fromFile().isEmpty();
-    if (answered && present(record.path()).filter(it -> !it.equals(record.text())).isPresent()) {
-      stale.add(record.path());
-    }
-    stale.addAll(stale(plan.documented()));
-    return stale;
+    boolean differs =
+        answered && present(record.path()).filter(it -> !it.equals(record.text())).isPresent();
+    return check(plan.documented(), differs ? List.of(record.path()) : List.of());
   }
 
-  private List<String> stale(Review review) {
-    return Documents.committed(review, documents, this::present).stream()
-        .filter(document -> !present(document.path()).equals(Optional.of(document.text())))
-        .map(Document::path)
-        .toList();
+  private Checked check(Review review, List<String> staleRecords) {
+    List<String> stale = new ArrayList<>(staleRecords);
+    List<String> inOlderFormat = new ArrayList<>();
+    for (Document document : Documents.committed(review, documents, this::present)) {
+      Optional<String> text = present(document.path());
+      if (text.filter(DocumentFormat::isOlder).isPresent()) {
+        inOlderFormat.add(document.path());
+      } else if (!text.equals(Optional.of(document.text()))) {
+        stale.add(document.path());
+      }
+    }
+    return new Checked(stale, inOlderFormat);
   }
 
   private Path log(String path) throws IOException {

@@ -63,18 +63,18 @@ class SessionFilesTest {
 
   @Test
   void documents_are_stale_until_they_are_written_and_when_they_are_changed() throws IOException {
-    List<String> all = artifacts("docs").stale();
+    List<String> all = artifacts("docs").check().stale();
     assertThat(all).containsExactly("docs/shop-architecture.md", "docs/shop-cap-analysis.md");
 
     artifacts("docs").write();
     SessionFiles later =
         new SessionFiles(shop.session(), DocumentRequest.whole("docs"), "ada", NOW);
-    assertThat(later.stale()).isEmpty();
+    assertThat(later.check().stale()).isEmpty();
     Files.writeString(folder.resolve(all.get(0)), "old\n");
-    assertThat(later.stale()).containsExactly(all.get(0));
+    assertThat(later.check().stale()).containsExactly(all.get(0));
     Files.delete(folder.resolve(all.get(0)));
     Files.delete(folder.resolve(all.get(1)));
-    assertThat(later.stale()).isEqualTo(all);
+    assertThat(later.check().stale()).isEqualTo(all);
   }
 
   @Test
@@ -84,10 +84,11 @@ class SessionFilesTest {
     new SessionFiles(shop.session(said), whole, "ada", NOW).write();
 
     Instant later = NOW.plusSeconds(90_000);
-    assertThat(new SessionFiles(shop.session(said), whole, "bob", later).stale()).isEmpty();
-    assertThat(new SessionFiles(shop.session(), whole, "bob", later).stale()).isEmpty();
+    assertThat(new SessionFiles(shop.session(said), whole, "bob", later).check().stale()).isEmpty();
+    assertThat(new SessionFiles(shop.session(), whole, "bob", later).check().stale()).isEmpty();
     said[3] = "harmless";
-    assertThat(new SessionFiles(shop.session(said), whole, "bob", later).stale()).contains(RECORD);
+    assertThat(new SessionFiles(shop.session(said), whole, "bob", later).check().stale())
+        .contains(RECORD);
   }
 
   @Test
@@ -106,7 +107,7 @@ class SessionFilesTest {
 
     Session after = shop.sessionOn(LocalDate.of(2026, 2, 1));
 
-    assertThat(new SessionFiles(after, DocumentRequest.whole("docs"), "ada", NOW).stale())
+    assertThat(new SessionFiles(after, DocumentRequest.whole("docs"), "ada", NOW).check().stale())
         .isEmpty();
     assertThat(after.review().findings())
         .extracting(Finding::rule)
@@ -172,7 +173,8 @@ class SessionFilesTest {
     Files.writeString(
         folder.resolve(plan), "# old\n\n<!-- keep:plan -->\nby hand\n<!-- /keep -->\n");
 
-    assertThat(artifacts("docs").stale()).containsExactly(plan);
+    assertThat(artifacts("docs").check())
+        .isEqualTo(new SessionFiles.Checked(List.of(), List.of(plan)));
     assertThat(artifacts("docs").write().paths())
         .contains("docs/shop-architecture.md", "docs/shop-cap-analysis.md", plan);
 
@@ -181,7 +183,7 @@ class SessionFilesTest {
         .contains("<!-- keep:plan -->\nby hand\n<!-- /keep -->\n");
     SessionFiles later =
         new SessionFiles(shop.session(), DocumentRequest.whole("docs"), "ada", NOW);
-    assertThat(later.stale()).isEmpty();
+    assertThat(later.check().stale()).isEmpty();
   }
 
   @Test

@@ -10,6 +10,7 @@ import godmode.core.evidence.Environment;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
 import godmode.core.review.Review;
+import godmode.templates.RequirementRow;
 import godmode.templates.diagram.ContainerView;
 import godmode.templates.document.Table.Cell;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 public record ArchitectureDocumentModel(
     DocumentInputs.Heading head,
     List<About> about,
-    List<CapDocumentModel.Need> needs,
+    List<RequirementLine> needs,
     ContainerView.Diagram picture,
     List<ContainerView.Diagram> parts,
     Table decisions,
@@ -49,7 +50,7 @@ public record ArchitectureDocumentModel(
     return new ArchitectureDocumentModel(
         from.heading(),
         about(review),
-        CapDocumentModel.needs(from),
+        RequirementRow.of(review).stream().map(row -> RequirementLine.of(row, from.up())).toList(),
         pictures.get(0),
         pictures.subList(1, pictures.size()),
         decisions(from),

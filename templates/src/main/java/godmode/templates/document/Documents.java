@@ -41,7 +41,7 @@ public final class Documents {
     all.kinds();
     all.decisions();
     all.experiments();
-    return List.copyOf(all.documents);
+    return all.documents.stream().map(DocumentFormat::marked).toList();
   }
 
   /**
@@ -54,7 +54,16 @@ public final class Documents {
         Arrays.stream(Kind.values())
             .anyMatch(
                 kind -> existing.apply(path(review.system(), kind, request.folder())).isPresent());
-    return of(review, any ? request.maintaining() : request, existing);
+    String chaos = place(request.folder()) + fileName(review.system()) + "-chaos";
+    // A script of an older format may name other manifests than today's.
+    boolean hasOlderScript =
+        existing.apply(chaos + ".sh").filter(DocumentFormat::isOlder).isPresent();
+    return of(review, any ? request.maintaining() : request, existing).stream()
+        .filter(
+            it ->
+                !(hasOlderScript && it.path().startsWith(chaos + "/"))
+                    || existing.apply(it.path()).isPresent())
+        .toList();
   }
 
   private void kinds() {

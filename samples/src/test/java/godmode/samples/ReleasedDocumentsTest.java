@@ -1,0 +1,146 @@
+package godmode.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * A repository that a released commit has documented keeps passing its check, and loses nothing
+ * when its documents are rewritten. The folders in {@code released} hold what these commits wrote
+ * for the configuration store; its record, answers and log are the same in all of them.
+ */
+class ReleasedDocumentsTest {
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+  private static final String DOCUMENTS = "docs/distributed";
+  private static final String LOG = ".godmode/distributed-results.tsv";
+  private static final Pattern REGION = Pattern.compile("<!-- keep:([a-z-]+) -->\n");
+
+  @TempDir private Path folder;
+
+  static List<String> commits() {
+    return List.of("21347ca2", "137215ed", "5ebe604f");
+  }
+
+  private Path documentedBy(String commit) throws IOException {
+    Path repository =
+        Tree.copy(
+            Path.of("config-store"),
+            folder.resolve("config-store"),
+            "docs",
+            ".godmode",
+            "answers.yaml");
+    Tree.copy(RELEASED.resolve("all"), repository);
+    Tree.copy(RELEASED.resolve(commit), repository.resolve(DOCUMENTS));
+    return repository;
+  }
+
+  private static Run run(Path repository, String... options) {
+    List<String> arguments = new ArrayList<>(List.of("distributed", repository.toString()));
+    arguments.addAll(List.of(options));
+    return Run.of(arguments.toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @MethodSource("commits")
+  void a_check_only_notes_the_older_format(String commit) throws IOException {
+    Path repository = documentedBy(commit);
+    SortedMap<String, String> before = Tree.texts(repository);
+
+    Run check = run(repository, "--check");
+    Run answered =
+        run(repository, "--check", "--answers", repository.resolve("answers.yaml").toString());
+
+    assertThat(check.code()).as(check.out()).isZero();
+    assertThat(answered.code()).as(answered.out()).isZero();
+    assertThat(check.out())
+        .startsWith("Written in an older format, and not compared:\n")
+        .contains("  " + DOCUMENTS + "/config-store-architecture.md\n")
+        .contains("  " + DOCUMENTS + "/config-store-cap-analysis.md\n")
+        .endsWith(" --no-input\n");
+    assertThat(check.err()).doesNotContain("out of date");
+    assertThat(Tree.texts(repository)).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @MethodSource("commits")
+  void rewriting_keeps_every_file_and_every_note(String commit) throws IOException {
+    Path repository = documentedBy(commit);
+    Path documents = repository.resolve(DOCUMENTS);
+    SortedMap<String, String> released = Tree.texts(documents);
+    for (String name : released.keySet()) {
+      Path file = documents.resolve(name);
+      Files.writeString(file, REGION.matcher(Files.readString(file)).replaceAll("$0Our $1.\n"));
+    }
+
+    assertThat(run(repository, "--no-input").code()).isZero();
+
+    SortedMap<String, String> rewritten = Tree.texts(documents);
+    assertThat(rewritten).containsOnlyKeys(released.keySet());
+    assertThat(rewritten.get("config-store-cap-analysis.md"))
+        .contains("<!-- godmode document format ", "Our notes.");
+    released.forEach(
+        (name, text) ->
+            REGION
+                .matcher(text)
+                .results()
+                .forEach(
+                    region ->
+                        assertThat(rewritten.get(name))
+                            .as(name)
+                            .containsOnlyOnce(
+                                region.group() + "Our " + region.group(1) + ".\n<!-- /keep -->")));
+    assertThat(run(repository, "--check"))
+        .isEqualTo(new Run(0, "The documents are up to date.\n", ""));
+  }
+
+  @Test
+  void a_rewritten_document_fails_the_check_once_it_is_out_of_date() throws IOException {
+    Path repository = documentedBy("5ebe604f");
+    run(repository, "--no-input");
+    Path manifest = repository.resolve("deploy/etcd.yaml");
+    Files.writeString(manifest, "# moves every line\n" + Files.readString(manifest));
+    String page = "config-store-cap-analysis.md";
+    Files.writeString(
+        repository.resolve(DOCUMENTS).resolve(page),
+        Files.readString(RELEASED.resolve("5ebe604f").resolve(page)));
+
+    Run check = run(repository, "--check");
+
+    assertThat(check.code()).isEqualTo(1);
+    assertThat(check.out())
+        .startsWith(
+            """
+            Out of date:
+              docs/distributed/config-store-architecture.md
+            Written in an older format, and not compared:
+              docs/distributed/config-store-cap-analysis.md
+            Rewrite them with:
+            """);
+  }
+
+  @Test
+  void the_released_answers_give_the_released_record_and_log_row() throws IOException {
+    Path repository = documentedBy("5ebe604f");
+    Path record = repository.resolve(".godmode/config-store.design.yaml");
+    String released = Files.readString(record);
+    String log = Files.readString(repository.resolve(LOG));
+    Files.delete(record);
+
+    Run run =
+        run(repository, "--no-input", "--answers", repository.resolve("answers.yaml").toString());
+
+    assertThat(run.code()).as(run.err()).isZero();
+    assertThat(record).hasContent(released);
+    assertThat(repository.resolve(LOG)).hasContent(log + log.lines().toList().get(1) + "\n");
+  }
+}
