@@ -96,6 +96,8 @@ store "aws_elasticache_replication_group" {
     members-per-zone = known(has_zonal_shard) && has_zonal_shard ? placed.fullest : null
     storage          = "memory"
     backups          = or(snapshot_retention_limit, 0) > 0
+
+    failover-command = "aws elasticache test-failover --replication-group-id \"$CHAOS_REPLICATION_GROUP\" --node-group-id \"$CHAOS_NODE_GROUP\""
   }
 
   unmodelled "durability" {
@@ -153,6 +155,8 @@ store "aws_elasticache_cluster" {
     zones              = placed.members > 0 ? placed.zones : az_mode == "cross-az" ? spread_zones : 1
     storage            = "memory"
     backups            = or(snapshot_retention_limit, 0) > 0
+
+    restart-command = "aws elasticache reboot-cache-cluster --cache-cluster-id \"$CHAOS_CACHE_CLUSTER\" --cache-node-ids-to-reboot \"$CHAOS_CACHE_NODE\""
   }
 }
 
@@ -298,6 +302,8 @@ store "aws_memorydb_cluster" {
     storage            = "regional"
     flush              = "each-write"
     backups            = or(snapshot_retention_limit, 0) > 0
+
+    failover-command = "aws memorydb failover-shard --cluster-name \"$CHAOS_CLUSTER\" --shard-name \"$CHAOS_SHARD\""
   }
 }
 

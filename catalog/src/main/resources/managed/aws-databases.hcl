@@ -112,6 +112,9 @@ store "aws_db_instance" {
     zone-spread        = multi_az ? (length(replicas) > 0 ? "even" : "one-each") : replica_spread
     storage            = "network"
     backups            = backup_retention_period > 0
+
+    failover-command = "aws rds reboot-db-instance --db-instance-identifier \"$CHAOS_DB_INSTANCE\" --force-failover"
+    restart-command  = "aws rds reboot-db-instance --db-instance-identifier \"$CHAOS_DB_INSTANCE\""
   }
 }
 
@@ -209,6 +212,8 @@ store "aws_rds_cluster" {
     zone-spread        = "one-each"
     storage            = "network"
     backups            = true
+
+    failover-command = "aws rds failover-db-cluster --db-cluster-identifier \"$CHAOS_DB_CLUSTER\""
   }
 }
 
@@ -254,6 +259,9 @@ store "aws_rds_cluster" {
     members-per-zone   = instances_per_zone
     storage            = "regional"
     backups            = true
+
+    failover-command = "aws rds failover-db-cluster --db-cluster-identifier \"$CHAOS_DB_CLUSTER\""
+    restart-command  = is_serverless ? null : "aws rds reboot-db-instance --db-instance-identifier \"$CHAOS_DB_INSTANCE\""
   }
 
   unmodelled "engine_mode" {
@@ -354,6 +362,9 @@ store "aws_docdb_cluster" {
     members-per-zone   = instances_per_zone
     storage            = "regional"
     backups            = true
+
+    failover-command = "aws docdb failover-db-cluster --db-cluster-identifier \"$CHAOS_DB_CLUSTER\""
+    restart-command  = "aws docdb reboot-db-instance --db-instance-identifier \"$CHAOS_DB_INSTANCE\""
   }
 }
 

@@ -39,6 +39,8 @@ store "aws_msk_cluster" {
     zones           = zone_count
     zone-spread     = "even"
     storage         = "network"
+
+    restart-command = "aws kafka reboot-broker --cluster-arn \"$CHAOS_CLUSTER_ARN\" --broker-ids \"$CHAOS_BROKER_ID\""
   }
 }
 
@@ -118,6 +120,8 @@ store "aws_mq_broker" {
     zones              = members
     zone-spread        = "even"
     storage            = is_rabbitmq || lower(or(storage_type, "efs")) == "ebs" ? "network" : "regional"
+
+    restart-command = "aws mq reboot-broker --broker-id \"$CHAOS_BROKER_ID\""
   }
 
   # The developer guide does not say whether a broker that is cut off stops accepting messages.

@@ -44,6 +44,9 @@ store "azurerm_postgresql_flexible_server" {
     members-per-zone   = standby_mode == "SameZone" && length(replicas) > 0 ? 2 : null
     storage            = "network"
     backups            = true
+
+    failover-command = "az ${product == "mysql" ? "mysql" : "postgres"} flexible-server restart --resource-group \"$CHAOS_RESOURCE_GROUP\" --name \"$CHAOS_SERVER\" --failover Forced"
+    restart-command  = "az ${product == "mysql" ? "mysql" : "postgres"} flexible-server restart --resource-group \"$CHAOS_RESOURCE_GROUP\" --name \"$CHAOS_SERVER\""
   }
 
   # An elastic cluster divides the data between its nodes.
@@ -177,6 +180,8 @@ store "azurerm_redis_cache" {
     flush              = has_log ? "each-second" : has_snapshots ? "never" : null
     buffered-commits   = has_snapshots ? true : null
     backups            = false
+
+    failover-command = "az redis force-reboot --resource-group \"$CHAOS_RESOURCE_GROUP\" --name \"$CHAOS_CACHE\" --reboot-type PrimaryNode"
   }
 }
 

@@ -47,6 +47,9 @@ store "google_sql_database_instance" {
     zone-spread        = is_regional ? (length(replicas) > 0 ? "even" : "one-each") : replica_spread
     storage            = "network"
     backups            = or(backup_configuration.enabled, false)
+
+    failover-command = "gcloud sql instances failover \"$CHAOS_INSTANCE\""
+    restart-command  = "gcloud sql instances restart \"$CHAOS_INSTANCE\""
   }
 
   # The legacy form of high availability.
@@ -131,6 +134,9 @@ store "google_alloydb_cluster" {
     zones              = has_standby ? 2 : 1
     zone-spread        = has_standby ? "one-each" : "none"
     storage            = "regional"
+
+    failover-command = "gcloud alloydb instances failover \"$CHAOS_INSTANCE\" --cluster \"$CHAOS_CLUSTER\" --region \"$CHAOS_REGION\""
+    restart-command  = "gcloud alloydb instances restart \"$CHAOS_INSTANCE\" --cluster \"$CHAOS_CLUSTER\" --region \"$CHAOS_REGION\""
   }
 }
 
@@ -204,6 +210,8 @@ store "google_redis_instance" {
     flush              = has_snapshots ? "never" : null
     buffered-commits   = has_snapshots ? true : null
     backups            = has_snapshots
+
+    failover-command = "gcloud redis instances failover \"$CHAOS_INSTANCE\" --region \"$CHAOS_REGION\""
   }
 }
 

@@ -122,6 +122,8 @@ store "mongodbatlas_advanced_cluster" {
     replication-mode   = "synchronous"
     zones              = unknown("it depends on whether its Atlas region has three availability zones")
     storage            = "network"
+
+    failover-command = "atlas clusters failover \"$CHAOS_CLUSTER\""
   }
 }
 

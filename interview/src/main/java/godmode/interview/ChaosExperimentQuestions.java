@@ -4,28 +4,25 @@ import godmode.core.design.DeclaredValues;
 import godmode.core.fact.Attributes;
 import godmode.interview.Question.Proposal;
 import godmode.interview.advice.ChaosPlan;
+import godmode.interview.advice.Experiment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which chaos experiments test the partition plan. */
 final class ChaosExperimentQuestions {
   private ChaosExperimentQuestions() {}
 
-  private static List<ChaosPlan.Experiment> drafts(QuestionContext context) {
-    return new ChaosPlan(context.context(), context.review().topology()).experiments();
-  }
-
   static List<Question> experiments(QuestionContext context) {
     if (!context.isWanted("experiments")) {
       return List.of();
     }
-    List<ChaosPlan.Experiment> drafts = drafts(context);
-    String names =
-        drafts.stream().map(ChaosPlan.Experiment::name).collect(Collectors.joining(", "));
+    List<Experiment> drafts = ChaosPlan.of(context.review());
+    String names = drafts.stream().map(Experiment::name).collect(Collectors.joining(", "));
     String sentence = "Which experiments will test the partition plan before production?";
     QuestionField field =
         context
@@ -37,7 +34,14 @@ final class ChaosExperimentQuestions {
                     .map(it -> new Proposal(it, "drafted for these stores")))
             .safe(names)
             .make();
-    List<String> warnings = drafts.stream().flatMap(it -> it.warning().stream()).toList();
+    List<String> warnings =
+        Stream.concat(
+                drafts.stream().flatMap(it -> it.warning().stream()),
+                drafts.stream()
+                    .filter(it -> it.command().isEmpty() && it.target().service().isPresent())
+                    .map(it -> "Note: " + it.lackOfCommand() + "."))
+            .distinct()
+            .toList();
     return List.of(
         context
             .question(
@@ -61,13 +65,13 @@ final class ChaosExperimentQuestions {
     for (String key : declared.keys("experiments")) {
       String path = "experiments." + key + ".";
       if (now.test(path + "name")) {
-        drafts(context).stream()
+        ChaosPlan.of(context.review()).stream()
             .filter(it -> declared.text(path + "name").equals(Optional.of(it.name())))
             .findFirst()
             .ifPresent(
                 it -> {
-                  details.put(path + "target", it.target());
-                  details.put(path + "command", it.command());
+                  details.put(path + "target", it.target().id());
+                  it.command().ifPresent(command -> details.put(path + "command", command));
                   details.put(path + "duration", it.duration());
                   details.put(path + "observe", it.observe());
                   details.put(

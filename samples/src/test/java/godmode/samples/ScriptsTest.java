@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -31,6 +33,7 @@ class ScriptsTest {
           "&& touch forged");
 
   @TempDir Path folder;
+  private final Map<String, String> variables = new HashMap<>();
 
   private Path written(Path root) throws IOException {
     Run run =
@@ -52,7 +55,7 @@ class ScriptsTest {
     Path tools = Files.createDirectories(folder.resolve("tools"));
     Path log = folder.resolve("calls");
     Files.deleteIfExists(log);
-    for (String tool : List.of("docker", "kubectl", "sleep")) {
+    for (String tool : List.of("aws", "docker", "kubectl", "sleep")) {
       Path file = tools.resolve(tool);
       Files.writeString(
           file,
@@ -77,6 +80,7 @@ class ScriptsTest {
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("said").toFile());
     builder.environment().merge("PATH", tools + ":", (old, ours) -> ours + old);
+    builder.environment().putAll(variables);
     try {
       Process process = builder.start();
       assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -155,6 +159,38 @@ class ScriptsTest {
         .contains(
             "kind: NetworkChaos", "labelSelectors: {\"app\":\"x\"}", "namespaces: [\"default\"]")
         .doesNotContain("@");
+  }
+
+  @Test
+  void a_provider_is_only_called_once_a_variable_names_the_resource() throws IOException {
+    Path root = Files.createDirectory(folder.resolve("cloud"));
+    Files.writeString(
+        root.resolve("main.tf"),
+        """
+        resource "aws_db_instance" "orders" {
+          engine   = "postgres"
+          multi_az = true
+        }
+        resource "aws_dynamodb_table" "carts" { hash_key = "id" }
+        """);
+    Run.of(
+        "distributed",
+        root.toString(),
+        "--no-input",
+        "--also-write=experiments",
+        "--set=data.records.reads=latest",
+        "--set=data.records.partition=refuse");
+    Path script = root.resolve("docs/distributed/cloud-chaos.sh");
+
+    assertThat(experiments(script)).containsExactly("failover-orders", "unreachable-carts");
+    assertThat(run(script, "unreachable-carts")).isEmpty();
+    assertThat(folder.resolve("said")).hasContent("no command is known for Amazon DynamoDB");
+    assertThat(run(script, "failover-orders")).isEmpty();
+    variables.put("CHAOS_DB_INSTANCE", "orders-test");
+    assertThat(words(run(script, "failover-orders")))
+        .containsExactly(
+            "aws rds reboot-db-instance --db-instance-identifier orders-test --force-failover",
+            "sleep 60");
   }
 
   private static List<String> words(String log) {

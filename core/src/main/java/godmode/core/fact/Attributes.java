@@ -199,6 +199,14 @@ public final class Attributes {
   public static final Attribute<String> MANAGED_SERVICE =
       Attribute.observable("managed-service", String.class);
 
+  /** The provider's command that forces a failover. Shell variables stand for all names. */
+  public static final Attribute<String> FAILOVER_COMMAND =
+      Attribute.observable("failover-command", String.class);
+
+  /** The provider's command that restarts it, in the same form. */
+  public static final Attribute<String> RESTART_COMMAND =
+      Attribute.observable("restart-command", String.class);
+
   /** How it replicates, where the deployment decides that and overrides the product's default. */
   public static final Attribute<ReplicationFamily> REPLICATION_FAMILY =
       Attribute.observable("replication-family", ReplicationFamily.class);

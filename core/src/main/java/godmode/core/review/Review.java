@@ -2,10 +2,12 @@ package godmode.core.review;
 
 import godmode.core.design.DeclaredValues;
 import godmode.core.design.Design;
+import godmode.core.evidence.Environment;
 import godmode.core.evidence.Topology;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.StoreAnalysis;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +77,20 @@ public record Review(
   /** The deployment that reports open with; empty if nothing tells which of several is real. */
   public Optional<MainDeployment> mainDeployment() {
     return MainDeployment.of(designs, topology);
+  }
+
+  /**
+   * The one deployment that reports for people and documents describe: the main one, or else the
+   * largest one outside of development.
+   */
+  public Design shownDesign() {
+    Optional<Environment> main = mainDeployment().map(MainDeployment::environment);
+    return Collections.max(
+        designs,
+        Comparator.comparing((Design it) -> main.equals(Optional.of(it.environment())))
+            .thenComparing(it -> !it.environment().isForDevelopment())
+            .thenComparing(it -> !it.environment().isBeforeProduction())
+            .thenComparingInt(it -> it.clusters().size()));
   }
 
   /** The design of the default environment, or of the first one where there is no default. */

@@ -2,6 +2,10 @@ package godmode.interview.advice;
 
 import godmode.core.design.Cluster;
 import godmode.core.design.DependencyLink;
+import godmode.core.design.Design;
+import godmode.core.design.MutualExclusionGuard;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.MutualExclusionKind;
@@ -9,350 +13,296 @@ import godmode.core.evidence.SourceFileKind;
 import godmode.core.evidence.Topology;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.FailureModel;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.review.Review;
+import godmode.core.vocabulary.FailoverMode;
+import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.PartitionChoice;
 import godmode.core.vocabulary.Storage;
-import java.util.ArrayList;
+import godmode.interview.advice.Experiment.Fault;
+import godmode.interview.advice.Experiment.Platform;
+import godmode.interview.advice.Experiment.Target;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Proposes chaos experiments for the detected components, each with its command. Nothing here is
- * ever run by the program.
+ * Proposes chaos experiments for the deployment that documents describe, each with a command for
+ * the platform of its target. The program never runs them.
  */
 public final class ChaosPlan {
   /** Experiments beyond this number are not drafted: a plan that nobody runs proves nothing. */
   private static final int EXPERIMENTS_MAX = 6;
 
-  private final DecisionContext it;
+  private static final int ISOLATED_MAX = 2;
+  private static final int MANAGED_MAX = 3;
+  private static final int USERS_SHOWN = 3;
+
+  private final Design design;
+  private final DecisionContext decisions;
   private final Topology topology;
 
-  public ChaosPlan(DecisionContext it, Topology topology) {
-    this.it = it;
-    this.topology = topology;
+  private ChaosPlan(Review review) {
+    this.design = review.shownDesign();
+    this.decisions = new DecisionContext(List.of(design), review.declared());
+    this.topology = review.topology().of(design.environment());
   }
 
-  /** What is done to the system. */
-  public enum Fault {
-    /** Members are cut off from each other, both ways. */
-    PARTITION,
-    /** One member hears the others, and they do not hear it. */
-    ONE_WAY,
-    KILL,
-    DELAY,
-    PAUSE,
-    SKEW
+  /** The experiments, the most instructive first. */
+  public static List<Experiment> of(Review review) {
+    return new ChaosPlan(review).experiments();
   }
 
-  /**
-   * One experiment.
-   *
-   * @param name what is done to the system; without a comma, as lists of names have commas
-   * @param part the deployed part of the target at which it is aimed
-   * @param onCluster whether Kubernetes runs the target; else Compose does
-   * @param warning a sentence if the experiment destroys data
-   */
-  public record Experiment(
-      Fault fault,
-      String name,
-      String target,
-      String part,
-      boolean onCluster,
-      String command,
-      String duration,
-      String observe,
-      String mustHold,
-      Optional<String> warning) {
-    Experiment(
-        Fault fault,
-        String name,
-        String target,
-        String part,
-        boolean onCluster,
-        String command,
-        String duration,
-        String observe,
-        String mustHold) {
-      this(
-          fault,
-          name,
-          target,
-          part,
-          onCluster,
-          command,
-          duration,
-          observe,
-          mustHold,
-          Optional.empty());
-    }
-  }
-
-  /** The experiments, what teaches most first. */
-  public List<Experiment> experiments() {
-    List<Experiment> plan = new ArrayList<>();
+  private List<Experiment> experiments() {
     List<Cluster> stores =
-        it.clusters().stream()
-            .filter(cluster -> cluster.type().keepsState())
-            .sorted(Comparator.comparing(this::rank).thenComparing(Cluster::id))
+        design.clusters().stream()
+            .filter(store -> store.type().keepsState() && !decisions.isInternalStore(store))
+            .filter(store -> !FailureModel.of(design, store).isAlarmTopic())
+            .sorted(
+                Comparator.comparing((Cluster store) -> isOn(Platform.OTHER, store.id()))
+                    .thenComparing(this::rank)
+                    .thenComparing(Cluster::id))
             .toList();
-    for (Cluster store : stores) {
-      if (it.isReplicated(store) && plan.size() < 2) {
-        plan.add(isolate(store));
-      }
-    }
-    stores.stream().findFirst().ifPresent(store -> plan.add(stop(store)));
-    slowLink().ifPresent(link -> plan.add(delay(link)));
-    if (!it.guards(MutualExclusionKind.LEADER).isEmpty()
-        || !it.guards(MutualExclusionKind.LOCK).isEmpty()) {
-      holder().ifPresent(owner -> plan.add(pause(owner)));
-    }
-    if (it.text("clocks.synchronised").isPresent() || lastWriter()) {
-      stores.stream()
-          .filter(it::isReplicated)
-          .filter(store -> onCluster(store.id()))
-          .findFirst()
-          .ifPresent(store -> plan.add(skew(store)));
-    }
-    stores.stream().filter(it::isReplicated).findFirst().ifPresent(s -> plan.add(oneWay(s)));
-    return List.copyOf(plan.subList(0, Math.min(EXPERIMENTS_MAX, plan.size())));
+    List<Cluster> own = stores.stream().filter(it -> !isOn(Platform.MANAGED, it.id())).toList();
+    List<Cluster> replicated = own.stream().filter(decisions::isReplicated).toList();
+    return Stream.of(
+            stores.stream()
+                .filter(store -> isOn(Platform.MANAGED, store.id()))
+                .map(this::ofProvider)
+                .sorted(Comparator.comparing(it -> it.command().isEmpty()))
+                .limit(MANAGED_MAX),
+            replicated.stream().limit(ISOLATED_MAX).map(this::isolate),
+            own.stream().limit(1).map(this::kill),
+            slowLink().map(this::delay).stream(),
+            holder().map(this::pause).stream(),
+            replicated.stream()
+                .filter(store -> reliesOnClocks() && isOn(Platform.KUBERNETES, store.id()))
+                .limit(1)
+                .map(this::skew),
+            replicated.stream().limit(1).map(this::oneWay))
+        .flatMap(Function.identity())
+        .limit(EXPERIMENTS_MAX)
+        .toList();
   }
 
-  /** Stores of the truth before what can be filled again. */
-  private int rank(Cluster cluster) {
+  /** Stores of record come before those that can be filled again, and unused ones last. */
+  private int rank(Cluster store) {
     int kind =
-        switch (cluster.type()) {
+        switch (store.type()) {
           case DATABASE -> 0;
           case BROKER -> 1;
           case COORDINATION -> 2;
           default -> 3;
         };
-    return it.usersOf(cluster.id()).isEmpty() ? kind + 4 : kind;
+    return decisions.usersOf(store.id()).isEmpty() ? kind + 4 : kind;
   }
 
-  private boolean lastWriter() {
-    return it.classes().stream()
-        .anyMatch(
-            data ->
-                it.of(data, Attributes.CONFLICTS).filter("last-writer-wins"::equals).isPresent());
+  private boolean reliesOnClocks() {
+    return decisions.text("clocks.synchronised").isPresent()
+        || decisions.classes().stream()
+            .flatMap(data -> decisions.of(data, Attributes.CONFLICTS).stream())
+            .anyMatch("last-writer-wins"::equals);
   }
 
   private Optional<String> holder() {
-    return it.designs().stream()
-        .flatMap(design -> design.guards().stream())
-        .map(guard -> guard.owner())
+    return Stream.of(MutualExclusionKind.LEADER, MutualExclusionKind.LOCK)
+        .flatMap(kind -> decisions.guards(kind).stream())
+        .map(MutualExclusionGuard::owner)
         .filter(owner -> !owner.isEmpty())
         .findFirst();
   }
 
   private Optional<DependencyLink> slowLink() {
-    return it.links().stream()
+    return design.links().stream()
         .filter(link -> link.kind() == ConnectionKind.CALL || link.kind() == ConnectionKind.DATA)
         .filter(link -> type(link.source()) == ComponentType.SERVICE)
         .filter(link -> type(link.target()) != ComponentType.USER)
+        .filter(link -> !isOn(Platform.MANAGED, link.target()))
         .min(
-            Comparator.comparing(
-                    (DependencyLink link) -> link.kind() == ConnectionKind.CALL ? 0 : 1)
+            Comparator.comparing((DependencyLink link) -> isOn(Platform.OTHER, link.target()))
+                .thenComparing(link -> link.kind() != ConnectionKind.CALL)
                 .thenComparing(DependencyLink::id));
   }
 
   private ComponentType type(String id) {
-    return topology.component(id).map(found -> found.type()).orElse(ComponentType.USER);
+    return topology.component(id).map(Component::type).orElse(ComponentType.USER);
   }
 
-  private boolean onCluster(String id) {
-    return topology
-        .component(id)
-        .map(
-            found ->
-                found.platforms().values().stream()
-                    .anyMatch(platforms -> platforms.contains(SourceFileKind.CLUSTER)))
-        .orElse(false);
+  private boolean isOn(Platform platform, String id) {
+    return target(id).platform() == platform;
   }
 
-  /** A deployed part of it: what a command can be aimed at. */
-  private String part(String id) {
-    return topology.component(id).flatMap(found -> found.members().stream().findFirst()).orElse(id);
+  private Target target(String id) {
+    Optional<Component> component = topology.component(id);
+    Optional<RuleSubject> subject =
+        design.cluster(id).map(RuleSubject.class::cast).or(() -> design.service(id));
+    Optional<String> service = subject.flatMap(it -> it.fact(Attributes.MANAGED_SERVICE).value());
+    Platform platform =
+        subject
+            .flatMap(it -> it.fact(Attributes.ORCHESTRATOR).value())
+            .map(ChaosPlan::platform)
+            .or(() -> component.map(this::platform))
+            .orElse(Platform.OTHER);
+    List<String> members =
+        component.map(Component::members).filter(it -> !it.isEmpty()).orElse(List.of(id));
+    return new Target(id, members, service.isPresent() ? Platform.MANAGED : platform, service);
   }
 
-  /** A name inside a command: in quotes unless it is made of letters, digits and {@code ._-}. */
-  private static String quoted(String name) {
-    return name.matches("[A-Za-z0-9_][A-Za-z0-9._-]*")
-        ? name
-        : "'" + name.replaceAll("\\p{Cntrl}", "").replace("'", "'\\''") + "'";
+  private static Platform platform(Orchestrator orchestrator) {
+    return switch (orchestrator) {
+      case COMPOSE -> Platform.COMPOSE;
+      case KUBERNETES -> Platform.KUBERNETES;
+      case MANAGED, CONTAINER_SERVICE -> Platform.MANAGED;
+      case SWARM, MACHINES -> Platform.OTHER;
+    };
   }
 
-  /** A name inside a manifest, or what Kubernetes would never call anything. */
-  private static String label(String name) {
-    return name.matches("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?") ? name : "unnamed";
+  /** The kind of file that deploys a component, where no fact names its orchestrator. */
+  private Platform platform(Component component) {
+    List<SourceFileKind> files =
+        component.platforms().getOrDefault(design.environment().base(), List.of());
+    if (files.contains(SourceFileKind.CLUSTER)) {
+      return Platform.KUBERNETES;
+    }
+    return files.contains(SourceFileKind.COMPOSE) ? Platform.COMPOSE : Platform.OTHER;
   }
 
-  private String chaosMesh(String kind, String id, String seconds, String rest) {
-    return String.format(
-            Locale.ROOT,
-            "kubectl apply -f - <<'EOF'%n"
-                + "apiVersion: chaos-mesh.org/v1alpha1%n"
-                + "kind: %s%n"
-                + "metadata: {name: godmode-%s}%n"
-                + "spec: {mode: one, selector: {labelSelectors: {app: %s}}, duration: %s, %s}%n"
-                + "EOF",
-            kind,
-            label(id).toLowerCase(Locale.ROOT),
-            label(id),
-            seconds,
-            rest)
-        .replace("\r", "");
+  private Experiment onContainer(
+      Fault fault, String name, String id, int seconds, String observe, String mustHold) {
+    Target target = target(id);
+    Optional<String> command = ContainerFaultCommands.of(fault, target, seconds);
+    return new Experiment(
+        fault, name, target, command, seconds, observe, mustHold, Optional.empty());
   }
 
-  private String during(String data, String otherwise) {
-    return switch (it.of(data, Attributes.PARTITION).orElse(PartitionChoice.SINGLE_COPY)) {
+  private String duringPartition(Cluster store) {
+    return switch (decisions
+        .of(store.dataClass(), Attributes.PARTITION)
+        .orElse(PartitionChoice.SINGLE_COPY)) {
       case REFUSE -> "no acknowledged write is missing afterwards";
       case SERVE -> "both sides respond; afterwards all replicas are equal";
-      case SINGLE_COPY -> otherwise;
+      case SINGLE_COPY -> "clients receive errors instead of wrong data";
     };
   }
 
   private Experiment isolate(Cluster store) {
-    String part = part(store.id());
-    return new Experiment(
+    return onContainer(
         Fault.PARTITION,
         "isolate the leader of " + store.id() + " from its copies",
         store.id(),
-        part(store.id()),
-        onCluster(store.id()),
-        onCluster(store.id())
-            ? chaosMesh("NetworkChaos", store.id(), "60s", "action: partition, direction: both")
-            : "docker network disconnect \"$(docker inspect -f '{{range $n, $_ :="
-                + " .NetworkSettings.Networks}}{{$n}}{{end}}' "
-                + quoted(part)
-                + ")\" "
-                + quoted(part),
-        "60s",
+        60,
         "acknowledged writes compared with the stored ones; time until there is a leader again",
-        during(store.dataClass(), "clients receive errors instead of wrong data"));
+        duringPartition(store));
   }
 
   private Experiment oneWay(Cluster store) {
-    return new Experiment(
+    return onContainer(
         Fault.ONE_WAY,
         "let one member of " + store.id() + " hear the others and not be heard",
         store.id(),
-        part(store.id()),
-        onCluster(store.id()),
-        onCluster(store.id())
-            ? chaosMesh("NetworkChaos", store.id(), "60s", "action: partition, direction: to")
-            : "docker run --rm --cap-add NET_ADMIN --network container:"
-                + quoted(part(store.id()))
-                + " nicolaka/netshoot tc qdisc add dev eth0 root netem loss 100%",
-        "60s",
+        60,
         "number of leader elections; whether there are two leaders",
-        during(store.dataClass(), "clients receive errors instead of wrong data"));
+        duringPartition(store));
   }
 
-  private Experiment stop(Cluster store) {
-    String rto =
-        it.text("data", store.dataClass(), "rto")
-            .map(t -> "back within " + t)
+  private Experiment kill(Cluster store) {
+    return outage(
+        store, Fault.KILL, "kill", ContainerFaultCommands.of(Fault.KILL, target(store.id()), 60));
+  }
+
+  /** A provider refuses its failover command for a store that has no standby. */
+  private Experiment ofProvider(Cluster store) {
+    Optional<String> restart = store.fact(Attributes.RESTART_COMMAND).value();
+    Optional<String> promote = store.fact(Attributes.FAILOVER_COMMAND).value();
+    boolean failsOver =
+        store
+            .fact(Attributes.FAILOVER)
+            .value()
+            .map(FailoverMode.AUTOMATIC::equals)
+            .orElse(restart.isEmpty());
+    if (failsOver && promote.isPresent()) {
+      return outage(store, Fault.FAILOVER, "force a failover of", promote);
+    }
+    return restart.isPresent()
+        ? outage(store, Fault.RESTART, "restart", restart)
+        : outage(store, Fault.UNREACHABLE, "block access to", Optional.empty());
+  }
+
+  private Experiment outage(Cluster store, Fault fault, String verb, Optional<String> command) {
+    String recovered =
+        decisions
+            .text("data", store.dataClass(), "rto")
+            .map(time -> "back within " + time)
             .orElse("available again");
-    String users =
-        it.usersOf(store.id()).isEmpty()
-            ? "its clients"
-            : String.join(
-                ", ",
-                it.usersOf(store.id()).subList(0, Math.min(3, it.usersOf(store.id()).size())));
+    List<String> users = decisions.usersOf(store.id()).stream().limit(USERS_SHOWN).toList();
     return new Experiment(
-        Fault.KILL,
-        "kill " + store.id() + " while clients write",
-        store.id(),
-        part(store.id()),
-        onCluster(store.id()),
-        onCluster(store.id())
-            ? "kubectl delete pod -l app=" + label(store.id()) + " --grace-period=0 --force"
-            : "docker compose kill "
-                + quoted(part(store.id()))
-                + "; sleep 60; docker compose start "
-                + quoted(part(store.id())),
-        "60s",
-        "errors and queues in " + users + "; acknowledged writes",
-        rto + "; no acknowledged write is lost beyond the RPO",
-        dataLoss(store));
+        fault,
+        verb + " " + store.id() + " while clients write",
+        target(store.id()),
+        command,
+        60,
+        "errors and queues in "
+            + (users.isEmpty() ? "its clients" : String.join(", ", users))
+            + "; acknowledged writes",
+        recovered + "; no acknowledged write is lost beyond the RPO",
+        dataLoss(store, fault));
   }
 
-  /** Deleting a pod discards all that is not on a volume; killing a container, only its memory. */
-  private Optional<String> dataLoss(Cluster store) {
-    boolean destroys =
-        it.designs().stream()
-            .flatMap(
-                design ->
-                    design
-                        .cluster(store.id())
-                        .map(found -> FailureModel.of(design, found))
-                        .stream())
-            .anyMatch(
-                analysis ->
-                    !analysis.margins().copies().matches(copies -> copies > 1)
-                        && analysis
-                            .storage()
-                            .matches(
-                                storage ->
-                                    onCluster(store.id())
-                                        ? !storage.survivesRestart()
-                                        : storage == Storage.MEMORY));
-    return Optional.of(
-            "Warning: killing "
-                + store.id()
-                + " destroys its data, which is not on a persistent volume.")
-        .filter(unused -> destroys);
+  /** Deleting a pod discards all that is not on a volume; anything else, only the memory. */
+  private Optional<String> dataLoss(Cluster store, Fault fault) {
+    StoreAnalysis analysis = FailureModel.of(design, store);
+    boolean isPod = isOn(Platform.KUBERNETES, store.id());
+    boolean isOnlyCopyVolatile =
+        !analysis.margins().copies().matches(copies -> copies > 1)
+            && analysis
+                .storage()
+                .matches(it -> isPod ? !it.survivesRestart() : it == Storage.MEMORY);
+    Optional<String> warning =
+        switch (fault) {
+          case KILL ->
+              Optional.of(
+                  "killing "
+                      + store.id()
+                      + " destroys its data, which is not on a persistent volume");
+          case RESTART ->
+              Optional.of(
+                  "restarting " + store.id() + " destroys its data, which is only in memory");
+          default -> Optional.empty();
+        };
+    boolean restartsAll = fault == Fault.RESTART && analysis.storage().is(Storage.MEMORY);
+    return warning
+        .filter(unused -> isOnlyCopyVolatile || restartsAll)
+        .map(it -> "Warning: " + it + ".");
   }
 
   private Experiment delay(DependencyLink link) {
-    return new Experiment(
+    return onContainer(
         Fault.DELAY,
         "delay " + link.target() + " by 500 ms ± 200 ms",
         link.target(),
-        part(link.target()),
-        onCluster(link.target()),
-        onCluster(link.target())
-            ? chaosMesh(
-                "NetworkChaos",
-                link.target(),
-                "120s",
-                "action: delay, delay: {latency: 500ms, jitter: 200ms}")
-            : "pumba netem --duration 120s delay --time 500 --jitter 200 "
-                + quoted(part(link.target())),
-        "120s",
+        120,
         "latency, threads and retries of " + link.source(),
         link.source() + " responds within its timeout, and its other calls are not slower");
   }
 
   private Experiment pause(String owner) {
-    return new Experiment(
+    return onContainer(
         Fault.PAUSE,
         "pause " + owner + " for 40 s while it holds the lock",
         owner,
-        part(owner),
-        onCluster(owner),
-        onCluster(owner)
-            ? chaosMesh("PodChaos", owner, "40s", "action: pod-failure")
-            : "docker compose pause "
-                + quoted(part(owner))
-                + "; sleep 40; docker compose unpause "
-                + quoted(part(owner)),
-        "40s",
+        40,
         "which instance takes over; writes of the stale holder when it resumes",
         "writes of the stale holder are rejected or have no effect");
   }
 
-  /** Containers of one host share its clock, so only a cluster can do this. */
   private Experiment skew(Cluster store) {
-    return new Experiment(
+    return onContainer(
         Fault.SKEW,
         "set the clock of one member of " + store.id() + " 30 s ahead",
         store.id(),
-        part(store.id()),
-        onCluster(store.id()),
-        chaosMesh("TimeChaos", store.id(), "120s", "timeOffset: 30s"),
-        "120s",
+        120,
         "which of two writes wins that are one second apart",
         "the later write wins, or both are kept");
   }

@@ -1,10 +1,9 @@
 package godmode.templates.chaos;
 
-import godmode.core.evidence.Component;
+import godmode.core.evidence.Topology;
 import godmode.core.review.Review;
 import godmode.interview.advice.ChaosPlan;
-import godmode.interview.advice.ChaosPlan.Experiment;
-import godmode.interview.advice.DecisionContext;
+import godmode.interview.advice.Experiment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,17 +22,16 @@ import java.util.Optional;
 public final class ChaosFiles {
   private static final String TOXIPROXY = "toxiproxy";
 
-  private final Review review;
+  private final Topology topology;
   private final Map<String, Experiment> experiments = new LinkedHashMap<>();
 
   private ChaosFiles(Review review) {
-    this.review = review;
-    DecisionContext situation = new DecisionContext(review.designs(), review.declared());
-    for (Experiment it : new ChaosPlan(situation, review.topology()).experiments()) {
+    this.topology = review.topology().of(review.shownDesign().environment());
+    for (Experiment it : ChaosPlan.of(review)) {
       String slug =
           it.fault().name().toLowerCase(Locale.ROOT).replace('_', '-')
               + "-"
-              + ShellQuoting.slug(it.target());
+              + ShellQuoting.slug(it.target().id());
       String unique = slug;
       for (int n = 2; experiments.containsKey(unique); n++) {
         unique = slug + "-" + n;
@@ -63,7 +61,7 @@ public final class ChaosFiles {
       files.add(new File("-chaos.sh", from.script(name)));
       from.experiments.forEach(
           (slug, it) -> {
-            if (it.onCluster()) {
+            if (it.target().platform() == Experiment.Platform.KUBERNETES) {
               files.add(new File("-chaos/" + slug + ".yaml", ChaosMeshManifest.of(slug, it)));
             }
           });
@@ -103,42 +101,45 @@ public final class ChaosFiles {
   }
 
   private List<String> lines(String slug, Experiment it, String name) {
-    String part = ShellQuoting.word(it.part());
-    String seconds = it.duration().replaceAll("\\D", "");
-    if (it.onCluster()) {
-      String workload = ShellQuoting.word(it.target());
-      return List.of(
-          "mesh "
-              + ShellQuoting.word(name + "-chaos/" + slug + ".yaml")
-              + " "
-              + workload
-              + " "
-              + seconds);
+    if (it.command().isEmpty()) {
+      return List.of("fail " + ShellQuoting.word(it.lackOfCommand()));
     }
-    return switch (it.fault()) {
-      case PARTITION -> List.of("cut_off both " + seconds + " " + part + peers(it));
-      case ONE_WAY -> List.of("cut_off out " + seconds + " " + part + peers(it));
-      case KILL -> List.of("stop " + seconds + " " + part);
-      case DELAY ->
-          proxy()
-              .map(proxy -> List.of("toxic " + seconds + " " + ShellQuoting.word(proxy)))
-              .orElse(List.of("delay " + seconds + " " + part));
-      case PAUSE -> List.of("hold " + seconds + " " + part);
-      case SKEW -> List.of("echo 'containers of one host share its clock' >&2", "exit 2");
+    return switch (it.target().platform()) {
+      case COMPOSE -> List.of(inCompose(it));
+      case KUBERNETES ->
+          List.of(
+              "mesh "
+                  + ShellQuoting.word(name + "-chaos/" + slug + ".yaml")
+                  + " "
+                  + ShellQuoting.word(it.target().id())
+                  + " "
+                  + it.seconds());
+      // A provider's command comes from the catalog, and holds no text of the repository.
+      case MANAGED, OTHER -> List.of(it.command().get(), "sleep " + it.seconds());
     };
   }
 
-  /** The other members; the script cuts off everything where none is known. */
-  private String peers(Experiment it) {
-    StringBuilder peers = new StringBuilder();
-    review.topology().component(it.target()).map(Component::members).orElse(List.of()).stream()
-        .filter(member -> !member.equals(it.part()))
-        .forEach(member -> peers.append(' ').append(ShellQuoting.word(member)));
-    return peers.toString();
+  /** The script cuts a member off from the others, or from everything if none is known. */
+  private String inCompose(Experiment it) {
+    List<String> members = it.target().members().stream().map(ShellQuoting::word).toList();
+    String first = it.seconds() + " " + members.get(0);
+    String all = it.seconds() + " " + String.join(" ", members);
+    return switch (it.fault()) {
+      case PARTITION -> "cut_off both " + all;
+      case ONE_WAY -> "cut_off out " + all;
+      case KILL -> "stop " + first;
+      case DELAY ->
+          proxy()
+              .map(proxy -> "toxic " + it.seconds() + " " + ShellQuoting.word(proxy))
+              .orElse("delay " + first);
+      case PAUSE -> "hold " + first;
+      case SKEW, FAILOVER, RESTART, UNREACHABLE ->
+          throw new IllegalArgumentException("Compose cannot cause " + it.fault());
+    };
   }
 
   private Optional<String> proxy() {
-    return review.topology().components().stream()
+    return topology.components().stream()
         .filter(component -> component.runs(TOXIPROXY))
         .map(component -> component.members().stream().findFirst().orElse(component.id()))
         .findFirst();

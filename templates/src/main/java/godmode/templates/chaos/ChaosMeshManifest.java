@@ -1,6 +1,6 @@
 package godmode.templates.chaos;
 
-import godmode.interview.advice.ChaosPlan.Experiment;
+import godmode.interview.advice.Experiment;
 
 /**
  * A manifest of Chaos Mesh: https://chaos-mesh.org/docs. The labels of the pods and the namespace
@@ -19,7 +19,7 @@ final class ChaosMeshManifest {
     out.append("metadata:\n  name: ").append(slug).append('\n');
     out.append("  namespace: \"@NAMESPACE@\"\n");
     out.append("spec:\n  mode: one\n");
-    out.append("  duration: ").append(it.duration().replaceAll("\\D", "")).append("s\n");
+    out.append("  duration: ").append(it.seconds()).append("s\n");
     selector(out, "  ");
     switch (it.fault()) {
       case PARTITION -> target(out.append("  action: partition\n  direction: both\n"));
@@ -29,6 +29,7 @@ final class ChaosMeshManifest {
       case KILL -> out.append("  action: pod-kill\n  gracePeriod: 0\n");
       case PAUSE -> out.append("  action: pod-failure\n");
       case SKEW -> out.append("  timeOffset: 30s\n");
+      case FAILOVER, RESTART, UNREACHABLE -> throw notInKubernetes(it);
     }
     return out.toString();
   }
@@ -38,7 +39,12 @@ final class ChaosMeshManifest {
       case PARTITION, ONE_WAY, DELAY -> "NetworkChaos";
       case KILL, PAUSE -> "PodChaos";
       case SKEW -> "TimeChaos";
+      case FAILOVER, RESTART, UNREACHABLE -> throw notInKubernetes(it);
     };
+  }
+
+  private static IllegalArgumentException notInKubernetes(Experiment it) {
+    return new IllegalArgumentException("only a cloud provider can cause " + it.fault());
   }
 
   private static void selector(StringBuilder out, String indent) {

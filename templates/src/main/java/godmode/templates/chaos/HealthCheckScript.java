@@ -3,6 +3,7 @@ package godmode.templates.chaos;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.SourceFileKind;
+import godmode.core.evidence.Topology;
 import godmode.core.review.Review;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,10 +14,10 @@ import java.util.List;
  * how far copies are behind. It changes nothing, and people run it.
  */
 public final class HealthCheckScript {
-  private final Review review;
+  private final Topology topology;
 
   private HealthCheckScript(Review review) {
-    this.review = review;
+    this.topology = review.topology().of(review.shownDesign().environment());
   }
 
   /**
@@ -37,13 +38,15 @@ public final class HealthCheckScript {
     out.append('\n');
     List<String> asked = new ArrayList<>();
     List<Probe> probes = probes();
-    for (Component component : review.topology().components()) {
+    for (Component component : topology.components()) {
       if (component.type() == ComponentType.USER) {
         continue;
       }
       String where = where(component);
       if (where.isEmpty()) {
-        out.append(ShellQuoting.comment(component.id() + ": no file says where it runs"))
+        out.append(
+                ShellQuoting.comment(
+                    component.id() + ": neither Compose nor Kubernetes is known to run it"))
             .append('\n');
         continue;
       }
@@ -69,7 +72,7 @@ public final class HealthCheckScript {
     return out.append("\nexit \"$bad\"\n").toString();
   }
 
-  /** {@code kube} or {@code compose}, by the files of the default environment or of the first. */
+  /** {@code kube} or {@code compose}, by the files that deploy it; empty for other platforms. */
   private static String where(Component component) {
     List<SourceFileKind> platforms =
         component.platforms().values().stream().flatMap(List::stream).distinct().toList();

@@ -4,7 +4,7 @@ import godmode.core.review.Finding;
 import godmode.core.review.PassedModelCheck;
 import godmode.core.review.Review;
 import godmode.core.review.Severity;
-import godmode.interview.advice.ChaosPlan;
+import godmode.interview.advice.Experiment;
 import godmode.templates.DataClass;
 import godmode.templates.ReplayCommands;
 import godmode.templates.chaos.ChaosFiles;
@@ -116,7 +116,7 @@ public record PartitionPlanModel(
     Table table = Table.of("experiment", "duration", "observe", "expected result", "warning");
     List<String> planned = names(review);
     for (ChaosFiles.Named named : ChaosFiles.experiments(review)) {
-      ChaosPlan.Experiment it = named.experiment();
+      Experiment it = named.experiment();
       if (!planned.contains(it.name())) {
         table.row(
             Cell.of(it.name()),

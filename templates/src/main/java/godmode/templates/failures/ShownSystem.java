@@ -1,16 +1,10 @@
 package godmode.templates.failures;
 
-import godmode.core.design.Design;
-import godmode.core.evidence.Environment;
 import godmode.core.failure.Fault;
 import godmode.core.review.Finding;
-import godmode.core.review.MainDeployment;
 import godmode.core.review.Review;
 import godmode.core.risk.SystemAnalysis;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The deployment whose risks and impact a report for people shows.
@@ -20,15 +14,8 @@ import java.util.Optional;
 public record ShownSystem(SystemAnalysis analysis, boolean isOnly) {
   /** Analyzes the main deployment, or else the largest one outside of development. */
   public static ShownSystem of(Review review) {
-    Optional<Environment> main = review.mainDeployment().map(MainDeployment::environment);
-    Design shown =
-        Collections.max(
-            review.designs(),
-            Comparator.comparing((Design it) -> main.equals(Optional.of(it.environment())))
-                .thenComparing(it -> !it.environment().isForDevelopment())
-                .thenComparing(it -> !it.environment().isBeforeProduction())
-                .thenComparingInt(it -> it.clusters().size()));
-    return new ShownSystem(SystemAnalysis.of(shown, review), review.designs().size() == 1);
+    return new ShownSystem(
+        SystemAnalysis.of(review.shownDesign(), review), review.designs().size() == 1);
   }
 
   /** All its risks, the greatest first, for a report that prints these findings. */

@@ -1,0 +1,74 @@
+package godmode.interview.advice;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A proposed chaos experiment.
+ *
+ * @param name what is done to the system; without a comma, as lists of names have commas
+ * @param command does it and undoes it; empty if none is known for the platform
+ * @param warning a sentence if the experiment destroys data
+ */
+public record Experiment(
+    Fault fault,
+    String name,
+    Target target,
+    Optional<String> command,
+    int seconds,
+    String observe,
+    String mustHold,
+    Optional<String> warning) {
+
+  /** What is done to the system. */
+  public enum Fault {
+    /** Members are cut off from each other, both ways. */
+    PARTITION,
+    /** One member hears the others, and they do not hear it. */
+    ONE_WAY,
+    KILL,
+    DELAY,
+    PAUSE,
+    SKEW,
+    /** The provider promotes a standby. */
+    FAILOVER,
+    /** The provider restarts the store. */
+    RESTART,
+    /** Clients cannot reach a store that the provider offers no way to disturb. */
+    UNREACHABLE
+  }
+
+  /** What runs a component, and so decides which tools can disturb it. */
+  public enum Platform {
+    COMPOSE,
+    KUBERNETES,
+    /** A cloud provider operates it. */
+    MANAGED,
+    /** Any other platform, or one that the files do not show. */
+    OTHER
+  }
+
+  /**
+   * The component that is disturbed.
+   *
+   * @param members its deployed parts, at least one; commands aim at the first
+   * @param service the name of the cloud service that runs it, if one does
+   */
+  public record Target(
+      String id, List<String> members, Platform platform, Optional<String> service) {
+    public Target {
+      members = List.copyOf(members);
+    }
+  }
+
+  /** How long it lasts, as the design record spells it. */
+  public String duration() {
+    return seconds + "s";
+  }
+
+  /** What to say in place of a command that is not known, as a clause. */
+  public String lackOfCommand() {
+    return "no command is known for "
+        + target.service().orElse("the platform that runs " + target.id());
+  }
+}
