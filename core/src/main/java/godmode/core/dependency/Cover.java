@@ -1,0 +1,60 @@
+package godmode.core.dependency;
+
+import java.util.List;
+
+/**
+ * One item of {@code covers} in the design record: a service, or an entry such as {@code POST
+ * /orders}. In an entry, {@code *} stands for any text, and {@code of SERVICE} after it leaves out
+ * the equal entries of other services. Commas do not count, because they separate the items.
+ */
+public record Cover(String text) {
+  public static final String OF = " of ";
+  public static final String ANY_METHOD = "* ";
+
+  /** The functions that some of the items cover, in their own order. */
+  public static List<SystemFunction> members(List<String> items, List<SystemFunction> functions) {
+    List<Cover> covers = items.stream().map(it -> new Cover(it.replace(",", ""))).toList();
+    return functions.stream().filter(it -> covers.stream().anyMatch(c -> c.has(it))).toList();
+  }
+
+  /** The name of a function without the service that tells it apart from an equal one. */
+  public static String entryOf(SystemFunction function) {
+    String suffix = OF + function.starts().get(0).handler();
+    String name = function.name();
+    return name.endsWith(suffix) ? name.substring(0, name.length() - suffix.length()) : name;
+  }
+
+  private boolean has(SystemFunction function) {
+    String entry = entryOf(function).replace(",", "");
+    for (SystemFunction.Start start : function.starts()) {
+      String service = start.handler().replace(",", "");
+      String pattern =
+          text.endsWith(OF + service)
+              ? text.substring(0, text.length() - OF.length() - service.length())
+              : text;
+      if (text.equals(service)
+          || matches(pattern, entry)
+          || (pattern.startsWith(ANY_METHOD + "/")
+              && matches(pattern.substring(ANY_METHOD.length()), entry))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean matches(String pattern, String entry) {
+    String[] parts = pattern.split("\\*", -1);
+    if (parts.length == 1 || !entry.startsWith(parts[0])) {
+      return pattern.equals(entry);
+    }
+    int from = parts[0].length();
+    for (int i = 1; i < parts.length - 1; i++) {
+      int found = entry.indexOf(parts[i], from);
+      if (found < 0) {
+        return false;
+      }
+      from = found + parts[i].length();
+    }
+    return entry.substring(from).endsWith(parts[parts.length - 1]);
+  }
+}

@@ -1,0 +1,39 @@
+package godmode.core.function;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The name of a function, or a part of it.
+ *
+ * @param weight how much it matters to the business, from 1 to 5
+ */
+record Phrase(String text, int weight) {
+  static final int MINOR = 1;
+  static final int ORDINARY = 2;
+
+  /** A longer name does not fit above a column. */
+  static final int MAX_LENGTH = 26;
+
+  /** Words as the object of a verb. */
+  static Phrase subject(List<String> words) {
+    Optional<Phrase> known = Vocabulary.SUBJECT.phraseOfLast(words);
+    return known
+        .filter(unused -> words.size() == 1)
+        .orElseGet(
+            () -> new Phrase(String.join(" ", words), known.map(Phrase::weight).orElse(ORDINARY)));
+  }
+
+  /** With a verb before it. If that is too long, the first words of the subject are left out. */
+  Phrase after(String verb) {
+    String rest = text;
+    while (verb.length() + 1 + rest.length() > MAX_LENGTH && rest.contains(" ")) {
+      rest = rest.substring(rest.indexOf(' ') + 1);
+    }
+    return new Phrase(verb + " " + rest, weight);
+  }
+
+  Phrase weighing(int newWeight) {
+    return new Phrase(text, newWeight);
+  }
+}

@@ -1,0 +1,102 @@
+package godmode.core.function;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The rows of {@code words.tsv}. */
+enum Vocabulary {
+  FILLER,
+  MESSAGING,
+  ROLE,
+  SITE,
+  API,
+  WORKER,
+  TOOL,
+  TOOL_PATH,
+  READING,
+  CREATING,
+  CHANGING,
+  ACTION,
+  TO_CREATE,
+  TO_READ,
+  TO_WORK,
+  TO_SERVE,
+  SUBJECT;
+
+  private static final Pattern BETWEEN_WORDS =
+      Pattern.compile("[^\\p{L}\\p{N}]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
+  private static final Pattern NUMBER = Pattern.compile("v?\\d+((alpha|beta)\\d*)?");
+  private static final Map<Vocabulary, Map<String, Phrase>> ROWS = read();
+
+  /** The words of a name in any spelling, in lower case and without numbers and versions. */
+  static List<String> wordsOf(String name) {
+    return BETWEEN_WORDS
+        .splitAsStream(name)
+        .map(it -> it.toLowerCase(Locale.ROOT))
+        .filter(it -> !it.isEmpty() && !NUMBER.matcher(it).matches())
+        .toList();
+  }
+
+  /** The words that are of none of these kinds. */
+  static List<String> without(List<String> words, Vocabulary... kinds) {
+    return words.stream().filter(word -> Stream.of(kinds).noneMatch(it -> it.has(word))).toList();
+  }
+
+  /** The same for a word and its plural. It need not be a word itself. */
+  static String stem(String word) {
+    return word.endsWith("s") ? word.substring(0, word.length() - 1) : word;
+  }
+
+  boolean has(String word) {
+    return phrase(word).isPresent();
+  }
+
+  boolean hasAny(List<String> words) {
+    return words.stream().anyMatch(this::has);
+  }
+
+  Optional<Phrase> phrase(String word) {
+    Map<String, Phrase> own = ROWS.getOrDefault(this, Map.of());
+    return Optional.ofNullable(own.get(word)).or(() -> Optional.ofNullable(own.get(stem(word))));
+  }
+
+  /** That of the last word, which is the head of a compound: an order payment is a payment. */
+  Optional<Phrase> phraseOfLast(List<String> words) {
+    return words.isEmpty() ? Optional.empty() : phrase(words.get(words.size() - 1));
+  }
+
+  private static Map<Vocabulary, Map<String, Phrase>> read() {
+    Map<Vocabulary, Map<String, Phrase>> rows = new HashMap<>();
+    try (InputStream in = Vocabulary.class.getResourceAsStream("words.tsv")) {
+      new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> !line.startsWith("#"))
+          .forEach(line -> add(line.split("\t", -1), rows));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+    return rows;
+  }
+
+  private static void add(String[] cells, Map<Vocabulary, Map<String, Phrase>> rows) {
+    Vocabulary kind = valueOf(cells[0].toUpperCase(Locale.ROOT).replace('-', '_'));
+    for (String word : cells[1].split(" ", -1)) {
+      rows.computeIfAbsent(kind, unused -> new HashMap<>())
+          .put(
+              word,
+              cells.length > 2
+                  ? new Phrase(cells[2], Integer.parseInt(cells[3]))
+                  : new Phrase(word, Phrase.ORDINARY));
+    }
+  }
+}
