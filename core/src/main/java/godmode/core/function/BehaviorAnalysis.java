@@ -54,6 +54,7 @@ final class BehaviorAnalysis {
     List<StoreAnalysis> stores =
         needs.stream()
             .filter(it -> it.effect() != ComponentNeed.Effect.DEGRADED)
+            .filter(it -> it.step().previous() == null || it.step().previous().certain())
             .flatMap(it -> design.cluster(it.component()).stream())
             .filter(
                 it -> it.type() != ComponentType.CACHE && design.internalStoreReason(it).isEmpty())
@@ -69,6 +70,8 @@ final class BehaviorAnalysis {
         needs,
         tradeOff(function, needs),
         impact.under(failure(), function.name(), steps),
+        impact.faults().stream()
+            .collect(Collectors.toMap(it -> it, it -> impact.under(it, function.name(), steps))),
         carrying,
         stores.stream().flatMap(it -> loss(it).stream()).toList(),
         isDurable);
@@ -133,7 +136,7 @@ final class BehaviorAnalysis {
 
   private static boolean carries(Delivery delivery, List<Step> steps) {
     return delivery.path().ends().stream()
-        .anyMatch(end -> steps.stream().anyMatch(step -> isAt(end, step)));
+        .anyMatch(end -> steps.stream().anyMatch(step -> step.certain() && isAt(end, step)));
   }
 
   /** Where the route is unknown, a step stands for all the work of its component. */

@@ -20,6 +20,11 @@ public record ComponentNeed(Effect effect, boolean certain, boolean isPartial, S
     STOPS
   }
 
+  /** Whether it is certain that some, but not all, of its routes stop. */
+  public boolean stopsInPart() {
+    return effect == Effect.STOPS && certain && isPartial;
+  }
+
   public String component() {
     return step.component();
   }

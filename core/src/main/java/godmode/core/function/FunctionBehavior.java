@@ -6,8 +6,10 @@ import godmode.core.delivery.Guarantee;
 import godmode.core.design.Design;
 import godmode.core.design.FunctionPromise;
 import godmode.core.failure.FailureOutcome;
+import godmode.core.failure.Fault;
 import godmode.core.impact.Impact;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param needs the nearest component first
  * @param onFailure the worst that the failure of one instance does, or of the larger unit that the
  *     design record names
+ * @param faults the effect of each fault that can hit the deployment as a whole
  * @param deliveries the message paths that carry its work
  * @param storeLosses the ordinary faults that lose data of the stores that it needs
  * @param isDurable whether evidence shows, for all its stores and paths, that they lose nothing
@@ -25,11 +28,13 @@ public record FunctionBehavior(
     List<ComponentNeed> needs,
     TradeOff tradeOff,
     Impact onFailure,
+    Map<Fault, Impact> faults,
     List<Delivery> deliveries,
     List<StoreLoss> storeLosses,
     boolean isDurable) {
   public FunctionBehavior {
     needs = List.copyOf(needs);
+    faults = Map.copyOf(faults);
     deliveries = List.copyOf(deliveries);
     storeLosses = List.copyOf(storeLosses);
   }

@@ -4,6 +4,7 @@ import godmode.core.report.ReviewSection;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Review;
 import godmode.templates.FreemarkerTemplateLoader;
+import godmode.templates.page.Page;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +86,7 @@ public record Document(String path, String text) {
     private Object facts(DocumentInputs from) {
       return switch (this) {
         case ARCHITECTURE -> ArchitectureDocumentModel.of(from);
-        case CAP_ANALYSIS -> CapDocumentModel.of(from);
+        case CAP_ANALYSIS -> Page.of(from.review(), from.up());
         case PARTITION_PLAN -> PartitionPlanModel.of(from);
         case SHARDING -> ShardingDocumentModel.of(from);
       };

@@ -1,0 +1,205 @@
+package godmode.templates.page;
+
+import godmode.core.design.Cluster;
+import godmode.core.design.DecisionOrigin;
+import godmode.core.design.DeclaredFunction;
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.design.FunctionPromise;
+import godmode.core.fact.SourceLocation;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.function.FunctionBehavior;
+import godmode.core.requirement.Requirement;
+import godmode.core.requirement.Requirements;
+import godmode.templates.ValueFormat;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the design record decides about functions and data, and whether the files meet it. */
+final class DecidedTable {
+  /** The words for decisions about a class of data, by field and value; * is any other value. */
+  private static final List<Phrase> ABOUT_DATA =
+      List.of(
+          new Phrase(
+              "data.*.survives",
+              Map.of(
+                  "0",
+                  "may be down",
+                  "1",
+                  "must survive 1 failure",
+                  "*",
+                  "must survive %s failures")),
+          new Phrase("data.*.rpo", Map.of("0s", "must lose nothing", "*", "may lose %s of writes")),
+          new Phrase("data.*.disposable", Map.of("true", "may lose everything")),
+          new Phrase("data.*.rto", Map.of("*", "must be back within %s")),
+          new Phrase("data.*.partition", Map.of("refuse", "CP", "serve", "AP")));
+
+  private static final List<Phrase> ABOUT_FUNCTIONS =
+      List.of(
+          new Phrase(
+              FunctionPromise.ON_FAILURE,
+              Map.of(
+                  "may-stop",
+                  "may stop",
+                  "may-be-late",
+                  "may be late",
+                  "keeps-working",
+                  "must keep working")),
+          new Phrase(
+              FunctionPromise.MAY_LOSE,
+              Map.of("true", "may lose work", "false", "must lose nothing")),
+          new Phrase(
+              FunctionPromise.MAY_REPEAT,
+              Map.of("true", "may run twice", "false", "must not run twice")),
+          new Phrase(FunctionPromise.UNREACHABLE, Map.of("refuse", "CP", "continue", "AP")));
+
+  private record Phrase(String field, Map<String, String> byValue) {}
+
+  /** One value of the design record, in words. */
+  private record Decision(String path, String words, Optional<SourceLocation> at) {}
+
+  /** A function, or the stores of a class of data, with all that is decided about it. */
+  private record Subject(
+      List<String> names, boolean isFunction, List<Decision> decisions, String reason) {}
+
+  private final PageContext page;
+  private final DeclaredValues declared;
+  private final List<Requirement> requirements;
+
+  DecidedTable(PageContext page) {
+    this.page = page;
+    this.declared = page.review().declared();
+    this.requirements =
+        Requirements.of(page.review()).stream()
+            .filter(it -> it.environment().equals(page.design().environment()))
+            .toList();
+  }
+
+  /** Subjects with the same decisions share a row, and those with a gap come first. */
+  PageTable table(int rowsMax) {
+    Map<List<Object>, List<Subject>> alike = new LinkedHashMap<>();
+    Stream.concat(functions(), data())
+        .filter(it -> !it.decisions().isEmpty())
+        .sorted(
+            Comparator.comparing(
+                it -> it.decisions().stream().noneMatch(one -> gap(one).isPresent())))
+        .forEach(
+            it ->
+                alike
+                    .computeIfAbsent(
+                        List.of(it.isFunction(), decisions(it).markdown(), it.reason()),
+                        unused -> new ArrayList<>())
+                    .add(it));
+    return new PageTable(
+        "about",
+        List.of("decision", "why"),
+        alike.values().stream().limit(rowsMax).map(this::row).toList());
+  }
+
+  private Stream<Subject> functions() {
+    return page.functions().stream()
+        .map(FunctionBehavior::name)
+        .map(it -> subject(List.of(it), it, ABOUT_FUNCTIONS, DeclaredFunction.BECAUSE));
+  }
+
+  private Stream<Subject> data() {
+    Map<String, List<String>> byClass = new LinkedHashMap<>();
+    for (StoreAnalysis store : page.stores()) {
+      byClass
+          .computeIfAbsent(((Cluster) store.subject()).dataClass(), unused -> new ArrayList<>())
+          .add(store.component());
+    }
+    return byClass.entrySet().stream()
+        .map(it -> subject(it.getValue(), it.getKey(), ABOUT_DATA, "data.*.because"));
+  }
+
+  private Subject subject(
+      List<String> names, String key, List<Phrase> phrases, String reasonField) {
+    List<Decision> decisions = phrases.stream().flatMap(it -> decision(it, key).stream()).toList();
+    boolean isKept =
+        decisions.stream()
+            .allMatch(it -> DecisionOrigin.of(declared, it.path()) == DecisionOrigin.PROPOSAL);
+    return new Subject(
+        names,
+        reasonField.equals(DeclaredFunction.BECAUSE),
+        decisions,
+        declared.text(DesignRecordKey.of(reasonField, key)).orElse(isKept ? "kept as it is" : ""));
+  }
+
+  private Optional<Decision> decision(Phrase phrase, String key) {
+    String path = DesignRecordKey.of(phrase.field(), key);
+    return declared
+        .at(path)
+        .flatMap(
+            value ->
+                Optional.ofNullable(
+                        phrase.byValue().getOrDefault(value.text(), phrase.byValue().get("*")))
+                    .map(
+                        words ->
+                            new Decision(
+                                path, words.replace("%s", value.text()), value.origin().place())));
+  }
+
+  private Optional<Requirement> gap(Decision decision) {
+    return requirements.stream()
+        .filter(it -> it.path().equals(decision.path()) && it.status().isGap())
+        .findFirst();
+  }
+
+  private Sentence about(Subject subject) {
+    return page.about(
+        subject, subject.decisions().stream().flatMap(it -> it.at().stream()).toList());
+  }
+
+  private List<Optional<Statement>> row(List<Subject> group) {
+    Subject first = group.get(0);
+    List<String> names = group.stream().flatMap(it -> it.names().stream()).toList();
+    Sentence named =
+        first.isFunction()
+            ? about(first).linked(String.join(", ", names))
+            : about(first).names(names);
+    return List.of(
+        Optional.of(named.cell()),
+        Optional.of(decisions(first)),
+        Optional.of(first.reason())
+            .filter(it -> !it.isBlank())
+            .map(it -> about(first).text(it).cell()));
+  }
+
+  private Statement decisions(Subject subject) {
+    Sentence cell = about(subject);
+    String separator = "";
+    for (Decision decision : subject.decisions()) {
+      cell.text(separator + decision.words());
+      gap(decision).ifPresent(it -> cell.text(" (").bold(it.status().word()).text(")"));
+      separator = "; ";
+    }
+    return cell.cell();
+  }
+
+  /** The worst gap between the decisions and the files, or that there is none. */
+  Optional<Statement> verdict() {
+    List<Requirement> gaps = requirements.stream().filter(it -> it.status().isGap()).toList();
+    if (gaps.isEmpty()) {
+      return Optional.empty();
+    }
+    Requirement worst = gaps.get(0);
+    return Optional.of(
+        page.about(worst, worst.evidence(), worst.subject())
+            .text("We require that \"" + worst.subject() + "\" must " + worst.need() + ". That is ")
+            .bold(worst.status().word())
+            .text(
+                gaps.size() == 1
+                    ? ""
+                    : ", and "
+                        + ValueFormat.count(gaps.size() - 1, "other requirement")
+                        + (gaps.size() == 2 ? " has" : " have")
+                        + " a gap, too")
+            .end());
+  }
+}

@@ -1,0 +1,181 @@
+package godmode.templates.page;
+
+import godmode.core.dependency.Step;
+import godmode.core.design.Cluster;
+import godmode.core.design.FunctionPromise;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.Deployment;
+import godmode.core.evidence.UnreadInput;
+import godmode.core.failure.FailureModel;
+import godmode.core.failure.Fault;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.function.ComponentNeed;
+import godmode.core.function.FunctionBehavior;
+import godmode.core.function.UserFunction;
+import godmode.core.requirement.FaultDescription;
+import godmode.core.requirement.SharedPhrases;
+import godmode.templates.ValueFormat;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What only people can tell, and what the page leaves out. */
+final class OpenQuestions {
+  private final PageContext page;
+
+  OpenQuestions(PageContext page) {
+    this.page = page;
+  }
+
+  /** The most important first. */
+  List<Statement> questions() {
+    return Stream.of(undecided(), unknownEdges(), unknownStores())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Statement> undecided() {
+    List<UserFunction> functions =
+        page.functions().stream()
+            .map(FunctionBehavior::function)
+            .filter(it -> it.promise().equals(FunctionPromise.NONE))
+            .toList();
+    boolean isAll = functions.size() == page.functions().size() && functions.size() > 1;
+    String names =
+        isAll
+            ? "these functions"
+            : SharedPhrases.list(functions.stream().map(it -> '"' + it.name() + '"').toList());
+    return functions.stream()
+        .findFirst()
+        .map(
+            first ->
+                page.about(first, page.definition(first))
+                    .text("May " + names + " stop, or lose work?")
+                    .cell());
+  }
+
+  /** The caller of the uncertain edge that stops the most functions, with all its such edges. */
+  private Optional<Statement> unknownEdges() {
+    Map<String, List<ComponentNeed>> byCaller = new LinkedHashMap<>();
+    for (FunctionBehavior function : page.functions()) {
+      for (ComponentNeed need : function.needs()) {
+        Step caller = need.step().previous();
+        if (!need.certain()
+            && caller != null
+            && caller.certain()
+            && need.effect() == ComponentNeed.Effect.STOPS
+            && !isDatabase(need.component())) {
+          byCaller.computeIfAbsent(caller.component(), unused -> new ArrayList<>()).add(need);
+        }
+      }
+    }
+    return byCaller.entrySet().stream()
+        .max(Comparator.comparingInt(it -> it.getValue().size()))
+        .map(
+            it -> {
+              ComponentNeed first = it.getValue().get(0);
+              return page.about(first, first.step().evidence(), first.component())
+                  .text("Can ")
+                  .code(it.getKey())
+                  .text(" answer without ")
+                  .names(
+                      it.getValue().stream().map(ComponentNeed::component).distinct().toList(),
+                      "or")
+                  .cited()
+                  .text("?")
+                  .cell();
+            });
+  }
+
+  /** Nobody doubts that a service needs its database; only its routes are not known. */
+  private boolean isDatabase(String component) {
+    return page.design()
+        .cluster(component)
+        .filter(it -> it.type() == ComponentType.DATABASE)
+        .isPresent();
+  }
+
+  /** Stores whose address is known, but not how they are run. */
+  private Optional<Statement> unknownStores() {
+    List<StoreAnalysis> stores =
+        page.stores().stream()
+            .filter(
+                it -> FaultDescription.of(it, Fault.MEMBER).filter(d -> !d.isUnknown()).isEmpty())
+            .toList();
+    return stores.stream()
+        .findFirst()
+        .map(
+            first ->
+                page.about((Cluster) first.subject(), page.definition(first.component()))
+                    .text(stores.size() == 1 ? "How is " : "How are ")
+                    .names(stores.stream().map(StoreAnalysis::component).toList())
+                    .text(" replicated and stored")
+                    .cited()
+                    .text("?")
+                    .cell());
+  }
+
+  /**
+   * @param shown the components that the tables name
+   */
+  List<Statement> omissions(Set<String> shown) {
+    return Stream.of(otherComponents(shown), otherDeployments(), unread())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Statement> otherComponents(Set<String> shown) {
+    List<RuleSubject> others =
+        page.analysis().graph().nodes().stream()
+            .filter(
+                it -> !shown.contains(it.id()) && page.isDeployed(it) && !page.isTelemetry(it.id()))
+            .sorted(Comparator.comparing(it -> !FailureModel.holdsState(it)))
+            .toList();
+    return others.stream()
+        .findFirst()
+        .map(
+            first ->
+                page.about((Record) first, page.definition(first.id()))
+                    .text("The tables leave out ")
+                    .names(others.stream().map(RuleSubject::id).toList())
+                    .end());
+  }
+
+  private Optional<Statement> otherDeployments() {
+    List<Deployment> others =
+        page.review().topology().deployments().stream()
+            .filter(it -> !it.files().isEmpty())
+            .filter(it -> !it.environment().equals(page.design().environment()))
+            .toList();
+    return page.deployment()
+        .filter(unused -> !others.isEmpty())
+        .map(
+            own ->
+                page.about(own, page.files())
+                    .text(others.size() == 1 ? "The deployment " : "The deployments ")
+                    .names(others.stream().map(it -> it.environment().name()).toList())
+                    .text(others.size() == 1 ? " is not described" : " are not described")
+                    .end());
+  }
+
+  private Optional<Statement> unread() {
+    List<UnreadInput> unread =
+        page.review().topology().unread().stream()
+            .filter(it -> !it.isDetail() && !it.isLeftOut() && !page.isForeign(it.at()))
+            .toList();
+    return unread.stream()
+        .findFirst()
+        .map(
+            first ->
+                page.about(first, List.of(first.at()))
+                    .text("godmode could not read " + ValueFormat.count(unread.size(), "place"))
+                    .cited()
+                    .end());
+  }
+}

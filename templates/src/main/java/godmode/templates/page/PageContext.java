@@ -1,0 +1,161 @@
+package godmode.templates.page;
+
+import godmode.core.design.CitedLocationChooser;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.Deployment;
+import godmode.core.evidence.DetectionSite;
+import godmode.core.evidence.Installation;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.core.failure.FailureModel;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.function.FunctionBehavior;
+import godmode.core.function.UserFunction;
+import godmode.core.review.Review;
+import godmode.core.risk.SystemAnalysis;
+import godmode.core.vocabulary.Orchestrator;
+import godmode.templates.failures.ShownSystem;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The deployment that a page describes, and the start of each of its sentences. */
+final class PageContext {
+  private final Review review;
+  private final SystemAnalysis analysis;
+  private final String up;
+
+  /**
+   * @param up the way from the page to the reviewed directory
+   */
+  PageContext(Review review, String up) {
+    this.review = review;
+    this.analysis = ShownSystem.of(review).analysis();
+    this.up = up;
+  }
+
+  Review review() {
+    return review;
+  }
+
+  SystemAnalysis analysis() {
+    return analysis;
+  }
+
+  Design design() {
+    return analysis.design();
+  }
+
+  List<FunctionBehavior> functions() {
+    return FunctionBehavior.allOf(design());
+  }
+
+  Optional<Deployment> deployment() {
+    return review.topology().deployment(design().environment());
+  }
+
+  /** The stores that hold the data of the product, as opposed to logs, alarms or metadata. */
+  List<StoreAnalysis> stores() {
+    return FailureModel.of(design()).stream()
+        .filter(it -> !it.isAlarmTopic() && !it.isUnattachedBucket())
+        .filter(
+            it ->
+                it.subject() instanceof Cluster store
+                    && design().internalStoreReason(store).isEmpty())
+        .toList();
+  }
+
+  /** Whether a component is a store whose data cannot be made again. */
+  boolean holdsRecords(String component) {
+    return analysis.recovery().stream().anyMatch(it -> it.component().equals(component));
+  }
+
+  /** Whether Compose runs everything that is deployed. */
+  boolean isOnOneHost() {
+    List<Orchestrator> platforms =
+        analysis.graph().nodes().stream()
+            .flatMap(it -> it.fact(Attributes.ORCHESTRATOR).value().stream())
+            .toList();
+    return !platforms.isEmpty() && platforms.stream().allMatch(Orchestrator.COMPOSE::equals);
+  }
+
+  /** Whether the files of this deployment run it, as opposed to only naming its address. */
+  boolean isDeployed(RuleSubject component) {
+    return component.facts().mentions(Attributes.ORCHESTRATOR)
+        || component.facts().mentions(Attributes.PLATFORM);
+  }
+
+  /** The files and folders of this deployment. */
+  List<SourceLocation> files() {
+    return deployment().stream()
+        .flatMap(it -> it.files().stream())
+        .map(SourceLocation::startOf)
+        .toList();
+  }
+
+  /** Whether a place belongs only to other deployments. */
+  boolean isForeign(SourceLocation place) {
+    Predicate<Deployment> holdsIt =
+        deployment ->
+            deployment.files().stream()
+                .anyMatch(it -> place.file().equals(it) || place.file().startsWith(it + "/"));
+    return deployment().filter(holdsIt).isEmpty()
+        && review.topology().deployments().stream().anyMatch(holdsIt);
+  }
+
+  /** Whether a component only collects logs, metrics, traces or alarms. */
+  boolean isTelemetry(String component) {
+    return design().service(component).filter(it -> it.type().observes()).isPresent()
+        || design()
+            .cluster(component)
+            .filter(
+                it ->
+                    design().isObservabilityStore(it)
+                        || FailureModel.of(design(), it).isAlarmTopic())
+            .isPresent();
+  }
+
+  /** Whether any function is known to need a component. */
+  boolean isNeeded(String component) {
+    return functions().stream().anyMatch(it -> it.need(component).isPresent());
+  }
+
+  /** Starts a sentence about a fact that these places show. */
+  Sentence about(Record fact, List<SourceLocation> places) {
+    return new Sentence(fact, places, up);
+  }
+
+  /** The same, for a fact that may have no place but the definition of its component. */
+  Sentence about(Record fact, List<SourceLocation> places, String component) {
+    return about(fact, places.isEmpty() ? definition(component) : places);
+  }
+
+  /** Where the files of this deployment define a component or shared part. */
+  List<SourceLocation> definition(String component) {
+    Stream<SourceLocation> installed =
+        design().installationsOf(component).stream()
+            .filter(it -> !it.hasOnlyPrecautions())
+            .map(Installation::at);
+    Stream<SourceLocation> detected =
+        review.topology().of(design().environment()).component(component).stream()
+            .flatMap(it -> it.detectionSites().stream())
+            .map(DetectionSite::at)
+            .sorted(CitedLocationChooser.FIRST);
+    Stream<SourceLocation> ofFacts =
+        analysis.graph().node(component).stream()
+            .flatMap(it -> it.facts().all().stream())
+            .flatMap(it -> it.origins().stream())
+            .flatMap(it -> it.place().stream());
+    return Stream.of(installed, detected, ofFacts).flatMap(it -> it).limit(1).toList();
+  }
+
+  /** Where the work of a function begins. */
+  List<SourceLocation> definition(UserFunction function) {
+    List<SourceLocation> entries =
+        function.starts().stream().flatMap(it -> it.evidence().stream()).limit(1).toList();
+    return entries.isEmpty() ? definition(function.starts().get(0).handler()) : entries;
+  }
+}

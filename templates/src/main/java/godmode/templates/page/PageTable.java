@@ -1,0 +1,23 @@
+package godmode.templates.page;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A table of the page.
+ *
+ * @param title the head of the first column
+ * @param heads those of the other columns
+ * @param rows a cell is empty if there is nothing to say
+ */
+public record PageTable(String title, List<String> heads, List<List<Optional<Statement>>> rows) {
+  public PageTable {
+    heads = List.copyOf(heads);
+    rows = List.copyOf(rows);
+  }
+
+  Stream<Statement> statements() {
+    return rows.stream().flatMap(List::stream).flatMap(Optional::stream);
+  }
+}

@@ -1,0 +1,105 @@
+package godmode.templates.page;
+
+import godmode.core.fact.SourceLocation;
+import godmode.templates.UntrustedTextEscaper;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Builds the text of a {@link Statement}. All text that is added is escaped. */
+final class Sentence {
+  /** Text that means the same between backticks as escaped, also in a table. */
+  private static final Pattern SAFE_AS_CODE = Pattern.compile("[^`|\\\\\\p{C}]+");
+
+  private static final int NAMES_MAX = 4;
+
+  private final Record fact;
+  private final List<SourceLocation> places;
+  private final String up;
+  private final StringBuilder markdown = new StringBuilder();
+
+  /**
+   * @param up the way from the page to the reviewed directory
+   */
+  Sentence(Record fact, List<SourceLocation> places, String up) {
+    this.fact = fact;
+    this.places = places;
+    this.up = up;
+  }
+
+  Sentence text(String text) {
+    // The escaper trims, and a space at either end separates this part from its neighbors.
+    markdown
+        .append(text.startsWith(" ") ? " " : "")
+        .append(UntrustedTextEscaper.markdown(text.strip()))
+        .append(text.endsWith(" ") && !text.isBlank() ? " " : "");
+    return this;
+  }
+
+  Sentence bold(String text) {
+    markdown.append("**").append(UntrustedTextEscaper.markdown(text.strip())).append("**");
+    return this;
+  }
+
+  Sentence code(String text) {
+    markdown.append(
+        SAFE_AS_CODE.matcher(text).matches()
+            ? "`" + text + "`"
+            : UntrustedTextEscaper.markdown(text));
+    return this;
+  }
+
+  /** Names of components: {@code a, b and c}, or the first ones and the number of the others. */
+  Sentence names(List<String> names) {
+    return names(names, "and");
+  }
+
+  Sentence names(List<String> names, String conjunction) {
+    int shown = names.size() <= NAMES_MAX ? names.size() : NAMES_MAX - 1;
+    for (int i = 0; i < shown; i++) {
+      text(i == 0 ? "" : i == names.size() - 1 ? " " + conjunction + " " : ", ").code(names.get(i));
+    }
+    return shown == names.size()
+        ? this
+        : text(" " + conjunction + " " + (names.size() - shown) + " more");
+  }
+
+  /** Text that leads to the first place. */
+  Sentence linked(String text) {
+    if (places.isEmpty()) {
+      return text(text);
+    }
+    SourceLocation place = places.get(0);
+    return link(text, UntrustedTextEscaper.link(place.file()) + "#L" + place.line());
+  }
+
+  /** A link to a file or folder of the repository. */
+  Sentence file(String path) {
+    return link(path, UntrustedTextEscaper.link(path));
+  }
+
+  private Sentence link(String text, String target) {
+    markdown.append('[').append(UntrustedTextEscaper.markdown(text)).append("](");
+    markdown.append(up).append(target).append(')');
+    return this;
+  }
+
+  /** The first place in parentheses, without its folder. */
+  Sentence cited() {
+    if (places.isEmpty()) {
+      return this;
+    }
+    SourceLocation place = places.get(0);
+    String file = place.file().substring(place.file().lastIndexOf('/') + 1);
+    return text(" (").linked(file + ":" + place.line()).text(")");
+  }
+
+  /** Ends it as a table cell. */
+  Statement cell() {
+    return new Statement(fact, places, markdown.toString());
+  }
+
+  /** Ends it with a full stop. */
+  Statement end() {
+    return text(".").cell();
+  }
+}

@@ -1,0 +1,148 @@
+package godmode.templates.page;
+
+import godmode.core.delivery.Delivery;
+import godmode.core.delivery.Guarantee;
+import godmode.core.dependency.ChannelEnd;
+import godmode.core.design.Cluster;
+import godmode.core.evidence.ComponentType;
+import godmode.core.failure.FailureOutcome;
+import godmode.core.failure.Fault;
+import godmode.core.failure.Loss;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.failure.Writes;
+import godmode.core.recovery.StoreRecovery;
+import godmode.core.requirement.FaultDescription;
+import godmode.core.risk.Risk;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What positive evidence shows to be safe, the most valuable first. */
+final class SoundParts {
+  private final PageContext page;
+
+  SoundParts(PageContext page) {
+    this.page = page;
+  }
+
+  List<Statement> statements() {
+    List<StoreAnalysis> inZones = surviving(Fault.ZONE);
+    List<StoreAnalysis> replicated =
+        surviving(Fault.MEMBER).stream().filter(it -> !isAmong(it, inZones)).toList();
+    return Stream.of(
+            ofStores(
+                inZones, Fault.ZONE, "survives the loss of a zone", "survive the loss of a zone"),
+            ofStores(
+                replicated,
+                Fault.MEMBER,
+                "survives the loss of an instance",
+                "survive the loss of an instance"),
+            backups(StoreRecovery.Backup.CONTINUOUS),
+            backups(StoreRecovery.Backup.PERIODIC),
+            deliveries(Guarantee.EFFECTIVELY_ONCE, " safe to repeat"),
+            deliveries(Guarantee.AT_LEAST_ONCE, " delivered at least once"),
+            ofStores(
+                onVolumes(),
+                Fault.RESTART,
+                "keeps its data when its container is recreated",
+                "keep their data when their containers are recreated"))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static boolean isAmong(StoreAnalysis store, List<StoreAnalysis> others) {
+    return others.stream().anyMatch(it -> it.component().equals(store.component()));
+  }
+
+  private List<StoreAnalysis> surviving(Fault fault) {
+    return page.stores().stream()
+        .filter(it -> page.isNeeded(it.component()) && !it.members().is(1))
+        .filter(it -> isHarmless(it, fault))
+        .toList();
+  }
+
+  /** A broker's disk holds only what its clients send as persistent, so it proves nothing. */
+  private List<StoreAnalysis> onVolumes() {
+    return page.stores().stream()
+        .filter(
+            it ->
+                it.subject() instanceof Cluster store
+                    && !store.isManaged()
+                    && store.type() == ComponentType.DATABASE)
+        .filter(it -> isHarmless(it, Fault.RESTART) && !isAtRisk(it.component()))
+        .toList();
+  }
+
+  private static boolean isHarmless(StoreAnalysis store, Fault fault) {
+    return FaultDescription.of(store, fault)
+        .map(FaultDescription::outcome)
+        .filter(it -> it.certain() && it.writes() == Writes.CONTINUE && it.loss() == Loss.NONE)
+        .isPresent();
+  }
+
+  private boolean isAtRisk(String store) {
+    return page.analysis().risks().stream()
+        .anyMatch(it -> it.damage() == Risk.Damage.ALL_DATA && it.components().contains(store));
+  }
+
+  private Optional<Statement> ofStores(
+      List<StoreAnalysis> stores, Fault fault, String ofOne, String ofSeveral) {
+    return stores.stream()
+        .findFirst()
+        .map(
+            first -> {
+              FailureOutcome outcome = first.outcome(fault).orElseThrow();
+              return page.about(outcome, outcome.evidence(), first.component())
+                  .names(stores.stream().map(StoreAnalysis::component).toList())
+                  .text(" " + (stores.size() == 1 ? ofOne : ofSeveral))
+                  .cited()
+                  .end();
+            });
+  }
+
+  private Optional<Statement> backups(StoreRecovery.Backup kind) {
+    List<StoreRecovery> stores =
+        page.analysis().recovery().stream().filter(it -> it.backup() == kind).toList();
+    return stores.stream()
+        .findFirst()
+        .map(
+            first -> {
+              boolean isOneReason =
+                  stores.stream().allMatch(it -> it.because().equals(first.because()));
+              return page.about(first, first.evidence(), first.component())
+                  .names(stores.stream().map(StoreRecovery::component).toList())
+                  .text(stores.size() == 1 ? " has " : " have ")
+                  .text(
+                      kind == StoreRecovery.Backup.CONTINUOUS
+                          ? "point-in-time recovery"
+                          : "backups")
+                  .text(isOneReason ? ": " + first.because() : "")
+                  .cited()
+                  .end();
+            });
+  }
+
+  /** The channels on which all paths are known from end to end, and have this guarantee. */
+  private Optional<Statement> deliveries(Guarantee guarantee, String predicate) {
+    List<Delivery> all = page.analysis().deliveries();
+    List<Delivery> sound =
+        all.stream()
+            .filter(it -> !it.path().channel().isEmpty() && it.notFound().isEmpty())
+            .filter(
+                it ->
+                    all.stream()
+                        .filter(other -> other.path().channel().equals(it.path().channel()))
+                        .allMatch(other -> other.guarantee() == guarantee))
+            .toList();
+    return sound.stream()
+        .findFirst()
+        .map(
+            first ->
+                page.about(first, first.path().ends().stream().map(ChannelEnd::at).toList())
+                    .text("Messages on ")
+                    .names(sound.stream().map(it -> it.path().channel()).distinct().toList())
+                    .text(" are" + predicate)
+                    .cited()
+                    .end());
+  }
+}
