@@ -3,7 +3,7 @@ package godmode.interview;
 import godmode.core.design.BusinessOperation;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.requirement.ConsistencyRequirement;
-import godmode.core.requirement.SharedPhrases;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.interview.OperationsFoundInCode.Found;
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField.Role;

@@ -2,7 +2,7 @@ package godmode.interview;
 
 import godmode.core.design.Pacelc;
 import godmode.core.failure.Loss;
-import godmode.core.requirement.SharedPhrases;
+import godmode.core.vocabulary.SharedPhrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import godmode.core.design.Cluster;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.failure.Loss;
 import godmode.core.requirement.ReviewedStore;
-import godmode.core.requirement.SharedPhrases;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.interview.AnswerConsequences.Option;
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField.Role;

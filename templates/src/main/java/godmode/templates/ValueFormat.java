@@ -1,6 +1,7 @@
 package godmode.templates;
 
 import godmode.core.review.OpenDecision;
+import godmode.core.vocabulary.SharedPhrases;
 import java.time.Duration;
 
 /** Formats the values of facts for display. */
@@ -14,21 +15,7 @@ public final class ValueFormat {
 
   /** A duration in the largest unit that leaves a whole number: {@code 90s}, {@code 5m}. */
   public static String text(Duration duration) {
-    long millis = duration.toMillis();
-    if (millis == 0) {
-      return "0s";
-    }
-    if (millis % 1_000 != 0) {
-      return millis + "ms";
-    }
-    long seconds = millis / 1_000;
-    if (seconds % 86_400 == 0) {
-      return seconds / 86_400 + "d";
-    }
-    if (seconds % 3_600 == 0) {
-      return seconds / 3_600 + "h";
-    }
-    return seconds % 60 == 0 ? seconds / 60 + "m" : seconds + "s";
+    return SharedPhrases.duration(duration);
   }
 
   /** How many rules wait for a decision, as a clause. */
@@ -39,6 +26,6 @@ public final class ValueFormat {
 
   /** A count with its noun: {@code 1 rule}, {@code 3 rules}. */
   public static String count(long n, String noun) {
-    return n + " " + noun + (n == 1 ? "" : "s");
+    return SharedPhrases.count(n, noun);
   }
 }

@@ -12,10 +12,11 @@ import godmode.core.fact.SourceLocation;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
+import godmode.core.failure.FaultWords;
 import godmode.core.failure.Loss;
 import godmode.core.failure.OrdinaryLosses;
 import godmode.core.failure.StoreAnalysis;
-import godmode.core.requirement.Remedies;
+import godmode.core.remedy.Remedies;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,19 +61,15 @@ final class BrokerStage {
 
   private static DeliveryCause cause(
       Hazard hazard, Design design, StoreAnalysis store, FailureOutcome outcome) {
-    String fault =
-        switch (outcome.fault()) {
-          case RESTART -> " is recreated";
-          case MAINTENANCE -> " is updated or drained";
-          case MEMBER -> " crashes";
-          case NODE -> " loses a node";
-          case ZONE -> " loses a zone";
-          case PARTITION -> " is split by the network";
-        };
     String action = Remedies.durability(design, store, outcome).text();
     return hazard
         .in(store.component(), outcome.evidence())
-        .told(store.component() + fault + ": " + outcome.because())
+        .told(
+            store.component()
+                + " "
+                + FaultWords.of(outcome.fault()).predicate()
+                + ": "
+                + outcome.because())
         .changedBy(action.replaceFirst("\\.$", ""));
   }
 

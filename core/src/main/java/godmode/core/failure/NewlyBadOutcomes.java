@@ -93,6 +93,6 @@ final class NewlyBadOutcomes {
   }
 
   private static String inProse(Fault fault, StoreBeforeAndAfter store) {
-    return OutcomeDifferences.inProse(List.of(fault), store.memberNoun());
+    return FaultWords.nouns(List.of(fault), store.memberNoun());
   }
 }

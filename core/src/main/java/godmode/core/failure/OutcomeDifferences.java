@@ -199,32 +199,6 @@ final class OutcomeDifferences {
   }
 
   private static String faults(List<Shift> group) {
-    return inProse(group.stream().map(Shift::fault).toList(), group.get(0).member);
-  }
-
-  /** As a list in prose: {@code the loss of a member or a node, or a network partition}. */
-  static String inProse(List<Fault> faults, String member) {
-    List<String> lost = new ArrayList<>();
-    List<String> events = new ArrayList<>();
-    for (Fault fault : faults) {
-      switch (fault) {
-        case MEMBER -> lost.add("a " + member);
-        case NODE, ZONE -> lost.add("a " + fault);
-        case PARTITION -> events.add("a network partition");
-        case RESTART -> events.add("a full restart");
-        case MAINTENANCE -> events.add("an update or node drain");
-      }
-    }
-    if (!lost.isEmpty()) {
-      events.add(0, "the loss of " + either(lost, " or "));
-    }
-    return either(events, events.size() > 2 || lost.size() > 1 ? ", or " : " or ");
-  }
-
-  private static String either(List<String> items, String last) {
-    int n = items.size();
-    return n == 1
-        ? items.get(0)
-        : String.join(", ", items.subList(0, n - 1)) + last + items.get(n - 1);
+    return FaultWords.nouns(group.stream().map(Shift::fault).toList(), group.get(0).member);
   }
 }

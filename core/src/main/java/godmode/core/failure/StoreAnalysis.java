@@ -116,6 +116,14 @@ public final class StoreAnalysis {
     return facts.orchestrator().is(Orchestrator.COMPOSE);
   }
 
+  /** Whether Kubernetes runs its members. */
+  public boolean isOnKubernetes() {
+    return subject()
+        .fact(Attributes.ORCHESTRATOR)
+        .value()
+        .equals(Optional.of(Orchestrator.KUBERNETES));
+  }
+
   /** Where the members run. */
   public MemberGroup memberGroup() {
     return placement.group(members(), 0);

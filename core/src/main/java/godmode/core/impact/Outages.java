@@ -13,7 +13,7 @@ import godmode.core.failure.RecoveryEstimate;
 import godmode.core.failure.ServiceAnalysis;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.failure.Writes;
-import godmode.core.requirement.Remedies;
+import godmode.core.remedy.Remedies;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.ReplicationFamily;

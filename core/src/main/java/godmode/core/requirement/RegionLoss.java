@@ -12,6 +12,7 @@ import godmode.core.failure.Replication;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.failure.Writes;
 import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.wording.FaultDescription;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

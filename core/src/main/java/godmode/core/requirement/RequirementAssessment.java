@@ -2,7 +2,9 @@ package godmode.core.requirement;
 
 import godmode.core.failure.Cause;
 import godmode.core.failure.Loss;
+import godmode.core.failure.Reads;
 import godmode.core.requirement.Requirement.Status;
+import godmode.core.wording.FaultDescription;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -69,5 +71,10 @@ record RequirementAssessment(Status status, String have, List<FaultDescription> 
     Set<Cause> causes = EnumSet.noneOf(Cause.class);
     scenarios.forEach(it -> causes.addAll(it.outcome().causes()));
     return causes;
+  }
+
+  /** Whether reads can be stale in one of the scenarios. */
+  boolean readsStale() {
+    return scenarios.stream().anyMatch(it -> it.outcome().reads() == Reads.STALE);
   }
 }

@@ -4,12 +4,16 @@ import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.FailureModel;
+import godmode.core.failure.Fault;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.review.RequirementEnvironments;
+import godmode.core.vocabulary.SharedPhrases;
+import godmode.core.wording.FaultDescription;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A store as questions and documents describe it: in the first environment where requirements
@@ -61,8 +65,14 @@ public record ReviewedStore(
     return analysis.margins().users();
   }
 
+  /** Every scenario of the store. The loss of the one Compose host is the same for all stores. */
   public List<FaultDescription> scenarios() {
-    return FaultDescription.all(analysis);
+    Stream<FaultDescription> faults =
+        Stream.of(Fault.values())
+            .filter(
+                fault -> !analysis.isOnOneHost() || (fault != Fault.NODE && fault != Fault.ZONE))
+            .flatMap(fault -> FaultDescription.of(analysis, fault).stream());
+    return Stream.concat(faults, RegionLoss.of(analysis).stream()).toList();
   }
 
   /** Whether a read can miss an acknowledged write. */

@@ -12,11 +12,14 @@ import godmode.core.failure.FailureModel;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.failure.StoreAnalysis;
+import godmode.core.remedy.Remedies;
 import godmode.core.requirement.Requirement.Kind;
 import godmode.core.requirement.Requirement.Status;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.FailureDomain;
 import godmode.core.vocabulary.PartitionChoice;
+import godmode.core.vocabulary.SharedPhrases;
+import godmode.core.wording.FaultDescription;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -164,7 +167,7 @@ public final class StoreRequirements {
             ? "deliver every acknowledged message"
             : "return the latest write on every read",
         have,
-        () -> remedies().freshness(have));
+        () -> remedies().freshness(have.causes(), have.readsStale()));
   }
 
   private Requirement boundedReads(String reads) {
@@ -179,7 +182,7 @@ public final class StoreRequirements {
         store.fact(Attributes.READS),
         "return data that is at most " + reads.substring(reads.indexOf(' ') + 1) + " old",
         have,
-        () -> remedies().freshness(have));
+        () -> remedies().freshness(have.causes(), have.readsStale()));
   }
 
   public Optional<Requirement> partition() {

@@ -10,10 +10,11 @@ import godmode.core.fact.FactOrigin;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.FailureOutcome;
+import godmode.core.failure.FaultWords;
 import godmode.core.failure.OrdinaryLosses;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.recovery.StoreRecovery;
-import godmode.core.requirement.Remedies;
+import godmode.core.remedy.Remedies;
 import godmode.core.vocabulary.Storage;
 import java.util.List;
 import java.util.Optional;
@@ -154,9 +155,9 @@ final class DataLossRisks {
         id + store.component(),
         List.of(store.component()),
         damage,
-        Phrases.trigger(outcome.fault()),
+        Risk.Trigger.of(outcome.fault()),
         outcome.certain(),
-        Phrases.when(outcome.fault())
+        FaultWords.of(outcome.fault()).opening()
             + ", "
             + store.component()
             + " "

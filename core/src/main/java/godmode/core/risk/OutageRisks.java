@@ -10,10 +10,12 @@ import godmode.core.evidence.Wiring;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Fault;
+import godmode.core.failure.FaultWords;
 import godmode.core.impact.ImpactAnalysis;
 import godmode.core.impact.Outage;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.Orchestrator;
+import godmode.core.wording.ImpactWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -106,7 +108,7 @@ final class OutageRisks {
                     fault,
                     impact.outage(node.id(), fault).orElseThrow(),
                     faults.stream()
-                        .map(Phrases::trigger)
+                        .map(Risk.Trigger::of)
                         .min(Comparator.naturalOrder())
                         .orElseThrow()));
   }
@@ -158,9 +160,9 @@ final class OutageRisks {
           Risk.Trigger.NODE,
           true,
           "If the host fails, "
-              + Phrases.names(ids)
+              + ImpactWords.names(ids)
               + " "
-              + Phrases.verb(ids.size(), true, "stop")
+              + ImpactWords.verb(ids.size(), true, "stop")
               + ": Compose runs everything on one host",
           Fix.needsDecision(
               "Run the system on several hosts, or accept the outage with survives.failures: 0 in the design record."),
@@ -171,15 +173,15 @@ final class OutageRisks {
     String consequence = consequence(first);
     String detail = first.outage.recovery().detail();
     String message =
-        Phrases.when(first.fault)
+        FaultWords.of(first.fault).opening()
             + ", "
             + consequence
             + ": "
             + (consequence.startsWith(id + " ") && graph.part(id).isEmpty()
                 ? because
-                : Phrases.naming(id, because))
+                : ImpactWords.naming(id, because))
             + (detail.isEmpty() ? "" : "; " + detail)
-            + Phrases.alsoFor(ids);
+            + ImpactWords.alsoFor(ids);
     Fix fix =
         graph
             .part(id)
@@ -205,7 +207,7 @@ final class OutageRisks {
   private String consequence(Weakness weakness) {
     String id = weakness.node.id();
     Optional<Wiring.Part> part = graph.part(id).filter(it -> !it.purpose().isEmpty());
-    String lasting = Phrases.lasting(weakness.outage.recovery());
+    String lasting = ImpactWords.lasting(weakness.outage.recovery());
     if (part.isPresent()) {
       List<String> users =
           graph.edges().stream()
@@ -213,14 +215,16 @@ final class OutageRisks {
               .map(Edge::source)
               .distinct()
               .toList();
-      return (users.isEmpty() ? "whatever uses this " + part.get().noun() : Phrases.names(users))
+      return (users.isEmpty()
+              ? "whatever uses this " + part.get().noun()
+              : ImpactWords.names(users))
           + " cannot "
           + part.get().purpose()
           + lasting;
     }
     List<String> functions = importance.functionsStopped(List.of(id));
     if (functions.isEmpty() || functions.equals(List.of(id))) {
-      return id + " " + Phrases.verb(1, weakness.isCertain(), "stop") + lasting;
+      return id + " " + ImpactWords.verb(1, weakness.isCertain(), "stop") + lasting;
     }
     List<String> sure =
         functions.stream()
@@ -230,9 +234,9 @@ final class OutageRisks {
                         && Objects.requireNonNull(impact.neededBy(id).get(it)).certain())
             .toList();
     List<String> named = sure.isEmpty() ? functions : sure;
-    return Phrases.names(named)
+    return ImpactWords.names(named)
         + " "
-        + Phrases.verb(named.size(), !sure.isEmpty(), "stop")
+        + ImpactWords.verb(named.size(), !sure.isEmpty(), "stop")
         + lasting;
   }
 }

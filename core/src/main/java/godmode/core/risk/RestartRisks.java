@@ -12,6 +12,7 @@ import godmode.core.failure.Fault;
 import godmode.core.impact.ImpactAnalysis;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.Orchestrator;
+import godmode.core.wording.ImpactWords;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,9 +50,9 @@ final class RestartRisks {
     List<String> ids = unattended.stream().map(RuleSubject::id).toList();
     String message =
         "After a crash or a reboot, "
-            + Phrases.names(ids)
+            + ImpactWords.names(ids)
             + " "
-            + Phrases.verb(ids.size(), true, "stay")
+            + ImpactWords.verb(ids.size(), true, "stay")
             + " down until someone starts "
             + (ids.size() == 1 ? "it" : "them")
             + ": there is no restart policy";

@@ -1,6 +1,7 @@
 package godmode.core.risk;
 
 import godmode.core.fact.SourceLocation;
+import godmode.core.failure.Fault;
 import godmode.core.review.Fix;
 import java.util.List;
 
@@ -83,6 +84,16 @@ public record Risk(
     /** Somebody deletes or damages data. */
     MISTAKE,
     ZONE,
-    PARTITION
+    PARTITION;
+
+    static Trigger of(Fault fault) {
+      return switch (fault) {
+        case MAINTENANCE, RESTART -> UPDATE;
+        case MEMBER -> MEMBER;
+        case NODE -> NODE;
+        case ZONE -> ZONE;
+        case PARTITION -> PARTITION;
+      };
+    }
   }
 }

@@ -6,6 +6,7 @@ import godmode.core.fact.SourceLocation;
 import godmode.core.impact.ImpactAnalysis;
 import godmode.core.recovery.StoreRecovery;
 import godmode.core.review.Review;
+import godmode.core.wording.ImpactWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -120,7 +121,7 @@ final class RiskRanking {
         first.damage(),
         first.trigger(),
         first.certain(),
-        first.message() + Phrases.alsoFor(components),
+        first.message() + ImpactWords.alsoFor(components),
         first.fix(),
         evidence);
   }

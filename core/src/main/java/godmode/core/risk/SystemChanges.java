@@ -9,6 +9,7 @@ import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Fault;
 import godmode.core.impact.Outage;
 import godmode.core.vocabulary.EdgeType;
+import godmode.core.wording.ImpactWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -136,9 +137,9 @@ public record SystemChanges(
         boolean certain = added.stream().allMatch(it -> it.getValue().certain());
         sentences.add(
             new Sentence(
-                Phrases.names(added.stream().map(Map.Entry::getKey).toList())
+                ImpactWords.names(added.stream().map(Map.Entry::getKey).toList())
                     + (certain
-                        ? " now also " + Phrases.verb(added.size(), true, "stop")
+                        ? " now also " + ImpactWords.verb(added.size(), true, "stop")
                         : " may now also stop")
                     + " when "
                     + node.id()

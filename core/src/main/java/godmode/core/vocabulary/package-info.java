@@ -1,4 +1,4 @@
-/** The values of attributes that have a fixed set of them. */
+/** The values of attributes that have a fixed set of them, and small pieces of English. */
 @NullMarked
 package godmode.core.vocabulary;
 

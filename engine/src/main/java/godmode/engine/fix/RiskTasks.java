@@ -6,6 +6,7 @@ import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Confidence;
 import godmode.core.failure.Fault;
+import godmode.core.failure.FaultWords;
 import godmode.core.impact.Impact;
 import godmode.core.impact.Outage;
 import godmode.core.review.ChecklistItem;
@@ -15,7 +16,7 @@ import godmode.core.review.Review;
 import godmode.core.review.Severity;
 import godmode.core.risk.Risk;
 import godmode.core.risk.SystemAnalysis;
-import godmode.templates.failures.ImpactWords;
+import godmode.core.wording.ImpactWords;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +130,7 @@ public final class RiskTasks {
               Attribute<?> changed = it.fix().changes().get(0).attribute();
               String message =
                   "When "
-                      + ImpactWords.fault(fault)
+                      + FaultWords.of(fault).title()
                       + ", "
                       + id
                       + " "

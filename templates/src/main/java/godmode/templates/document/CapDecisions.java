@@ -6,8 +6,9 @@ import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.SourceLocation;
-import godmode.core.requirement.SharedPhrases;
 import godmode.core.review.Review;
+import godmode.core.vocabulary.SharedPhrases;
+import godmode.core.wording.GuaranteePhrases;
 import godmode.templates.DataClass;
 import godmode.templates.document.Table.Cell;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class CapDecisions {
   private void data(DataClass data) {
     String path = DesignRecordKey.of("data.*.", data.name());
     List<String> parts = new ArrayList<>();
-    GuaranteePhrases words = new GuaranteePhrases(data);
+    GuaranteePhrases words = new GuaranteePhrases(data.guarantee());
     boolean hasCap = data.cap().isPresent() && declared.has(path + "partition");
     if (hasCap) {
       parts.add(words.choice() + ": " + words.partitioned());

@@ -8,6 +8,7 @@ import godmode.core.design.MutualExclusionGuard;
 import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Review;
+import godmode.core.wording.GuaranteePhrases;
 import godmode.interview.advice.DecisionContext;
 import godmode.interview.advice.DecisionTable;
 import godmode.interview.advice.Recommendation;
@@ -176,7 +177,7 @@ final class Decisions {
             "cap-" + name(data.name()),
             "Consistency of " + data.name(),
             path,
-            new GuaranteePhrases(data).decision())
+            new GuaranteePhrases(data.guarantee()).decision())
         .map(
             it ->
                 confirmed(

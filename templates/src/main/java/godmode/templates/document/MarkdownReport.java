@@ -2,6 +2,7 @@ package godmode.templates.document;
 
 import com.google.auto.service.AutoService;
 import godmode.core.fact.SourceLocation;
+import godmode.core.failure.FaultWords;
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReportWriter;
 import godmode.core.report.ReviewSection;
@@ -11,6 +12,8 @@ import godmode.core.review.Counterexample;
 import godmode.core.review.Finding;
 import godmode.core.review.MergeGate;
 import godmode.core.review.Review;
+import godmode.core.wording.ImpactWords;
+import godmode.core.wording.OutcomeLabel;
 import godmode.templates.CounterexampleLine;
 import godmode.templates.FindingGroup;
 import godmode.templates.GithubCommentTruncator;
@@ -20,9 +23,6 @@ import godmode.templates.ValueFormat;
 import godmode.templates.failures.ChangeHeading;
 import godmode.templates.failures.ChangeRow;
 import godmode.templates.failures.FailureTable;
-import godmode.templates.failures.FaultColumn;
-import godmode.templates.failures.ImpactWords;
-import godmode.templates.failures.OutcomeLabel;
 import godmode.templates.failures.OutcomeReasons;
 import godmode.templates.failures.ReportedRisks;
 import godmode.templates.failures.RiskRow;
@@ -314,7 +314,7 @@ public final class MarkdownReport implements ReportWriter {
           table(
               Stream.concat(
                       Stream.of("What happens when"),
-                      table.columns().stream().map(FaultColumn::title))
+                      table.columns().stream().map(FaultWords::title))
                   .toList(),
               section.rows().stream().map(Comment::cells).toList());
         }

@@ -4,6 +4,7 @@ import godmode.core.review.Finding;
 import godmode.core.review.PassedModelCheck;
 import godmode.core.review.Review;
 import godmode.core.review.Severity;
+import godmode.core.wording.GuaranteePhrases;
 import godmode.interview.advice.Experiment;
 import godmode.templates.DataClass;
 import godmode.templates.ReplayCommands;
@@ -60,7 +61,7 @@ public record PartitionPlanModel(
   private static Table data(Review review) {
     Table table = Table.of("data", "during a partition", "conflicts");
     for (DataClass data : DataClass.of(review)) {
-      GuaranteePhrases words = new GuaranteePhrases(data);
+      GuaranteePhrases words = new GuaranteePhrases(data.guarantee());
       if (!words.partitioned().isEmpty()) {
         table.row(Cell.of(data.name()), words.partitioned(), words.conflicts());
       }

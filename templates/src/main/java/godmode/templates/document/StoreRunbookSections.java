@@ -7,12 +7,14 @@ import godmode.core.evidence.Environment;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Fault;
-import godmode.core.requirement.FaultDescription;
 import godmode.core.requirement.ReviewedStore;
-import godmode.core.requirement.SharedPhrases;
 import godmode.core.review.Review;
 import godmode.core.vocabulary.EdgeType;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.core.vocabulary.Storage;
+import godmode.core.wording.FaultDescription;
+import godmode.core.wording.ImpactWords;
+import godmode.core.wording.RecoveryDescription;
 import godmode.templates.StoreProductAndUsers;
 import godmode.templates.diagram.StoreClientsView;
 import java.util.ArrayList;
@@ -175,18 +177,11 @@ public final class StoreRunbookSections {
       byType.computeIfAbsent(worst, unused -> new ArrayList<>()).add(client.name());
     }
     return byType.entrySet().stream()
-        .map(group -> loss(group.getKey(), SharedPhrases.some(group.getValue(), NAMES_SHOWN)))
+        .map(
+            group ->
+                ImpactWords.whileDown(
+                    group.getKey(), SharedPhrases.some(group.getValue(), NAMES_SHOWN)))
         .collect(Collectors.joining("; ", " While it is down, ", "."));
-  }
-
-  private static String loss(EdgeType type, String clients) {
-    return switch (type) {
-      case WAITS -> "the work of " + clients + " that needs it fails";
-      case UNKNOWN -> "the work of " + clients + " may fail";
-      case QUEUED -> "the work of " + clients + " is delayed";
-      case OPTIONAL -> "the work of " + clients + " goes on without it";
-      case STARTUP -> "new instances of " + clients + " do not start";
-    };
   }
 
   private List<Client> clients(StoreProductAndUsers store, boolean addressed) {
@@ -230,7 +225,10 @@ public final class StoreRunbookSections {
     Map<List<String>, List<FaultDescription>> alike = new LinkedHashMap<>();
     for (FaultDescription it : store.scenarios()) {
       List<String> cells =
-          List.of(it.effect(), RecoveryDescription.of(store, it.outcome()), it.outcome().because());
+          List.of(
+              it.effect(),
+              RecoveryDescription.of(store.analysis(), it.outcome()),
+              it.outcome().because());
       alike.computeIfAbsent(cells, unused -> new ArrayList<>()).add(it);
     }
     List<Row> rows = new ArrayList<>();
@@ -288,7 +286,7 @@ public final class StoreRunbookSections {
                                 Table.Cell.linked(
                                     store.id(), EvidenceLink.first(it.outcome().evidence(), up)),
                                 it.effect(),
-                                RecoveryDescription.of(store, it.outcome()),
+                                RecoveryDescription.of(store.analysis(), it.outcome()),
                                 it.outcome().because())));
     return table;
   }

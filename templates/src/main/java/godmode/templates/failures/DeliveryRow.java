@@ -7,6 +7,7 @@ import godmode.core.delivery.Hazard;
 import godmode.core.delivery.Judgment;
 import godmode.core.dependency.MessagePath;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.templates.ValueFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,12 +71,7 @@ public record DeliveryRow(
             .map(it -> it.isEmpty() ? "?" : it)
             .distinct()
             .toList();
-    return names.size() <= NAMES_MAX
-        ? String.join(", ", names)
-        : String.join(", ", names.subList(0, NAMES_MAX - 1))
-            + " and "
-            + (names.size() - NAMES_MAX + 1)
-            + " more";
+    return SharedPhrases.atMost(names, NAMES_MAX);
   }
 
   private static String reason(Delivery delivery) {

@@ -3,10 +3,12 @@ package godmode.templates.failures;
 import godmode.core.evidence.Environment;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
+import godmode.core.failure.FaultWords;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.failure.Writes;
 import godmode.core.review.MainDeployment;
 import godmode.core.review.Review;
+import godmode.core.wording.OutcomeLabel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
  * @param omitted environments for development that are left out
  */
 public record FailureTable(
-    List<FaultColumn> columns,
+    List<FaultWords> columns,
     List<Section> sections,
     List<StoreAnalysis> unknown,
     List<StoreAnalysis> buckets,
@@ -99,8 +101,8 @@ public record FailureTable(
             .collect(Collectors.toCollection(HashSet::new));
     List<StoreAnalysis> unknown =
         relevant.stream().filter(it -> named.add(it.component())).toList();
-    List<FaultColumn> columns =
-        Stream.of(Fault.values()).filter(it -> applies(it, stores)).map(FaultColumn::of).toList();
+    List<FaultWords> columns =
+        Stream.of(Fault.values()).filter(it -> applies(it, stores)).map(FaultWords::of).toList();
     List<Environment> omitted =
         new ArrayList<>(
             all.stream()
@@ -134,7 +136,7 @@ public record FailureTable(
         .filter(it -> stores.size() > 1 && stores.containsKey(it.environment()));
   }
 
-  private static List<Section> sections(List<StoreAnalysis> stores, List<FaultColumn> columns) {
+  private static List<Section> sections(List<StoreAnalysis> stores, List<FaultWords> columns) {
     Map<Environment, List<StoreAnalysis>> byEnvironment =
         stores.stream()
             .collect(
@@ -194,13 +196,13 @@ public record FailureTable(
         .anyMatch(it -> it != OutcomeLabel.NOT_APPLICABLE && it != OutcomeLabel.ONE_HOST);
   }
 
-  private static Shape shape(StoreAnalysis store, List<FaultColumn> columns) {
+  private static Shape shape(StoreAnalysis store, List<FaultWords> columns) {
     return new Shape(
         store.members().value(),
         columns.stream().map(column -> OutcomeLabel.of(store, column.fault())).toList());
   }
 
-  private static List<Row> rows(List<StoreAnalysis> stores, List<FaultColumn> columns) {
+  private static List<Row> rows(List<StoreAnalysis> stores, List<FaultWords> columns) {
     Map<Shape, List<StoreAnalysis>> alike = new LinkedHashMap<>();
     stores.stream()
         .sorted(Comparator.comparing(StoreAnalysis::component))

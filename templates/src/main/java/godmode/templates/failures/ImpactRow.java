@@ -1,7 +1,10 @@
 package godmode.templates.failures;
 
 import godmode.core.failure.Fault;
+import godmode.core.failure.FaultWords;
 import godmode.core.impact.Impact;
+import godmode.core.vocabulary.SharedPhrases;
+import godmode.core.wording.ImpactWords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -88,7 +91,7 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
                         + causes(same, complete))
             .collect(Collectors.joining("; "));
     return new ImpactRow(
-        ImpactWords.fault(fault), harmful.isEmpty() ? "nothing stops" : effects, harmful);
+        FaultWords.of(fault).title(), harmful.isEmpty() ? "nothing stops" : effects, harmful);
   }
 
   /** The components that fail, unless the functions are named after them. */
@@ -169,6 +172,6 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
   }
 
   private static String names(List<String> names, boolean complete) {
-    return ImpactWords.names(names, complete ? Integer.MAX_VALUE : NAMES_MAX);
+    return SharedPhrases.atMost(names, complete ? Integer.MAX_VALUE : NAMES_MAX);
   }
 }

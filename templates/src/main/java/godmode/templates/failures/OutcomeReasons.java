@@ -3,8 +3,10 @@ package godmode.templates.failures;
 import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Cause;
 import godmode.core.failure.FailureOutcome;
+import godmode.core.failure.FaultWords;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.risk.Risk;
+import godmode.core.wording.OutcomeLabel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,7 +93,7 @@ public record OutcomeReasons(
                 outcome.because(),
                 it -> new Reason(new ArrayList<>(), it, outcome.evidence().stream().findFirst()))
             .faults()
-            .add(FaultColumn.of(outcome.fault()).name());
+            .add(FaultWords.of(outcome.fault()).name());
         affects = label == OutcomeLabel.UNKNOWN ? affects : outcome.affects();
       }
     }

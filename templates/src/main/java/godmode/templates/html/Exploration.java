@@ -2,6 +2,7 @@ package godmode.templates.html;
 
 import godmode.core.evidence.Environment;
 import godmode.core.failure.Fault;
+import godmode.core.failure.FaultWords;
 import godmode.core.report.ReportRequest;
 import godmode.core.review.Fix;
 import godmode.core.review.Review;
@@ -9,7 +10,6 @@ import godmode.core.risk.Risk;
 import godmode.core.risk.SystemAnalysis;
 import godmode.templates.ValueFormat;
 import godmode.templates.failures.DeliveryRow;
-import godmode.templates.failures.ImpactWords;
 import godmode.templates.failures.ShownSystem;
 import godmode.templates.html.CitedLines.Cited;
 import godmode.templates.html.NodeKeys.Named;
@@ -154,7 +154,7 @@ public record Exploration(
             .map(
                 it ->
                     new FaultCard(
-                        "fault-" + it.getKey(), ImpactWords.fault(it.getKey()), it.getValue()))
+                        "fault-" + it.getKey(), FaultWords.of(it.getKey()).title(), it.getValue()))
             .toList(),
         scenarios,
         presence,

@@ -1,13 +1,13 @@
 package godmode.templates.html;
 
 import godmode.core.fact.SourceLocation;
+import godmode.core.failure.FaultWords;
 import godmode.core.report.ReportRequest;
 import godmode.core.review.Review;
+import godmode.core.wording.OutcomeLabel;
 import godmode.templates.failures.ChangeHeading;
 import godmode.templates.failures.ChangeRow;
 import godmode.templates.failures.FailureTable;
-import godmode.templates.failures.FaultColumn;
-import godmode.templates.failures.OutcomeLabel;
 import godmode.templates.failures.OutcomeReasons;
 import godmode.templates.failures.SummaryLines;
 import godmode.templates.failures.SystemChangeRows;
@@ -57,7 +57,7 @@ public record HtmlFailureModel(
                     .map(it -> new Change("worse", "warning", it, "", List.of())))
             .flatMap(it -> it)
             .toList(),
-        table.columns().stream().map(FaultColumn::title).toList(),
+        table.columns().stream().map(FaultWords::title).toList(),
         table.sections().stream()
             .map(
                 it ->

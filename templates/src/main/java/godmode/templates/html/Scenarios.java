@@ -2,13 +2,14 @@ package godmode.templates.html;
 
 import godmode.core.dependency.Edge;
 import godmode.core.failure.Fault;
+import godmode.core.failure.FaultWords;
 import godmode.core.failure.Recovery;
 import godmode.core.impact.Impact;
 import godmode.core.impact.Impact.Effect;
 import godmode.core.impact.Outage;
 import godmode.core.risk.SystemAnalysis;
+import godmode.core.wording.ImpactWords;
 import godmode.templates.ValueFormat;
-import godmode.templates.failures.ImpactWords;
 import godmode.templates.html.NodeKeys.Named;
 import godmode.templates.html.Scenario.Group;
 import godmode.templates.html.Scenario.Statement;
@@ -74,7 +75,8 @@ final class Scenarios {
     for (Fault fault : analysis.faults()) {
       analysis
           .outage(id, fault)
-          .ifPresent(it -> outages.add(outage(Named.text("when " + ImpactWords.fault(fault)), it)));
+          .ifPresent(
+              it -> outages.add(outage(Named.text("when " + FaultWords.of(fault).title()), it)));
     }
     return scenario(
         "If it is down",
@@ -126,7 +128,7 @@ final class Scenarios {
             "",
             statements(
                 byFault.getOrDefault(true, List.of()),
-                it -> Named.text("when " + ImpactWords.fault(it.fault().orElseThrow())),
+                it -> Named.text("when " + FaultWords.of(it.fault().orElseThrow()).title()),
                 EXPLAINED_MAX)),
         new Group(
             "If one of these is down",
@@ -134,12 +136,7 @@ final class Scenarios {
   }
 
   private static String need(Impact impact) {
-    return switch (impact.effect()) {
-      case STOPS -> impact.certain() ? "needed" : "may be needed";
-      case LATE -> "needed later";
-      case DEGRADED, WORKS -> "optional";
-      case UNKNOWN -> "unknown";
-    };
+    return ImpactWords.need(impact.effect(), impact.certain());
   }
 
   private Scenario scenario(
@@ -323,9 +320,7 @@ final class Scenarios {
   }
 
   private static String word(Impact impact) {
-    return impact.effect() == Effect.UNKNOWN
-        ? "unknown"
-        : ImpactWords.effect(impact.effect(), impact.certain(), false).replaceFirst("^is ", "");
+    return ImpactWords.label(impact.effect(), impact.certain());
   }
 
   private static String word(Outage outage) {

@@ -2,15 +2,15 @@ package godmode.templates.text;
 
 import godmode.core.evidence.Environment;
 import godmode.core.fact.SourceLocation;
+import godmode.core.failure.FaultWords;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.report.ReportRequest;
 import godmode.core.review.MainDeployment;
 import godmode.core.review.Review;
+import godmode.core.wording.OutcomeLabel;
 import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import godmode.templates.failures.FailureTable;
-import godmode.templates.failures.FaultColumn;
-import godmode.templates.failures.OutcomeLabel;
 import godmode.templates.failures.OutcomeReasons;
 import godmode.templates.failures.ReportedRisks;
 import godmode.templates.failures.ShownSystem;
@@ -192,9 +192,10 @@ final class FailuresText {
   }
 
   private int width(int column) {
-    FaultColumn head = table.columns().get(column);
+    FaultWords head = table.columns().get(column);
     return Stream.concat(
-            Stream.of(head.top(), head.bottom()), rows().map(row -> row.cells().get(column).text()))
+            Stream.of(head.subject(), head.verb()),
+            rows().map(row -> row.cells().get(column).text()))
         .mapToInt(String::length)
         .max()
         .orElseThrow();
@@ -205,11 +206,11 @@ final class FailuresText {
     if (!fits) {
       page.heading(CORNER);
     }
-    headerLine(fits ? CORNER : "", FaultColumn::top);
-    headerLine("", FaultColumn::bottom);
+    headerLine(fits ? CORNER : "", FaultWords::subject);
+    headerLine("", FaultWords::verb);
   }
 
-  private void headerLine(String corner, Function<FaultColumn, String> text) {
+  private void headerLine(String corner, Function<FaultWords, String> text) {
     StringBuilder line = new StringBuilder(WrappingTextBuilder.cell(corner, nameWidth));
     for (int i = 0; i < widths.size(); i++) {
       line.append(" ".repeat(GAP))

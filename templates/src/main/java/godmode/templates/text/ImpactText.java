@@ -1,9 +1,9 @@
 package godmode.templates.text;
 
 import godmode.core.recovery.StoreRecovery;
+import godmode.core.wording.ImpactWords;
 import godmode.templates.ValueFormat;
 import godmode.templates.failures.ImpactRow;
-import godmode.templates.failures.ImpactWords;
 import godmode.templates.failures.ShownSystem;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package godmode.templates.text;
 
 import godmode.core.requirement.Requirement;
 import godmode.core.requirement.ReviewedStore;
-import godmode.core.requirement.SharedPhrases;
 import godmode.core.review.Review;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.templates.RequirementRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

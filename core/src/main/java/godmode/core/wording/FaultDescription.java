@@ -1,21 +1,21 @@
-package godmode.core.requirement;
+package godmode.core.wording;
 
 import godmode.core.design.Cluster;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
+import godmode.core.failure.FaultWords;
 import godmode.core.failure.Loss;
 import godmode.core.failure.Reads;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.failure.Writes;
 import godmode.core.review.RequirementEnvironments;
-import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.ReplicationFamily;
+import godmode.core.vocabulary.SharedPhrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The outcome of a fault, in the words that questions, reports and documents share.
@@ -33,16 +33,9 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
         .map(
             outcome ->
                 new FaultDescription(
-                    condition(store, fault), outcome, !store.replication().copies().is(1)));
-  }
-
-  /** Every scenario of a store. The loss of the one Compose host is the same for all stores. */
-  public static List<FaultDescription> all(StoreAnalysis store) {
-    Stream<FaultDescription> faults =
-        Stream.of(Fault.values())
-            .filter(fault -> !store.isOnOneHost() || (fault != Fault.NODE && fault != Fault.ZONE))
-            .flatMap(fault -> of(store, fault).stream());
-    return Stream.concat(faults, RegionLoss.of(store).stream()).toList();
+                    FaultWords.of(fault).condition(store),
+                    outcome,
+                    !store.replication().copies().is(1)));
   }
 
   /**
@@ -65,39 +58,6 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
                 store.type() == ComponentType.BROKER
                     && !storesEverything
                     && store.fact(Attributes.MANAGED_SERVICE).isAbsent());
-  }
-
-  private static String condition(StoreAnalysis store, Fault fault) {
-    boolean single = store.members().is(1);
-    return switch (fault) {
-      case MEMBER -> single ? "it fails" : "a member fails";
-      case NODE ->
-          store.isOnOneHost() ? "the host is lost" : single ? "its node is lost" : "a node is lost";
-      case ZONE -> single ? "its zone is lost" : "a zone is lost";
-      case PARTITION -> "the network splits";
-      case RESTART -> recreation(store, single);
-      case MAINTENANCE ->
-          isOnKubernetes(store) ? "it is updated or evicted by a node drain" : "it is updated";
-    };
-  }
-
-  private static String recreation(StoreAnalysis store, boolean single) {
-    if (isOnKubernetes(store)) {
-      return single ? "its pod is recreated" : "all pods are recreated";
-    }
-    // "docker compose up" alone keeps anonymous volumes when it recreates a container.
-    return single
-        ? "its container is removed and recreated"
-        : "all containers are removed and recreated";
-  }
-
-  /** Whether Kubernetes runs the members of a store. */
-  public static boolean isOnKubernetes(StoreAnalysis store) {
-    return store
-        .subject()
-        .fact(Attributes.ORCHESTRATOR)
-        .value()
-        .equals(Optional.of(Orchestrator.KUBERNETES));
   }
 
   /** Whether writes stop or conflict, or acknowledged ones are lost. */
@@ -148,19 +108,12 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
     if (outcome.loss() != Loss.NONE || replicasKeepWrites()) {
       clauses.add(loss());
     }
-    return isUnknown() ? "the outcome is unknown" : joined(clauses);
+    return isUnknown() ? "the outcome is unknown" : SharedPhrases.joined(clauses, ", and ");
   }
 
   /** Only replicas that take over are evidence that nothing is lost; a disk may not come back. */
   private boolean replicasKeepWrites() {
     return hasReplicas && outcome.writes() == Writes.CONTINUE && outcome.fault() != Fault.RESTART;
-  }
-
-  private static String joined(List<String> clauses) {
-    int last = clauses.size() - 1;
-    return last < 1
-        ? String.join("", clauses)
-        : String.join(", ", clauses.subList(0, last)) + ", and " + clauses.get(last);
   }
 
   private String loss() {
@@ -189,7 +142,7 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
   }
 
   /** The same with the effect on data only. */
-  String explainedLoss() {
+  public String explainedLoss() {
     return explained(loss());
   }
 

@@ -1,4 +1,4 @@
-package godmode.templates.failures;
+package godmode.core.wording;
 
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
@@ -36,14 +36,14 @@ public enum OutcomeLabel {
     this.meaning = meaning;
   }
 
-  static OutcomeLabel of(StoreAnalysis store, Fault fault) {
+  public static OutcomeLabel of(StoreAnalysis store, Fault fault) {
     if (fault == Fault.NODE && store.isOnOneHost()) {
       return ONE_HOST;
     }
     return store.outcome(fault).map(it -> of(it, store.isCache())).orElse(NOT_APPLICABLE);
   }
 
-  static OutcomeLabel of(FailureOutcome outcome, boolean cache) {
+  public static OutcomeLabel of(FailureOutcome outcome, boolean cache) {
     boolean certain = outcome.certain();
     Loss loss = cache ? Loss.NONE : outcome.loss();
     if (loss == Loss.ALL) {
@@ -85,7 +85,7 @@ public enum OutcomeLabel {
   }
 
   /** Whether readers will ask why: the outcome is harmful or unknown. */
-  boolean needsReason() {
+  public boolean needsReason() {
     return compareTo(UNKNOWN) <= 0;
   }
 }

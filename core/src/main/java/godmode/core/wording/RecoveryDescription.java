@@ -1,4 +1,4 @@
-package godmode.templates.document;
+package godmode.core.wording;
 
 import godmode.core.fact.Attributes;
 import godmode.core.failure.Cause;
@@ -7,27 +7,27 @@ import godmode.core.failure.Fault;
 import godmode.core.failure.Loss;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.failure.Writes;
-import godmode.core.requirement.FaultDescription;
-import godmode.core.requirement.ReviewedStore;
 import java.util.Set;
 
 /** Whether a store recovers from a fault by itself, and how long that takes. */
-final class RecoveryDescription {
+public final class RecoveryDescription {
   private RecoveryDescription() {}
 
   /** A short sentence; empty where the outcome is unknown. */
-  static String of(ReviewedStore store, FailureOutcome outcome) {
+  public static String of(StoreAnalysis store, FailureOutcome outcome) {
     if (outcome.loss() == Loss.ALL) {
-      String start = outcome.writes() == Writes.CONTINUE ? "It starts empty." : "";
-      return store.analysis().isCache()
-          ? "It comes back empty."
-          : (start + " Lost data has to be restored or rebuilt.").strip();
+      String verb = outcome.certain() ? "starts" : "may start";
+      if (store.isCache()) {
+        return outcome.certain() ? "It comes back empty." : "It may come back empty.";
+      }
+      return (outcome.writes() == Writes.CONTINUE ? "It " + verb + " empty. " : "")
+          + "Lost data has to be restored or rebuilt.";
     }
     return switch (outcome.writes()) {
       case UNKNOWN -> "";
       case SPLIT -> "When the network heals. Check for conflicting writes.";
-      case CONTINUE -> continuing(store.analysis(), outcome);
-      case STOP -> stopped(store.analysis(), outcome);
+      case CONTINUE -> continuing(store, outcome);
+      case STOP -> stopped(store, outcome);
     };
   }
 
@@ -70,7 +70,7 @@ final class RecoveryDescription {
   }
 
   private static String restart(StoreAnalysis store) {
-    if (FaultDescription.isOnKubernetes(store)) {
+    if (store.isOnKubernetes()) {
       return "Kubernetes restarts a crashed member. Writes resume when it is ready.";
     }
     return store

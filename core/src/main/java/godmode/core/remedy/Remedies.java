@@ -1,4 +1,4 @@
-package godmode.core.requirement;
+package godmode.core.remedy;
 
 import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
@@ -11,12 +11,12 @@ import godmode.core.failure.Cause;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.failure.Loss;
-import godmode.core.failure.Reads;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.resource.EditKind;
 import godmode.core.review.Fix;
 import godmode.core.review.FixCompletion;
 import godmode.core.vocabulary.FailureDomain;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.core.vocabulary.Storage;
 import godmode.core.vocabulary.WriteAcknowledgment;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class Remedies {
   private final int failures;
   private final FailureDomain domain;
 
-  Remedies(Design design, StoreAnalysis analysis, int failures, FailureDomain domain) {
+  public Remedies(Design design, StoreAnalysis analysis, int failures, FailureDomain domain) {
     this.design = design;
     this.analysis = analysis;
     this.store = analysis.subject();
@@ -72,7 +72,7 @@ public final class Remedies {
         .durability(outcome.causes(), outcome.loss() == Loss.RECENT);
   }
 
-  Fix availability(Set<Cause> causes) {
+  public Fix availability(Set<Cause> causes) {
     if (causes.contains(Cause.SINGLE_MEMBER)) {
       return fix(List.of("single-member"));
     }
@@ -84,9 +84,11 @@ public final class Remedies {
   }
 
   /**
+   * How the store would keep its data.
+   *
    * @param recent whether the latest writes must be kept, too
    */
-  Fix durability(Set<Cause> causes, boolean recent) {
+  public Fix durability(Set<Cause> causes, boolean recent) {
     boolean survivesRestart =
         analysis.outcome(Fault.RESTART).filter(it -> it.loss() == Loss.ALL).isEmpty();
     if (causes.contains(Cause.SHARED_PLACEMENT) && survivesRestart && !recent) {
@@ -100,23 +102,23 @@ public final class Remedies {
     return topics.isEmpty() ? availability(causes) : fix(topics);
   }
 
-  Fix freshness(RequirementAssessment have) {
-    List<String> topics = new ArrayList<>(topics(have.causes().stream().filter(OF_LOSS::contains)));
-    if (have.scenarios().stream().anyMatch(it -> it.outcome().reads() == Reads.STALE)) {
+  public Fix freshness(Set<Cause> causes, boolean readsStale) {
+    List<String> topics = new ArrayList<>(topics(causes.stream().filter(OF_LOSS::contains)));
+    if (readsStale) {
       topics.add("stale-reads");
     }
-    return topics.isEmpty() ? availability(have.causes()) : fix(topics);
+    return topics.isEmpty() ? availability(causes) : fix(topics);
   }
 
-  Fix fencing() {
+  public Fix fencing() {
     return fix(List.of("unfenced"));
   }
 
-  Fix twoSides() {
+  public Fix twoSides() {
     return fix(List.of("two-sides"));
   }
 
-  Fix fasterFailover() {
+  public Fix fasterFailover() {
     return fix(List.of("slow-failover"));
   }
 
@@ -144,7 +146,7 @@ public final class Remedies {
     if (store.fact(Attributes.MISPLACED_VOLUME).value().isPresent()) {
       return "misplaced-volume";
     }
-    return FaultDescription.isOnKubernetes(analysis) ? "no-claim" : "no-volume";
+    return analysis.isOnKubernetes() ? "no-claim" : "no-volume";
   }
 
   /** Whether a write could wait for two copies and the failures would still be tolerated. */

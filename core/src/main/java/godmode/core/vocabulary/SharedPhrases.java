@@ -1,27 +1,34 @@
-package godmode.core.requirement;
+package godmode.core.vocabulary;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Small pieces of English that requirements, questions and documents share. */
+/** Small pieces of English that all texts share. */
 public final class SharedPhrases {
   private SharedPhrases() {}
 
   /** {@code a, b and c}. */
   public static String list(List<String> items) {
-    int last = items.size() - 1;
-    return last < 1
-        ? String.join("", items)
-        : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+    return joined(items, " and ");
   }
 
   /** {@code a, b, or c}, for clauses. */
   public static String alternatives(List<String> clauses) {
-    int last = clauses.size() - 1;
+    return joined(clauses, ", or ");
+  }
+
+  /** Separated by commas, but for the last item, which follows {@code beforeLast}. */
+  public static String joined(List<String> items, String beforeLast) {
+    int last = items.size() - 1;
     return last < 1
-        ? String.join("", clauses)
-        : String.join(", ", clauses.subList(0, last)) + ", or " + clauses.get(last);
+        ? String.join("", items)
+        : String.join(", ", items.subList(0, last)) + beforeLast + items.get(last);
+  }
+
+  /** For a cell of a table: {@code a, b, c}, or {@code a, b and 3 more} beyond {@code max}. */
+  public static String atMost(List<String> names, int max) {
+    return names.size() <= max ? String.join(", ", names) : some(names, max - 1);
   }
 
   /** The first names, and how many more there are. */
@@ -33,7 +40,7 @@ public final class SharedPhrases {
   }
 
   /** {@code 1 member}, {@code 3 members}. */
-  public static String count(int number, String noun) {
+  public static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 
@@ -45,7 +52,7 @@ public final class SharedPhrases {
   }
 
   /** In the largest unit of the design record that gives a whole number: {@code 5m}. */
-  static String duration(Duration time) {
+  public static String duration(Duration time) {
     long millis = time.toMillis();
     if (millis % 1000 != 0) {
       return millis + "ms";

@@ -1,4 +1,4 @@
-package godmode.core.requirement;
+package godmode.core.remedy;
 
 import godmode.core.resource.EditKind;
 import java.io.IOException;

@@ -1,23 +1,23 @@
-package godmode.templates.document;
+package godmode.core.wording;
 
 import godmode.core.consistency.DataClassGuarantee;
 import godmode.core.design.Pacelc;
-import godmode.templates.DataClass;
+import godmode.core.vocabulary.SharedPhrases;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What a class of data guarantees, as phrases for a document; empty while it is not decided. */
-final class GuaranteePhrases {
+public final class GuaranteePhrases {
   private static final String STALE = "stale-at-most ";
 
   private final DataClassGuarantee guarantee;
 
-  GuaranteePhrases(DataClass data) {
-    this.guarantee = data.guarantee();
+  public GuaranteePhrases(DataClassGuarantee guarantee) {
+    this.guarantee = guarantee;
   }
 
   /** What reads return: {@code must return the latest acknowledged write}. */
-  String reads() {
+  public String reads() {
     String reads = guarantee.reads();
     if (reads.startsWith(STALE)) {
       return "may return data that is up to " + reads.substring(STALE.length()) + " old";
@@ -30,7 +30,7 @@ final class GuaranteePhrases {
   }
 
   /** What both sides of a partition should do; empty where nothing can be separated. */
-  String partitioned() {
+  public String partitioned() {
     if (guarantee.isSingle()) {
       return "";
     }
@@ -47,7 +47,7 @@ final class GuaranteePhrases {
   }
 
   /** {@code CP, PC/EC}; that there is no choice where nothing can be separated. */
-  String choice() {
+  public String choice() {
     if (guarantee.isSingle()) {
       return "no choice, no replicas";
     }
@@ -57,7 +57,7 @@ final class GuaranteePhrases {
   }
 
   /** The decision in one sentence without its period. */
-  String decision() {
+  public String decision() {
     List<String> parts = new ArrayList<>();
     if (!reads().isEmpty()) {
       parts.add("reads " + reads());
@@ -65,11 +65,11 @@ final class GuaranteePhrases {
     if (!partitioned().isEmpty()) {
       parts.add("during a partition, " + partitioned());
     }
-    return DecisionPhrases.sentence(String.join("; ", parts));
+    return SharedPhrases.capitalized(String.join("; ", parts));
   }
 
   /** How conflicting writes are resolved; nothing where there are none. */
-  String conflicts() {
+  public String conflicts() {
     if (guarantee.cap().filter("AP"::equals).isEmpty()) {
       return "";
     }

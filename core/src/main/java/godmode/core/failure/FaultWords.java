@@ -1,0 +1,105 @@
+package godmode.core.failure;
+
+import godmode.core.vocabulary.SharedPhrases;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Every way in which people read the name of a fault. A new fault needs words only here.
+ *
+ * @param name one word for a list of reasons
+ * @param subject with {@code verb}, it completes "What happens when"; a column has two lines
+ * @param opening the clause that opens a sentence about a whole deployment
+ * @param predicate what follows the name of a store: {@code loses a node}
+ */
+public record FaultWords(
+    Fault fault, String name, String subject, String verb, String opening, String predicate) {
+
+  public static FaultWords of(Fault fault) {
+    return switch (fault) {
+      case MEMBER ->
+          new FaultWords(fault, "member", "a member", "fails", "If one instance fails", "crashes");
+      case NODE ->
+          new FaultWords(fault, "node", "a node", "fails", "If a node fails", "loses a node");
+      case ZONE ->
+          new FaultWords(fault, "zone", "a zone", "fails", "If a zone fails", "loses a zone");
+      case PARTITION ->
+          new FaultWords(
+              fault,
+              "network",
+              "the network",
+              "splits",
+              "If the network splits",
+              "is split by the network");
+      case RESTART ->
+          new FaultWords(
+              fault,
+              "restart",
+              "all",
+              "restart",
+              "When its containers are recreated",
+              "is recreated");
+      case MAINTENANCE ->
+          new FaultWords(
+              fault,
+              "update",
+              "you update",
+              "or drain",
+              "During an update or a node drain",
+              "is updated or drained");
+    };
+  }
+
+  /** What completes "when": {@code a node fails}. */
+  public String title() {
+    return subject + " " + verb;
+  }
+
+  /** What completes "if" in a sentence about one store, in the terms of its platform. */
+  public String condition(StoreAnalysis store) {
+    boolean single = store.members().is(1);
+    return switch (fault) {
+      case MEMBER -> single ? "it fails" : title();
+      case NODE ->
+          store.isOnOneHost() ? "the host is lost" : single ? "its node is lost" : "a node is lost";
+      case ZONE -> single ? "its zone is lost" : "a zone is lost";
+      case PARTITION -> title();
+      case RESTART -> recreation(store, single);
+      case MAINTENANCE ->
+          store.isOnKubernetes() ? "it is updated or evicted by a node drain" : "it is updated";
+    };
+  }
+
+  private static String recreation(StoreAnalysis store, boolean single) {
+    if (store.isOnKubernetes()) {
+      return single ? "its pod is recreated" : "all pods are recreated";
+    }
+    // "docker compose up" alone keeps anonymous volumes when it recreates a container.
+    return single
+        ? "its container is removed and recreated"
+        : "all containers are removed and recreated";
+  }
+
+  /**
+   * Faults as a list of nouns: {@code the loss of a member or a node, or a network partition}.
+   *
+   * @param member what a member of the store is called
+   */
+  static String nouns(List<Fault> faults, String member) {
+    List<String> lost = new ArrayList<>();
+    List<String> events = new ArrayList<>();
+    for (Fault fault : faults) {
+      switch (fault) {
+        case MEMBER -> lost.add("a " + member);
+        case NODE, ZONE -> lost.add(of(fault).subject);
+        case PARTITION -> events.add("a network partition");
+        case RESTART -> events.add("a full restart");
+        case MAINTENANCE -> events.add("an update or node drain");
+      }
+    }
+    if (!lost.isEmpty()) {
+      events.add(0, "the loss of " + SharedPhrases.joined(lost, " or "));
+    }
+    return SharedPhrases.joined(events, events.size() > 2 || lost.size() > 1 ? ", or " : " or ");
+  }
+}

@@ -1,0 +1,128 @@
+package godmode.core.wording;
+
+import godmode.core.failure.Recovery;
+import godmode.core.impact.Impact;
+import godmode.core.recovery.StoreRecovery;
+import godmode.core.vocabulary.EdgeType;
+import godmode.core.vocabulary.SharedPhrases;
+import java.util.List;
+
+/** The words for effects and recoveries that reports, risks, questions and documents share. */
+public final class ImpactWords {
+  /** Shorter times are given in seconds. */
+  private static final int MINUTES_FROM = 120;
+
+  /** A sentence names this many, and counts the rest if that is shorter. */
+  private static final int NAMES_SHOWN = 2;
+
+  private ImpactWords() {}
+
+  /** What follows the names of functions: {@code stops}, {@code may stop}, {@code are late}. */
+  public static String effect(Impact.Effect effect, boolean certain, boolean plural) {
+    return switch (effect) {
+      case WORKS -> plural ? "work" : "works";
+      case DEGRADED -> be(certain, plural) + " degraded";
+      case LATE -> be(certain, plural) + " late";
+      case UNKNOWN -> plural ? "have an unknown outcome" : "has an unknown outcome";
+      case STOPS -> verb(plural ? 2 : 1, certain, "stop");
+    };
+  }
+
+  /** The effect in a cell of a table: {@code stops}, {@code may be late}, {@code unknown}. */
+  public static String label(Impact.Effect effect, boolean certain) {
+    return switch (effect) {
+      case UNKNOWN -> "unknown";
+      case DEGRADED, LATE -> (certain ? "" : "may be ") + effect;
+      case WORKS, STOPS -> effect(effect, certain, false);
+    };
+  }
+
+  /** How much a function needs a component whose outage has this effect. */
+  public static String need(Impact.Effect effect, boolean certain) {
+    return switch (effect) {
+      case STOPS -> certain ? "needed" : "may be needed";
+      case LATE -> "needed later";
+      case DEGRADED, WORKS -> "optional";
+      case UNKNOWN -> "unknown";
+    };
+  }
+
+  /** What the outage of the target of an edge does to its callers, as a clause. */
+  public static String whileDown(EdgeType type, String callers) {
+    return switch (type) {
+      case WAITS -> "the work of " + callers + " that needs it fails";
+      case UNKNOWN -> "the work of " + callers + " may fail";
+      case QUEUED -> "the work of " + callers + " is delayed";
+      case OPTIONAL -> "the work of " + callers + " goes on without it";
+      case STARTUP -> "new instances of " + callers + " do not start";
+    };
+  }
+
+  /** A regular verb for a number of subjects: {@code stops}, {@code stop} or {@code may stop}. */
+  public static String verb(int subjects, boolean certain, String verb) {
+    return !certain ? "may " + verb : subjects == 1 ? verb + "s" : verb;
+  }
+
+  private static String be(boolean certain, boolean plural) {
+    return certain ? (plural ? "are" : "is") : "may be";
+  }
+
+  /** How long an effect lasts: {@code for about 6 minutes}. Empty if that is unknown. */
+  public static String duration(Recovery recovery) {
+    return switch (recovery.mode()) {
+      case MANUAL -> "until someone intervenes";
+      case UNKNOWN -> "";
+      case AUTOMATIC ->
+          recovery.seconds().isPresent()
+              ? "for about " + time(recovery.seconds().getAsLong())
+              : "temporarily";
+    };
+  }
+
+  /** The same with a space before it, for a sentence; empty unless it says when the effect ends. */
+  public static String lasting(Recovery recovery) {
+    boolean isOpen = recovery.mode() != Recovery.Mode.MANUAL && recovery.seconds().isEmpty();
+    return isOpen ? "" : (" " + duration(recovery)).stripTrailing();
+  }
+
+  private static String time(long seconds) {
+    return seconds < MINUTES_FROM
+        ? SharedPhrases.count(seconds, "second")
+        : SharedPhrases.count(Math.round(seconds / 60.0), "minute");
+  }
+
+  /** The backup of a store with its reason, and its protection. */
+  public static String backup(StoreRecovery store) {
+    String backup =
+        switch (store.backup()) {
+          case CONTINUOUS -> "point-in-time recovery: ";
+          case PERIODIC -> "periodic: ";
+          case NONE -> "switched off: ";
+          case NOT_FOUND -> "";
+        };
+    return backup + store.because() + (store.isProtected() ? "; protected from deletion" : "");
+  }
+
+  /** The subjects of a sentence: {@code a and b}, or {@code a, b and 3 more}. */
+  public static String names(List<String> names) {
+    return SharedPhrases.some(names, NAMES_SHOWN);
+  }
+
+  /** A further sentence that names all components but the first; empty if there is only one. */
+  public static String alsoFor(List<String> components) {
+    return components.size() < 2
+        ? ""
+        : ". The same cause affects " + names(components.subList(1, components.size()));
+  }
+
+  /** A clause about a component, with its name in place of "it". */
+  public static String naming(String component, String clause) {
+    if (clause.startsWith("it ")) {
+      return component + clause.substring("it".length());
+    }
+    if (clause.startsWith("its ")) {
+      return component + "'s" + clause.substring("its".length());
+    }
+    return clause.startsWith(component + " ") ? clause : "in " + component + ", " + clause;
+  }
+}
