@@ -5,7 +5,7 @@ import godmode.core.function.ComponentNeed;
 import godmode.core.function.FunctionBehavior;
 import godmode.core.function.UserFunction;
 import godmode.core.impact.Impact;
-import godmode.templates.failures.ImpactWords;
+import godmode.core.wording.ImpactWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -127,10 +127,7 @@ final class OutageTable {
     if (impact.effect() == Impact.Effect.WORKS) {
       return Optional.empty();
     }
-    String effect =
-        impact.effect() == Impact.Effect.UNKNOWN
-            ? "unknown"
-            : ImpactWords.effect(impact.effect(), impact.certain(), false);
+    String effect = ImpactWords.label(impact.effect(), impact.certain());
     return Optional.of(
         page.about(impact, impact.evidence(), impact.component()).text(effect).cell());
   }

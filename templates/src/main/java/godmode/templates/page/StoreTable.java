@@ -2,7 +2,7 @@ package godmode.templates.page;
 
 import godmode.core.failure.Fault;
 import godmode.core.failure.StoreAnalysis;
-import godmode.core.requirement.FaultDescription;
+import godmode.core.wording.FaultDescription;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
