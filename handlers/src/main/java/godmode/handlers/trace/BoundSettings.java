@@ -1,5 +1,6 @@
 package godmode.handlers.trace;
 
+import godmode.handlers.tree.Parts;
 import godmode.handlers.tree.Statement;
 import java.util.IdentityHashMap;
 import java.util.Optional;
@@ -87,7 +88,7 @@ final class BoundSettings {
     if (section == null || object.isFromMessage || section.length() > PATH_LENGTH_MAX) {
       return initial;
     }
-    String path = path(section, CodeFacts.lastName(field.target()));
+    String path = path(section, Parts.lastName(field.target()));
     Value type =
         field
             .type()

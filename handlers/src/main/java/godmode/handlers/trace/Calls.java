@@ -13,6 +13,7 @@ import godmode.handlers.tree.Expression.Member;
 import godmode.handlers.tree.Expression.Name;
 import godmode.handlers.tree.FunctionTree;
 import godmode.handlers.tree.Language;
+import godmode.handlers.tree.Parts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,8 @@ import java.util.function.IntFunction;
 
 /** Finds out what a call calls: code of the application, of a library, or unknown code. */
 final class Calls {
+  private static final Set<String> WRAPPERS =
+      Set.of("ConfigureAwait", "promise", "toPromise", "AsTask");
   private static final Set<String> PROMISE_METHODS = Set.of("then", "catch", "finally");
 
   private final Tracer tracer;
@@ -41,14 +44,14 @@ final class Calls {
         return continuePromise(call, member, frame, use);
       }
       // ConfigureAwait and the like only wrap the call that they follow.
-      boolean isWrapper = member.name().matches("ConfigureAwait|promise|toPromise|AsTask");
+      boolean isWrapper = WRAPPERS.contains(member.name());
       boolean passesUse =
           isWrapper && (use == ResultUse.DISCARDED || !member.name().equals("toPromise"));
       Value receiver =
           tracer.expressions.evaluate(member.object(), frame, passesUse ? use : ResultUse.USED);
       return isWrapper
           ? receiver
-          : onReceiver(receiver, site(call, CodeFacts.lastName(member.object()), frame, use, more));
+          : onReceiver(receiver, site(call, Parts.lastName(member.object()), frame, use, more));
     }
     if (call.callee().equals(new Name("typeof")) && !call.types().isEmpty()) {
       return tracer.reflection.type(call.types().get(0), frame);
@@ -79,7 +82,7 @@ final class Calls {
             () -> arguments.addAll(tracer.expressions.bindings(call.arguments(), frame)));
     arguments.addAll(more);
     return new CallSite(
-        CodeFacts.lastName(call.callee()),
+        Parts.lastName(call.callee()),
         receiverName,
         arguments,
         steps,
@@ -236,7 +239,7 @@ final class Calls {
       List<Step> handling = recorder.recordClause(callback.apply(errorPosition));
       if (call.arguments().stream()
           .skip(errorPosition)
-          .anyMatch(it -> Libraries.words().matches("refusals", CodeFacts.lastName(it.value())))) {
+          .anyMatch(it -> Libraries.words().matches("refusals", Parts.lastName(it.value())))) {
         handling.add(new Refusal());
       } else if (OpaqueCalls.isFailureFlag(results.get(results.size() - 1))) {
         handling.add(new Step.Signal());

@@ -7,6 +7,7 @@ import godmode.handlers.trace.Frame.ResultUse;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.FileTree;
 import godmode.handlers.tree.Language;
+import godmode.handlers.tree.Parts;
 import godmode.handlers.tree.TypeTree;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ final class Decorators {
                 new Binding(
                     Types.TYPE_OF_BASE,
                     message
-                        .<Value>map(it -> new Value.Text(CodeFacts.lastName(it)))
+                        .<Value>map(it -> new Value.Text(Parts.lastName(it)))
                         .orElse(Value.UNKNOWN),
                     at));
           }
@@ -140,7 +141,7 @@ final class Decorators {
                 it instanceof Expression.Call generic
                     ? generic.types().stream().limit(1)
                     : Stream.of(it).filter(plain -> tracer.language == Language.CSHARP))
-        .map(it -> new Value.Text(CodeFacts.lastName(it)))
+        .map(it -> new Value.Text(Parts.lastName(it)))
         .allMatch(
             type ->
                 Arguments.ofCall(base)

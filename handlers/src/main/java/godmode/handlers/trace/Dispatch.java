@@ -2,6 +2,7 @@ package godmode.handlers.trace;
 
 import godmode.handlers.library.CallRule;
 import godmode.handlers.tree.FunctionTree;
+import godmode.handlers.tree.Parts;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,6 +52,6 @@ record Dispatch(Tracer tracer) {
     return method.function.parameters().stream()
         .limit(1)
         .flatMap(it -> it.type().stream())
-        .anyMatch(it -> CodeFacts.lastName(it).equals(type));
+        .anyMatch(it -> Parts.lastName(it).equals(type));
   }
 }

@@ -18,6 +18,7 @@ import godmode.handlers.tree.Expression.Not;
 import godmode.handlers.tree.Expression.Opaque;
 import godmode.handlers.tree.Expression.Struct;
 import godmode.handlers.tree.Language;
+import godmode.handlers.tree.Parts;
 import godmode.handlers.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,7 +130,7 @@ final class Expressions {
       List<Statement.Assign> declared =
           instance.type.parts.stream().flatMap(it -> it.tree().fields().stream()).toList();
       for (int i = 0; i < Math.min(declared.size(), fields.size()); i++) {
-        instance.fields.put(CodeFacts.lastName(declared.get(i).target()), fields.get(i).value());
+        instance.fields.put(Parts.lastName(declared.get(i).target()), fields.get(i).value());
       }
       return declared.isEmpty() ? new Fields(fields) : instance;
     }

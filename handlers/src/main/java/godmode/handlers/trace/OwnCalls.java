@@ -8,6 +8,7 @@ import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.FileTree;
 import godmode.handlers.tree.FunctionTree;
 import godmode.handlers.tree.Language;
+import godmode.handlers.tree.Parts;
 import godmode.handlers.tree.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -225,7 +226,7 @@ final class OwnCalls {
           && !instance.isAssumed
           && parameter
               .type()
-              .map(CodeFacts::lastName)
+              .map(Parts::lastName)
               .filter(Reflection::isTypeParameter)
               .isPresent()) {
         named.putIfAbsent(FunctionTree.TYPE_ARGUMENT, instance.type);

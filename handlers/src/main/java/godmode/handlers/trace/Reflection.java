@@ -2,6 +2,7 @@ package godmode.handlers.trace;
 
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.FunctionTree;
+import godmode.handlers.tree.Parts;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -20,7 +21,7 @@ record Reflection(Tracer tracer) {
 
   /** The type that a name stands for in a call. */
   Value type(Expression written, Frame frame) {
-    String name = CodeFacts.lastName(written);
+    String name = Parts.lastName(written);
     Scope declaring = frame.scope.declaring(name);
     if (declaring != null && declaring.parent != null) {
       return declaring.variables.getOrDefault(name, Value.UNKNOWN);
@@ -44,7 +45,7 @@ record Reflection(Tracer tracer) {
         .flatMap(it -> it.tree().bases().stream())
         .filter(Expression.Call.class::isInstance)
         .map(it -> ((Expression.Call) it).types())
-        .filter(it -> it.size() == 1 && !isTypeParameter(CodeFacts.lastName(it.get(0))))
+        .filter(it -> it.size() == 1 && !isTypeParameter(Parts.lastName(it.get(0))))
         .map(it -> it.get(0))
         .findFirst();
   }

@@ -13,6 +13,7 @@ import godmode.handlers.trace.Step.Refusal;
 import godmode.handlers.trace.Step.Repeat;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Language;
+import godmode.handlers.tree.Parts;
 import godmode.handlers.tree.Statement;
 import godmode.handlers.tree.Statement.Assign;
 import godmode.handlers.tree.Statement.Catch;
@@ -100,8 +101,7 @@ final class Statements {
       leave(exit, frame);
     } else if (statement instanceof Throw error) {
       tracer.expressions.evaluate(error.error(), frame);
-      String type =
-          error.error() instanceof Expression.Call ? CodeFacts.lastName(error.error()) : "";
+      String type = error.error() instanceof Expression.Call ? Parts.lastName(error.error()) : "";
       tracer.recorder.add(new Exit(Jump.THROW, type, frame.at(error.line())));
     } else if (statement instanceof Continue next) {
       tracer.recorder.add(new Exit(Jump.CONTINUE, "", frame.at(next.line())));
@@ -130,7 +130,7 @@ final class Statements {
       tracer.recorder.add(new Step.Signal());
     }
     if (value instanceof Closure lambda && lambda.function.name().isEmpty()) {
-      value = tracer.ownCalls.named(lambda, CodeFacts.lastName(assign.target()));
+      value = tracer.ownCalls.named(lambda, Parts.lastName(assign.target()));
     }
     if (assign.target() instanceof Expression.Member member) {
       tracer.members.write(

@@ -6,6 +6,7 @@ import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.FileTree;
 import godmode.handlers.tree.FunctionTree;
 import godmode.handlers.tree.Language;
+import godmode.handlers.tree.Parts;
 import godmode.handlers.tree.TypeTree;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -84,9 +85,7 @@ final class Types {
   /** The name of the first type argument of a base. */
   static Binding typeArgument(Expression.Call call, Scope scope) {
     return new Binding(
-        TYPE_OF_BASE,
-        new Value.Text(CodeFacts.lastName(call.types().get(0))),
-        scope.at(call.line()));
+        TYPE_OF_BASE, new Value.Text(Parts.lastName(call.types().get(0))), scope.at(call.line()));
   }
 
   /** A type and the application's types above it, the nearest first. */

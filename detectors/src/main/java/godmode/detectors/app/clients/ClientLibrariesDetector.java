@@ -91,21 +91,21 @@ public final class ClientLibrariesDetector implements Detector {
     Modules modules = Modules.of(units);
     ApplicationFolders folders = new ApplicationFolders(units, modules);
     Map<ApplicationFolders.Owner, Application> applications = new LinkedHashMap<>();
-    Map<String, Set<String>> declared = new HashMap<>();
-    for (SourceFile file : units.files().ending(ImportScanner.EXTENSIONS)) {
+    Map<String, Clients> clients = new HashMap<>();
+    for (SourceFile file : units.files().ending(ImportedPackages.EXTENSIONS)) {
       List<ApplicationFolders.Owner> owners = folders.owners(file);
       List<Use> uses =
           owners.isEmpty()
               ? List.of()
-              : uses(
-                  file,
-                  declared.computeIfAbsent(
-                      moduleFolder(file, modules), at -> declared(at, modules, units)),
-                  known);
+              : clients
+                  .computeIfAbsent(
+                      moduleFolder(file, modules),
+                      at -> new Clients(declared(at, modules, units), known))
+                  .in(file);
       for (ApplicationFolders.Owner owner : owners) {
         Application application = applications.computeIfAbsent(owner, unused -> new Application());
         uses.forEach(use -> application.add(use, ApplicationFolders.areOne(owners)));
-        if (ApplicationFolders.areOne(owners) && !ImportScanner.isOfJvm(file)) {
+        if (ApplicationFolders.areOne(owners) && !ImportedPackages.isOfJvm(file)) {
           application.sources.add(file);
         }
       }
@@ -154,12 +154,13 @@ public final class ClientLibrariesDetector implements Detector {
       first.forEach(
           (id, use) -> {
             List<Use> clients = own.stream().filter(it -> it.technology().id().equals(id)).toList();
-            if (clients.isEmpty() && !sources.isEmpty() && !ImportScanner.isLinked(use.file())) {
+            if (clients.isEmpty() && !sources.isEmpty() && !ImportedPackages.isLinked(use.file())) {
               return; // it has sources of its own, and may never load the shared one
             }
             for (ConnectionKind kind : kinds(use.technology(), clients)) {
               Use shown =
                   clients.stream()
+                      .filter(it -> !ImportedPackages.isTraced(it.file()))
                       .filter(
                           it ->
                               PublishOrConsumeClassifier.kinds(it.technology(), it.text())
@@ -191,19 +192,40 @@ public final class ClientLibrariesDetector implements Detector {
     /** In the other languages, the handlers give the directions. */
     private static List<String> untracedTexts(Stream<SourceFile> files) {
       return files
-          .filter(it -> !ImportScanner.isTraced(it))
+          .filter(it -> !ImportedPackages.isTraced(it))
           .flatMap(it -> it.text().stream())
           .toList();
     }
   }
 
-  private static List<Use> uses(SourceFile file, Set<String> dependencies, TechnologyLookup known) {
-    List<Use> found = new ArrayList<>();
-    for (ImportScanner.Import one : ImportScanner.of(file, dependencies)) {
-      technology(one, dependencies, known)
-          .ifPresent(it -> found.add(new Use(it, file, one.line())));
+  /** Finds the clients that the files of one module import. Most files repeat the same imports. */
+  private static final class Clients {
+    private final Set<String> dependencies;
+    private final TechnologyLookup known;
+    private final Map<ImportedPackages.Import, List<Technology>> byImport = new HashMap<>();
+
+    Clients(Set<String> dependencies, TechnologyLookup known) {
+      this.dependencies = dependencies;
+      this.known = known;
     }
-    return found;
+
+    List<Use> in(SourceFile file) {
+      List<Use> found = new ArrayList<>();
+      for (ImportedPackages.Import one : ImportedPackages.of(file)) {
+        byImport
+            .computeIfAbsent(
+                new ImportedPackages.Import(one.ecosystem(), one.name(), 0), this::technologies)
+            .forEach(it -> found.add(new Use(it, file, one.line())));
+      }
+      return found;
+    }
+
+    private List<Technology> technologies(ImportedPackages.Import written) {
+      return written.packageNames(dependencies).stream()
+          .map(name -> new ImportedPackages.Import(written.ecosystem(), name, 0))
+          .flatMap(it -> technology(it, dependencies, known).stream())
+          .toList();
+    }
   }
 
   /** Prisma bundles its drivers; its schema names the database. */
@@ -254,7 +276,7 @@ public final class ClientLibrariesDetector implements Detector {
   }
 
   private static Optional<Technology> technology(
-      ImportScanner.Import written, Set<String> dependencies, TechnologyLookup known) {
+      ImportedPackages.Import written, Set<String> dependencies, TechnologyLookup known) {
     if (RELATIONAL.matcher(written.name()).matches()) {
       return driver(written.ecosystem(), dependencies, known);
     }
@@ -274,7 +296,7 @@ public final class ClientLibrariesDetector implements Detector {
    * On the JVM, registries are found by their settings, because their servers import the same
    * packages.
    */
-  private static boolean isServer(Technology found, ImportScanner.Import written) {
+  private static boolean isServer(Technology found, ImportedPackages.Import written) {
     return found.type() == ComponentType.AUTH_SERVER
         || (found.type() == ComponentType.DISCOVERY && !written.isJava());
   }

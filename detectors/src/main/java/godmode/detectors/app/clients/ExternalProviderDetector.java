@@ -15,15 +15,17 @@ import godmode.detectors.Detector;
 import godmode.detectors.app.modules.Modules;
 import godmode.formats.ParsedRepository;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds external providers by their SDKs and SMTP hosts. */
+/** Finds external providers by the SDKs that code imports, and by a text search for SMTP hosts. */
 @AutoService(Detector.class)
 public final class ExternalProviderDetector implements Detector {
   /** A provider with one API host and the same SDK name in every language. */
@@ -60,10 +62,11 @@ public final class ExternalProviderDetector implements Detector {
     Modules modules = Modules.of(units);
     ApplicationFolders folders = new ApplicationFolders(units, modules);
     Set<String> once = new HashSet<>();
-    for (SourceFile file : units.files().ending(ImportScanner.EXTENSIONS)) {
+    Map<String, Optional<Provider>> providers = new HashMap<>();
+    for (SourceFile file : units.files().ending(ImportedPackages.EXTENSIONS)) {
       List<ApplicationFolders.Owner> owners = folders.owners(file);
       // If several programs share a file, it is unknown which one runs it.
-      for (Use use : ApplicationFolders.areOne(owners) ? uses(file) : List.<Use>of()) {
+      for (Use use : ApplicationFolders.areOne(owners) ? uses(file, providers) : List.<Use>of()) {
         ApplicationFolders.Owner owner = owners.get(0);
         if (once.add(owner.id() + " " + use.host())) {
           use.report(owner.id(), sink.of(id(), owner.source()));
@@ -85,26 +88,29 @@ public final class ExternalProviderDetector implements Detector {
     }
   }
 
-  private static List<Use> uses(SourceFile file) {
+  private static Optional<Provider> provider(String imported) {
+    String lower = imported.toLowerCase(Locale.ROOT);
+    return PROVIDERS.stream()
+        .filter(it -> lower.contains(it.name()) && it.imported().matcher(imported).matches())
+        .findFirst();
+  }
+
+  private static List<Use> uses(SourceFile file, Map<String, Optional<Provider>> providers) {
     List<Use> found = new ArrayList<>();
-    String text = file.text().orElse("");
-    String lower = text.toLowerCase(Locale.ROOT);
-    for (Provider provider : PROVIDERS) {
-      if (lower.contains(provider.name())) {
-        ImportScanner.of(file, Set.of()).stream()
-            .filter(one -> provider.imported().matcher(one.name()).matches())
-            .map(one -> new SourceLocation(file.path(), one.line(), 1))
-            .map(
-                at ->
-                    new Use(
-                        provider.host(),
-                        provider.name(),
-                        ComponentType.EXTERNAL_SERVICE,
-                        "http",
-                        at))
-            .forEach(found::add);
-      }
+    for (ImportedPackages.Import imported : ImportedPackages.of(file)) {
+      providers
+          .computeIfAbsent(imported.name(), ExternalProviderDetector::provider)
+          .ifPresent(
+              it ->
+                  found.add(
+                      new Use(
+                          it.host(),
+                          it.name(),
+                          ComponentType.EXTERNAL_SERVICE,
+                          "http",
+                          new SourceLocation(file.path(), imported.line(), 1))));
     }
+    String text = file.text().orElse("");
     List<String> lines = text.contains("smtp.") ? text.lines().toList() : List.of();
     for (int i = 0; i < lines.size(); i++) {
       Matcher mail = MAIL_HOST.matcher(lines.get(i));

@@ -30,10 +30,13 @@ import java.util.regex.Pattern;
 
 /**
  * Finds Go programs that run on the host beside the stores of a Compose file. A program counts if
- * it uses a store, listens on a port, or calls a program that listens.
+ * it uses a store, listens on a port, or calls a program that listens. It searches the text for
+ * {@code main} functions and for ports, so that only programs with a broker are parsed.
  */
 @AutoService(Detector.class)
 public final class HostGoProgramDetector implements Detector {
+  private static final String ID = "go-programs";
+
   private static final Pattern MAIN = Pattern.compile("(?m)^package main\\b[\\s\\S]*^func main\\(");
   private static final Pattern SERVER = Pattern.compile("\\bListenAndServe|\\bnet\\.Listen\\(");
   private static final Pattern LISTENING =
@@ -43,7 +46,7 @@ public final class HostGoProgramDetector implements Detector {
 
   @Override
   public String id() {
-    return "go-programs";
+    return ID;
   }
 
   /** A folder with a main function, and the sources of its package. */
@@ -70,9 +73,21 @@ public final class HostGoProgramDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    find(units, known).evidence().forEach(sink::accept);
+  }
+
+  /** What the programs of a repository show. */
+  record Found(List<Evidence> evidence, List<ScriptBrokerUse> brokerUses) {}
+
+  static Found find(ParsedRepository units, TechnologyLookup known) {
+    return units.shared(Found.class, it -> search(it, known));
+  }
+
+  private static Found search(ParsedRepository units, TechnologyLookup known) {
+    Found all = new Found(new ArrayList<>(), new ArrayList<>());
     StoresUsedByScripts uses = new StoresUsedByScripts(units, known);
     if (!uses.hasStores()) {
-      return;
+      return all;
     }
     List<Program> programs = programs(units);
     Map<String, List<Program>> byPort = new TreeMap<>();
@@ -86,9 +101,19 @@ public final class HostGoProgramDetector implements Detector {
       String id = "path:" + program.folder();
       for (SourceFile file : program.files()) {
         for (StoresUsedByScripts.Use use : uses.ofGo(file)) {
-          for (ConnectionKind kind : use.kinds()) {
-            String technology = use.technology().id();
-            found.add(new ConnectionSeen(id, use.target(), kind, technology, List.of()));
+          if (!found.contains(use.from(id))) {
+            found.add(use.from(id));
+            if (use.isOfBroker()) {
+              all.brokerUses()
+                  .add(
+                      new ScriptBrokerUse(
+                          ID,
+                          ApplicationFolders.module(id),
+                          program.files(),
+                          use.target(),
+                          use.technology(),
+                          program.start()));
+            }
           }
         }
       }
@@ -100,14 +125,16 @@ public final class HostGoProgramDetector implements Detector {
         }
       }
       if (!found.isEmpty() || program.isServer()) {
-        report(program, id, found, sink);
+        report(program, id, found, all.evidence()::add);
       }
     }
+    return all;
   }
 
-  private void report(Program program, String id, List<ConnectionSeen> found, EvidenceSink sink) {
+  private static void report(
+      Program program, String id, List<ConnectionSeen> found, EvidenceSink sink) {
     EvidenceSink.Scoped out =
-        sink.of(id(), new Evidence.Source(id, SourceFileKind.APPLICATION, Environment.DEFAULT));
+        sink.of(ID, new Evidence.Source(id, SourceFileKind.APPLICATION, Environment.DEFAULT));
     out.inferred(
         new ComponentSeen(
             id, Optional.of(ComponentType.SERVICE), Optional.empty(), ExistenceEvidenceKind.BUILT),

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 
 /**
  * Resolves calls to {@code localhost} from the host or a browser to the application that listens on
- * the port, or the container that publishes it.
+ * the port, or the container that publishes it. Like all searches for addresses, it reads the text
+ * of every file and parses none.
  */
 @AutoService(Detector.class)
 public final class LocalhostCallDetector implements Detector {

@@ -29,7 +29,8 @@ import java.util.regex.Pattern;
 
 /**
  * Connects applications on the host to the stores whose ports Compose publishes, by addresses such
- * as {@code localhost:5432} in code and settings. Other detectors read Spring's files.
+ * as {@code localhost:5432} in code and settings. Other detectors read Spring's files. Like all
+ * searches for addresses, it reads the text of every file and parses none.
  */
 @AutoService(Detector.class)
 public final class LocalhostStoreConnectionDetector implements Detector {
@@ -96,7 +97,7 @@ public final class LocalhostStoreConnectionDetector implements Detector {
   private static boolean isRead(SourceFile file) {
     String extension = file.name().substring(file.name().lastIndexOf('.') + 1);
     return !SPRING.matcher(file.path()).matches()
-        && (ImportScanner.EXTENSIONS.contains(extension)
+        && (ImportedPackages.EXTENSIONS.contains(extension)
             || SETTINGS.matcher(file.path()).matches());
   }
 

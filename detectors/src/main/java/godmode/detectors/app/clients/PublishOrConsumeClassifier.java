@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Infers from keywords whether a client publishes or consumes, for code that is not traced: other
- * languages than those of the module {@code handlers}, and scripts that belong to no application.
+ * Infers from keywords whether a client publishes or consumes. This text search serves only the
+ * languages that the module {@code handlers} has no grammar for: Ruby, Rust and those of the JVM.
  */
 final class PublishOrConsumeClassifier {
   private static final Set<ComponentType> SHARED =

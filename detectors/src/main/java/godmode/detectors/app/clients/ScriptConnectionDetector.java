@@ -1,24 +1,20 @@
 package godmode.detectors.app.clients;
 
 import com.google.auto.service.AutoService;
-import godmode.core.catalog.Technology;
 import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim.CalledAlso;
 import godmode.core.evidence.Claim.ComponentSeen;
-import godmode.core.evidence.Claim.ConnectionSeen;
 import godmode.core.evidence.Claim.SameAs;
 import godmode.core.evidence.ComponentType;
-import godmode.core.evidence.ConnectionKind;
-import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.evidence.SourceFile;
-import godmode.core.evidence.SourceFileKind;
 import godmode.core.fact.SourceLocation;
 import godmode.detectors.Detector;
 import godmode.detectors.app.modules.Modules;
 import godmode.formats.ParsedRepository;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,10 +23,12 @@ import java.util.regex.Pattern;
 
 /**
  * Connects programs without an image: sources that Compose mounts into a container, such as Airflow
- * DAGs, and scripts that run on the host or in Spark.
+ * DAGs, and scripts that run on the host or in Spark. A text search tells programs from libraries,
+ * so that only those with a broker are parsed.
  */
 @AutoService(Detector.class)
 public final class ScriptConnectionDetector implements Detector {
+  private static final String ID = "scripts";
   private static final long SIZE_MAX = 300_000;
 
   /** Signs of a program: a main guard, or a client that is created at the top level. */
@@ -45,11 +43,24 @@ public final class ScriptConnectionDetector implements Detector {
 
   @Override
   public String id() {
-    return "scripts";
+    return ID;
   }
 
   @Override
   public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
+    find(units, known).evidence().forEach(sink::accept);
+  }
+
+  /** What the scripts of a repository show. */
+  record Found(List<Evidence> evidence, List<ScriptBrokerUse> brokerUses) {}
+
+  static Found find(ParsedRepository units, TechnologyLookup known) {
+    return units.shared(Found.class, it -> search(it, known));
+  }
+
+  private static Found search(ParsedRepository units, TechnologyLookup known) {
+    Found all = new Found(new ArrayList<>(), new ArrayList<>());
+    EvidenceSink sink = all.evidence()::add;
     ApplicationFolders folders = new ApplicationFolders(units, Modules.of(units));
     StoresUsedByScripts uses = new StoresUsedByScripts(units, known);
     SourceMountingContainers mounted = new SourceMountingContainers(units, known);
@@ -65,14 +76,11 @@ public final class ScriptConnectionDetector implements Detector {
       }
       List<StoresUsedByScripts.Use> found = uses.of(file);
       for (SourceMountingContainers.Owner owner : owners) {
-        connect(owner.name(), found, sink.of(id(), owner.source()), once);
+        connect(new ApplicationFolders.Owner(owner.name(), owner.source()), file, found, all, once);
       }
       if (owners.isEmpty() && !found.isEmpty() && isProgram(file)) {
         String program = "path:" + file.path();
-        EvidenceSink.Scoped out =
-            sink.of(
-                id(),
-                new Evidence.Source(program, SourceFileKind.APPLICATION, Environment.DEFAULT));
+        EvidenceSink.Scoped out = sink.of(ID, ApplicationFolders.module(program).source());
         SourceLocation start = SourceLocation.startOf(file.path());
         out.inferred(
             new ComponentSeen(
@@ -84,9 +92,10 @@ public final class ScriptConnectionDetector implements Detector {
         String name = name(file);
         out.inferred(
             names.add(name) ? new SameAs(program, name) : new CalledAlso(program, name), start);
-        connect(program, found, out, once);
+        connect(ApplicationFolders.module(program), file, found, all, once);
       }
     }
+    return all;
   }
 
   private static boolean isProgram(SourceFile file) {
@@ -100,14 +109,21 @@ public final class ScriptConnectionDetector implements Detector {
   }
 
   private static void connect(
-      String from, List<StoresUsedByScripts.Use> uses, EvidenceSink.Scoped out, Set<String> once) {
+      ApplicationFolders.Owner owner,
+      SourceFile file,
+      List<StoresUsedByScripts.Use> uses,
+      Found all,
+      Set<String> once) {
+    EvidenceSink sink = all.evidence()::add;
     for (StoresUsedByScripts.Use use : uses) {
-      Technology technology = use.technology();
-      for (ConnectionKind kind : use.kinds()) {
-        if (once.add(from + " " + use.target() + " " + kind)) {
-          out.inferred(
-              new ConnectionSeen(from, use.target(), kind, technology.id(), List.of()), use.at());
-        }
+      if (once.add(owner.id() + " " + use.target())) {
+        sink.of(ID, owner.source()).inferred(use.from(owner.id()), use.at());
+      }
+      if (use.isOfBroker()) {
+        all.brokerUses()
+            .add(
+                new ScriptBrokerUse(
+                    ID, owner, List.of(file), use.target(), use.technology(), use.at()));
       }
     }
   }

@@ -5,6 +5,8 @@ import godmode.core.catalog.FingerprintMatch;
 import godmode.core.catalog.PackageEcosystem;
 import godmode.core.catalog.Technology;
 import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim.ConnectionSeen;
+import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
@@ -17,17 +19,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Which stores and brokers of the Compose files a script uses. */
+/**
+ * Which stores and brokers of the Compose files a script uses, by its imports and by a text search
+ * for their names in quotes. It reads no calls: {@link ScriptBrokerUse} leaves these to the parser.
+ */
 final class StoresUsedByScripts {
-  private static final Pattern IMPORT =
-      Pattern.compile("^\\s*(?:from\\s+(\\w+)[\\w.]*\\s+import\\b|import\\s+([\\w., ]+)).*");
-
   private static final Pattern QUOTED = Pattern.compile("[\"']([^\"'\\s]{2,300})[\"']");
 
   /** Spark names its sources and sinks in settings and formats. */
@@ -65,14 +66,35 @@ final class StoresUsedByScripts {
    *
    * @param target a container, or the technology of a client library
    */
-  record Use(String target, Technology technology, List<ConnectionKind> kinds, SourceLocation at) {}
+  record Use(String target, Technology technology, SourceLocation at) {
+    /** The connection, which has no direction if it leads to a broker. */
+    ConnectionSeen from(String program) {
+      return new ConnectionSeen(
+          program, target, ConnectionKind.to(technology.type()), technology.id(), List.of());
+    }
+
+    boolean isOfBroker() {
+      return technology.type() == ComponentType.BROKER;
+    }
+  }
 
   /** Finds uses by container names, and by the client libraries of other deployed stores. */
   List<Use> of(SourceFile file) {
+    if (!hasStores()) {
+      return List.of();
+    }
     String text = file.text().orElse("");
     boolean spark = text.contains("pyspark");
     Map<String, Use> found = new LinkedHashMap<>();
     Map<String, Use> clients = new LinkedHashMap<>();
+    for (ImportedPackages.Import one : ImportedPackages.of(file)) {
+      client(one.name().replace('_', '-'))
+          .filter(this::isDeployed)
+          .ifPresent(
+              it ->
+                  clients.putIfAbsent(
+                      it.id(), ofClient(it, new SourceLocation(file.path(), one.line(), 1))));
+    }
     int number = 0;
     for (String line : text.lines().toList()) {
       number++;
@@ -85,18 +107,17 @@ final class StoresUsedByScripts {
         for (Address address : AddressParser.in(quoted.group(1))) {
           Technology there = address.isBare() ? null : byHost.get(address.host());
           if (there != null) {
-            found.putIfAbsent(there.id(), use(address.host(), there, text, at));
+            found.putIfAbsent(there.id(), new Use(address.host(), there, at));
           }
         }
       }
-      imported(line)
-          .forEach(it -> clients.putIfAbsent(it.id(), use("client:" + it.id(), it, text, at)));
+
       Matcher format = SPARK.matcher(spark ? line : "");
       while (format.find()) {
         known
             .byId(format.group(1))
             .filter(this::isDeployed)
-            .ifPresent(it -> clients.putIfAbsent(it.id(), use("client:" + it.id(), it, text, at)));
+            .ifPresent(it -> clients.putIfAbsent(it.id(), ofClient(it, at)));
       }
     }
     clients.forEach(found::putIfAbsent);
@@ -111,7 +132,7 @@ final class StoresUsedByScripts {
   /** The deployed technologies whose client a Go file imports. */
   List<Use> ofGo(SourceFile file) {
     Map<String, Use> found = new LinkedHashMap<>();
-    for (ImportScanner.Import one : ImportScanner.of(file, Set.of())) {
+    for (ImportedPackages.Import one : ImportedPackages.of(file)) {
       known.byDependency(one.ecosystem(), one.name()).stream()
           .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
           .map(FingerprintMatch::technology)
@@ -120,34 +141,18 @@ final class StoresUsedByScripts {
           .ifPresent(
               it -> {
                 SourceLocation at = new SourceLocation(file.path(), one.line(), 1);
-                found.putIfAbsent(
-                    it.id(), use("client:" + it.id(), it, file.text().orElse(""), at));
+                found.putIfAbsent(it.id(), ofClient(it, at));
               });
     }
     return List.copyOf(found.values());
   }
 
-  private static Use use(String target, Technology technology, String text, SourceLocation at) {
-    return new Use(target, technology, PublishOrConsumeClassifier.kinds(technology, text), at);
+  private static Use ofClient(Technology technology, SourceLocation at) {
+    return new Use("client:" + technology.id(), technology, at);
   }
 
   private boolean isDeployed(Technology technology) {
     return byHost.values().stream().anyMatch(technology::equals);
-  }
-
-  /** The deployed technologies whose client a line imports. */
-  private List<Technology> imported(String line) {
-    Matcher written = IMPORT.matcher(line);
-    if (!written.matches()) {
-      return List.of();
-    }
-    String modules = written.group(1) == null ? written.group(2) : written.group(1);
-    return Stream.of(modules.split(",", -1))
-        .map(module -> module.strip().replaceFirst("[. ].*", "").replace('_', '-'))
-        .filter(module -> !module.isEmpty())
-        .flatMap(module -> client(module).stream())
-        .filter(this::isDeployed)
-        .toList();
   }
 
   /** A package name may extend the module name: {@code kafka} comes from kafka-python. */

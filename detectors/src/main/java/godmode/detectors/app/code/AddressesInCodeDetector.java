@@ -39,9 +39,10 @@ import java.util.stream.Stream;
  * Finds addresses in source code of any language: quoted URLs, defaults of environment variables,
  * and host options.
  *
- * <p>The code is not parsed, so only hosts that the repository builds or deploys count. Comments,
- * tests and defaults that a deployment overrides are skipped. An unused constant is only a possible
- * connection.
+ * <p>It is a text search, also where a grammar exists: an address can stand in any file, and to
+ * parse all files takes too long. So only hosts that the repository builds or deploys count.
+ * Comments, tests and defaults that a deployment overrides are skipped. An unused constant is only
+ * a possible connection.
  */
 @AutoService(Detector.class)
 public final class AddressesInCodeDetector implements Detector {
@@ -156,7 +157,8 @@ public final class AddressesInCodeDetector implements Detector {
         }
       }
     }
-    readers.values().forEach(Reader::read);
+    HostMentions mentions = new HostMentions(names);
+    readers.values().forEach(it -> it.read(mentions));
   }
 
   private static boolean isLeftToOthers(SourceFile file, Modules modules) {
@@ -201,47 +203,18 @@ public final class AddressesInCodeDetector implements Detector {
       this.out = out;
     }
 
-    void read() {
+    void read(HostMentions mentions) {
       for (SourceFile file : files) {
         String text = file.text().orElse("");
-        List<String> lines = text.lines().toList();
-        for (int i = 0; i < lines.size(); i++) {
-          String line = lines.get(i);
-          if (line.length() <= LINE_MAX
-              && namesComponent(line, firstQuote(line))
-              && !COMMENT.matcher(line).matches()) {
-            read(new SourceLine(file.path(), i + 1, text, lines));
+        List<Integer> numbers = mentions.linesIn(text);
+        List<String> lines = numbers.isEmpty() ? List.of() : text.lines().toList();
+        for (int number : numbers) {
+          String line = lines.get(number - 1);
+          if (line.length() <= LINE_MAX && !COMMENT.matcher(line).matches()) {
+            read(new SourceLine(file.path(), number, text, lines));
           }
         }
       }
-    }
-
-    private static int firstQuote(String line) {
-      int at = 0;
-      while (at < line.length() && "\"'`".indexOf(line.charAt(at)) < 0) {
-        at++;
-      }
-      return at;
-    }
-
-    /** A fast filter: only lines that name a component after a quote are matched further. */
-    private boolean namesComponent(String line, int quote) {
-      int i = quote;
-      while (i < line.length()) {
-        int start = i;
-        while (i < line.length() && isHostCharacter(line.charAt(i))) {
-          i++;
-        }
-        if (i > start && names.isKnown(line.substring(start, i))) {
-          return true;
-        }
-        i++;
-      }
-      return false;
-    }
-
-    private static boolean isHostCharacter(char c) {
-      return Character.isLetterOrDigit(c) || c == '-' || c == '_' || c == '.';
     }
 
     /** A fast filter for {@link #PAIR}, which is slow on lines that do not match. */

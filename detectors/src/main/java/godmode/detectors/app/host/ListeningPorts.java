@@ -14,7 +14,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The ports that applications listen on, according to their code and settings. */
+/**
+ * The ports that applications listen on, according to their code and settings. It is a text search
+ * for port numbers, which only tells the applications behind {@code localhost} apart.
+ */
 public final class ListeningPorts {
   private static final String PORT = "[\"']?(\\d{4,5})\\b";
 

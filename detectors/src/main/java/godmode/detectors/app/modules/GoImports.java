@@ -1,6 +1,7 @@
 package godmode.detectors.app.modules;
 
 import godmode.core.evidence.SourceFile;
+import godmode.detectors.app.imports.ImportLines;
 import godmode.formats.ParsedRepository;
 import godmode.formats.RepositoryPath;
 import java.util.ArrayDeque;
@@ -21,8 +22,6 @@ import java.util.regex.Pattern;
 /** The import graph of the repository's Go packages. */
 public final class GoImports {
   private static final Pattern MODULE = Pattern.compile("(?m)^module\\s+(\\S+)");
-  private static final Pattern IMPORT =
-      Pattern.compile("(?m)^\\s*(?:import\\s+)?(?:[\\w.]+\\s+)?\"([^\"\\s]+)\"\\s*$");
 
   /** The folders of imported packages, by the folder of the package that imports them. */
   private final Map<String, Set<String>> imported = new HashMap<>();
@@ -46,9 +45,8 @@ public final class GoImports {
     }
     GoImports imports = new GoImports();
     for (SourceFile file : units.files().ending("go")) {
-      Matcher written = IMPORT.matcher(file.text().orElse(""));
-      while (written.find()) {
-        folder(written.group(1), file, modules)
+      for (ImportLines.Import written : ImportLines.of(file)) {
+        folder(written.module(), file, modules)
             .ifPresent(
                 imports.imported.computeIfAbsent(file.folder(), unused -> new TreeSet<>())::add);
       }

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The names of the repository's modules and deployed services. */
 public final class ModuleAndServiceNames {
@@ -39,6 +40,11 @@ public final class ModuleAndServiceNames {
           .forEach(object -> known.deployed.add(folded(object.name())));
     }
     return known;
+  }
+
+  /** All names that may be known, in lower case. */
+  public List<String> all() {
+    return Stream.concat(names.all().stream(), deployed.stream()).toList();
   }
 
   /** Whether a host is a module or a deployed service. */

@@ -169,6 +169,11 @@ public final class ModuleNames {
     return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
   }
 
+  /** The names of all modules, in lower case. */
+  Set<String> all() {
+    return Set.copyOf(owners.keySet());
+  }
+
   /** The only module with this name, ignoring a suffix: {@code billing-service} for billing. */
   Optional<String> ownerOfShort(String name) {
     Set<String> found = new TreeSet<>();

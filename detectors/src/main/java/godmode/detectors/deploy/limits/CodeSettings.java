@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
 
 /**
  * The settings of a server that its application starts in code. Any mention of a setting ends its
- * default: it then has the value of a plain assignment, or is unknown.
+ * default: it then has the value of a plain assignment, or is unknown. It is a text search, because
+ * a default holds only if no file mentions the setting, and because Rust and Elixir have no
+ * grammar.
  *
  * @param start the first call that starts the server
  */

@@ -105,7 +105,7 @@ public final class SidekiqWorker {
       String text = file.text().orElse("");
       Matcher call = RELIABLE_FETCH.matcher(text);
       if (text.contains("_fetch!") && call.find()) {
-        SourceLocation at = PoolAndSchedulerScanner.place(file, text, call.start(1));
+        SourceLocation at = ModuleCode.place(file, text, call.start(1));
         return Optional.of(
             new Setting(
                 HandlerOption.ACKNOWLEDGES,
@@ -148,11 +148,7 @@ public final class SidekiqWorker {
             .collect(Collectors.joining(","));
     return Optional.of(
         new Setting(
-            HandlerOption.CHANNEL,
-            names,
-            false,
-            "",
-            PoolAndSchedulerScanner.place(file, text, key.start())));
+            HandlerOption.CHANNEL, names, false, "", ModuleCode.place(file, text, key.start())));
   }
 
   private static Optional<Setting> attempts(SourceFile file) {
@@ -168,6 +164,6 @@ public final class SidekiqWorker {
                     String.valueOf(Integer.parseInt(it.group(1)) + 1),
                     false,
                     "",
-                    PoolAndSchedulerScanner.place(file, text, it.start())));
+                    ModuleCode.place(file, text, it.start())));
   }
 }

@@ -30,7 +30,7 @@ class HostGoProgramDetectorTest {
         .containsExactly(
             "receiver/main.go:1 ~path:receiver is service -",
             "receiver/main.go:1 ~path:receiver also receiver",
-            "receiver/main.go:1 ~path:receiver -> client:kafka publish kafka",
+            "receiver/main.go:1 ~path:receiver -> client:kafka dependency kafka",
             "unit/main.go:1 ~path:unit is service -",
             "unit/main.go:1 ~path:unit also unit",
             "unit/main.go:1 ~path:unit -> path:receiver call ");

@@ -38,7 +38,7 @@ class ScriptConnectionDetectorTest {
                     from kafka import KafkaProducer
                     KafkaProducer(bootstrap_servers=['broker:29092']).send('users', b'')
                 """))
-        .containsExactly("dags/stream.py:3 ~scheduler -> broker publish kafka");
+        .containsExactly("dags/stream.py:3 ~scheduler -> broker dependency kafka");
   }
 
   @Test
@@ -56,7 +56,7 @@ class ScriptConnectionDetectorTest {
             "jobs/load.py:1 ~path:jobs/load.py is service -",
             "jobs/load.py:1 ~path:jobs/load.py = load",
             "jobs/load.py:1 ~path:jobs/load.py -> client:cassandra data cassandra",
-            "jobs/load.py:4 ~path:jobs/load.py -> client:kafka consume kafka");
+            "jobs/load.py:4 ~path:jobs/load.py -> client:kafka dependency kafka");
   }
 
   @Test

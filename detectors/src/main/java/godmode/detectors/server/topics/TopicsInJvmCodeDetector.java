@@ -20,11 +20,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Topics and streams that source code creates with a number of replicas that is written out. Their
- * name is a literal, or a constant of the same file.
+ * Topics and streams that Java or Kotlin code creates with a number of replicas that is written
+ * out. Their name is a literal, or a constant of the same file. It searches the text, because there
+ * is no grammar for Kotlin; the module {@code handlers} parses the other languages.
  */
 @AutoService(Detector.class)
-public final class TopicsInCodeDetector implements Detector {
+public final class TopicsInJvmCodeDetector implements Detector {
+  private static final String ID = "coded-topics";
+
   /**
    * How a client library is told to create one.
    *
@@ -47,21 +50,12 @@ public final class TopicsInCodeDetector implements Detector {
   }
 
   private static final String CHAIN = "[^;]{0,400}?\\.replicas\\(";
-  private static final String FIELDS = "(?:[^{}]|\\{[^{}]{0,200}}){0,300}?";
 
   private static final List<Call> CALLS =
       List.of(
           Call.of("kafka", "TopicBuilder", "\\s*\\.name\\(", CHAIN),
           Call.of("kafka", "NewTopic", "\\(", "\\s*,\\s*\\w+\\s*,\\s*(?:\\(short\\))?"),
-          Call.of(
-              "kafka",
-              "NewTopic",
-              "\\(\\s*(?:(?:name|topic)\\s*=)?",
-              "[^()]{0,200}?replication_factor\\s*="),
-          Call.of("kafka", "TopicConfig", "\\{\\s*Topic:", FIELDS + "ReplicationFactor:"),
-          Call.of("kafka", "createTopics", "\\([^;]{0,100}?topic:", FIELDS + "replicationFactor:"),
-          Call.of("nats", "StreamConfiguration", "\\s*\\.builder\\(\\)\\s*\\.name\\(", CHAIN),
-          Call.of("nats", "StreamConfig", "\\{\\s*Name:", FIELDS + "Replicas:"));
+          Call.of("nats", "StreamConfiguration", "\\s*\\.builder\\(\\)\\s*\\.name\\(", CHAIN));
 
   /** Code that only runs in some environments, or in a test. */
   private static final Pattern CONDITIONAL = Pattern.compile("@(Profile|Conditional\\w*|Test)\\b");
@@ -72,26 +66,43 @@ public final class TopicsInCodeDetector implements Detector {
 
   @Override
   public String id() {
-    return "coded-topics";
+    return ID;
   }
 
   @Override
   public void detect(ParsedRepository units, TechnologyLookup known, EvidenceSink sink) {
-    for (SourceFile file : units.files().ending(List.of("java", "kt", "py", "go", "js", "ts"))) {
-      if (!TestFolders.isIn(file.path()) && !TEST.matcher(file.path()).find()) {
+    for (SourceFile file : units.files().ending(List.of("java", "kt"))) {
+      if (isDeployed(file)) {
         String text = file.text().orElse("");
         for (Call call : CALLS) {
           if (text.contains(call.word()) && !CONDITIONAL.matcher(text).find()) {
-            report(call, text, file.path(), sink);
+            search(call, text, file.path(), sinkOf(file, sink));
           }
         }
       }
     }
   }
 
-  private void report(Call call, String text, String path, EvidenceSink sink) {
-    EvidenceSink.Scoped out =
-        sink.of(id(), new Evidence.Source(path, SourceFileKind.APPLICATION, Environment.DEFAULT));
+  /** Whether a file is no test. */
+  public static boolean isDeployed(SourceFile file) {
+    return !TestFolders.isIn(file.path()) && !TEST.matcher(file.path()).find();
+  }
+
+  /** Where the topics of a file in any language are stated. */
+  public static EvidenceSink.Scoped sinkOf(SourceFile file, EvidenceSink sink) {
+    return sink.of(
+        ID, new Evidence.Source(file.path(), SourceFileKind.APPLICATION, Environment.DEFAULT));
+  }
+
+  /** States a topic of the broker with this catalog id. */
+  public static void report(
+      String technology, String name, int replicas, SourceLocation at, EvidenceSink.Scoped out) {
+    ObservedValue<Integer> observed =
+        ObservedValue.stated(Attributes.REPLICATION_FACTOR, replicas, at);
+    out.stated(new ChannelSeen("tech:" + technology, name, List.of(observed)), at);
+  }
+
+  private static void search(Call call, String text, String path, EvidenceSink.Scoped out) {
     Matcher found = call.call().matcher(text);
     while (found.find()) {
       String before = text.substring(text.lastIndexOf('\n', found.start()) + 1, found.start());
@@ -100,9 +111,7 @@ public final class TopicsInCodeDetector implements Detector {
       if (name.isPresent() && replicas > 0 && !COMMENT.matcher(before).matches()) {
         long above = text.chars().limit(found.start("replicas")).filter(c -> c == '\n').count();
         SourceLocation at = new SourceLocation(path, (int) above + 1, 1);
-        ObservedValue<Integer> observed =
-            ObservedValue.stated(Attributes.REPLICATION_FACTOR, replicas, at);
-        out.stated(new ChannelSeen("tech:" + call.technology(), name.get(), List.of(observed)), at);
+        report(call.technology(), name.get(), replicas, at, out);
       }
     }
   }

@@ -1,0 +1,43 @@
+package godmode.detectors.app.clients;
+
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Claim;
+import godmode.core.evidence.ConnectionKind;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.formats.ParsedRepository;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A program without an image of its own uses a broker. The module {@code handlers} parses its files
+ * to find the direction.
+ *
+ * @param detector the one that found the program
+ * @param target a container, or the technology of a client library
+ */
+public record ScriptBrokerUse(
+    String detector,
+    ApplicationFolders.Owner owner,
+    List<SourceFile> files,
+    String target,
+    Technology broker,
+    SourceLocation at) {
+
+  /** Those of Python scripts and of Go programs. */
+  public static List<ScriptBrokerUse> all(ParsedRepository repository, TechnologyLookup catalog) {
+    return Stream.concat(
+            ScriptConnectionDetector.find(repository, catalog).brokerUses().stream(),
+            HostGoProgramDetector.find(repository, catalog).brokerUses().stream())
+        .toList();
+  }
+
+  /** States the connection with a direction. */
+  public void report(ConnectionKind direction, EvidenceSink sink) {
+    sink.of(detector, owner.source())
+        .inferred(
+            new Claim.ConnectionSeen(owner.id(), target, direction, broker.id(), List.of()), at);
+  }
+}

@@ -1,0 +1,45 @@
+package godmode.detectors.deploy.common;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.detectors.app.modules.Module;
+import godmode.detectors.deploy.compose.BuiltModules;
+import godmode.detectors.server.workload.ModuleCode;
+import godmode.formats.ParsedRepository;
+import java.util.List;
+
+/** Finds rufus-scheduler by a text search, because there is no grammar for Ruby. */
+@AutoService(Detector.class)
+public final class RubySchedulerDetector implements Detector {
+  private static final String LIBRARY = "rufus-scheduler";
+
+  @Override
+  public String id() {
+    return "ruby-schedulers";
+  }
+
+  @Override
+  public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    BuiltModules.report(repository, catalog, module -> scheduler(module, repository), sink);
+  }
+
+  private static List<ObservedValue<?>> scheduler(Module module, ParsedRepository repository) {
+    for (SourceFile file : ModuleCode.filesOf(module, repository)) {
+      String text = file.name().endsWith(".rb") ? file.text().orElse("") : "";
+      int start = text.indexOf("Rufus::Scheduler.new");
+      if (start >= 0 && text.contains(LIBRARY)) {
+        SourceLocation at = ModuleCode.place(file, text, start);
+        return ModuleCode.mayGuardSchedule(module, repository)
+            ? List.of()
+            : List.of(ObservedValue.inferred(Attributes.EMBEDDED_SCHEDULER, LIBRARY, at));
+      }
+    }
+    return List.of();
+  }
+}

@@ -1,0 +1,67 @@
+package godmode.detectors.server.workload;
+
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.app.modules.Module;
+import godmode.detectors.app.modules.Modules;
+import godmode.formats.ParsedRepository;
+import godmode.formats.RepositoryPath;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The files in JavaScript, TypeScript, Python, Go and Ruby that each process of a module runs. */
+public final class ModuleCode {
+  private static final List<String> LANGUAGES = List.of("js", "mjs", "cjs", "ts", "py", "go", "rb");
+
+  private static final Pattern NOT_RUN =
+      Pattern.compile(
+          "(.*/)?(node_modules|vendor|dist|build|tests?|__tests__|spec|examples?|docs|scripts)/.*"
+              + "|.*([._](test|spec)\\.\\w+|_test\\.go|/test_\\w+\\.py)");
+
+  private static final Pattern GUARDED =
+      Pattern.compile(
+          "(?i)redlock|advisory_?lock|distributed.?lock|node_app_instance|instance_id|isprimary"
+              + "|ismaster|is_?leader|leader.?elect|setnx|\\bnx\\s*[:=]\\s*true|acquire_?lock|filelock"
+              + "|(env|environ|getenv)\\W{1,3}\\w*(cron|sched|worker|leader)\\w*");
+
+  private final Map<String, List<SourceFile>> byFolder = new HashMap<>();
+
+  private ModuleCode(ParsedRepository repository) {
+    Modules modules = Modules.of(repository);
+    for (SourceFile file : repository.files().ending(LANGUAGES)) {
+      String folder = file.folder();
+      while (!folder.isEmpty() && modules.in(folder).isEmpty()) {
+        folder = RepositoryPath.folder(folder);
+      }
+      if (!NOT_RUN.matcher(file.path()).matches()) {
+        byFolder.computeIfAbsent(folder, unused -> new ArrayList<>()).add(file);
+      }
+    }
+  }
+
+  /** The files of a module, without its tests and tools. */
+  public static List<SourceFile> filesOf(Module module, ParsedRepository repository) {
+    return repository
+        .shared(ModuleCode.class, ModuleCode::new)
+        .byFolder
+        .getOrDefault(module.folder(), List.of());
+  }
+
+  /**
+   * Whether any text of a module mentions a lock, a leader or a switch for its schedule. This text
+   * search states no fact: it only keeps a scheduler from being reported.
+   */
+  public static boolean mayGuardSchedule(Module module, ParsedRepository repository) {
+    return filesOf(module, repository).stream()
+        .anyMatch(it -> GUARDED.matcher(it.text().orElse("")).find());
+  }
+
+  /** The place of a character in the text of a file. */
+  public static SourceLocation place(SourceFile file, String text, int offset) {
+    int line = 1 + (int) text.substring(0, offset).chars().filter(c -> c == '\n').count();
+    return new SourceLocation(file.path(), line, offset - text.lastIndexOf('\n', offset - 1));
+  }
+}

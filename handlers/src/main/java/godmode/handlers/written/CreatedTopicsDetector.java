@@ -1,0 +1,42 @@
+package godmode.handlers.written;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.SourceFile;
+import godmode.core.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.detectors.server.topics.TopicsInJvmCodeDetector;
+import godmode.formats.ParsedRepository;
+import godmode.handlers.library.FactRule;
+import java.util.List;
+
+/**
+ * Reports the topics and streams that code creates with a number of replicas that is written out.
+ */
+@AutoService(Detector.class)
+public final class CreatedTopicsDetector implements Detector {
+  @Override
+  public String id() {
+    return "created-topics";
+  }
+
+  @Override
+  public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    for (SourceFile file : repository.files().ending(List.of("py", "go", "js", "ts"))) {
+      if (TopicsInJvmCodeDetector.isDeployed(file)) {
+        EvidenceSink.Scoped out = TopicsInJvmCodeDetector.sinkOf(file, sink);
+        for (WrittenFact fact : WrittenFact.in(file, FactRule.of(FactRule.Kind.REPLICAS), out)) {
+          if (fact.channel().matches("[\\w.-]+")) {
+            TopicsInJvmCodeDetector.report(
+                fact.rule().target(),
+                fact.channel(),
+                fact.number(),
+                new SourceLocation(file.path(), fact.at().line(), 1),
+                out);
+          }
+        }
+      }
+    }
+  }
+}

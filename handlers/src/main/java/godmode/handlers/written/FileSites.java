@@ -1,0 +1,92 @@
+package godmode.handlers.written;
+
+import godmode.handlers.tree.Expression;
+import godmode.handlers.tree.Expression.Argument;
+import godmode.handlers.tree.Expression.Call;
+import godmode.handlers.tree.Expression.Member;
+import godmode.handlers.tree.Expression.Name;
+import godmode.handlers.tree.Expression.Struct;
+import godmode.handlers.tree.FileTree;
+import godmode.handlers.tree.FunctionTree;
+import godmode.handlers.tree.Parts;
+import godmode.handlers.tree.Statement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** All calls and objects of a file, and its constants. */
+final class FileSites {
+  private final List<Site> sites = new ArrayList<>();
+  private final Map<String, Expression> assigned = new HashMap<>();
+
+  FileSites(FileTree file) {
+    visit(file.statements());
+    sites.sort(Comparator.comparingInt(Site::line));
+  }
+
+  /** In the order of their lines. */
+  List<Site> all() {
+    return sites;
+  }
+
+  /** The text of a literal, or of a variable to which the file assigns nothing else. */
+  Optional<String> text(Expression expression) {
+    Expression value =
+        expression instanceof Name name ? assigned.getOrDefault(name.name(), name) : expression;
+    return value instanceof Expression.Literal literal && !literal.equals(Expression.NULL)
+        ? Optional.of(literal.text())
+        : Optional.empty();
+  }
+
+  private void visit(List<Statement> statements) {
+    for (Statement statement : statements) {
+      if (statement instanceof Statement.Assign assign && assign.target() instanceof Name name) {
+        assigned.merge(
+            name.name(),
+            assign.value(),
+            (old, given) -> old.equals(given) ? old : Expression.UNKNOWN);
+      } else if (statement instanceof Statement.Define define) {
+        visit(define.function());
+      } else if (statement instanceof Statement.Declare declare) {
+        declare.type().decorators().forEach(it -> visit(it, ""));
+        visit(List.<Statement>copyOf(declare.type().fields()));
+        declare.type().methods().forEach(this::visit);
+      }
+      Parts.expressionOf(statement).ifPresent(it -> visit(it, ""));
+      Parts.blocksOf(statement).forEach(this::visit);
+    }
+  }
+
+  private void visit(FunctionTree function) {
+    function.decorators().forEach(it -> visit(it, ""));
+    visit(function.body());
+  }
+
+  private void visit(Expression expression, String holder) {
+    if (expression instanceof Call call) {
+      String name = Parts.lastName(call);
+      String receiver =
+          call.callee() instanceof Member member ? Parts.lastName(member.object()) : "";
+      visit(call.callee(), "");
+      add(new Site(name, receiver, call.arguments(), call.line()));
+    } else if (expression instanceof Struct struct) {
+      struct.base().ifPresent(it -> visit(it, ""));
+      String name = struct.base().map(Parts::lastName).filter(it -> !it.isEmpty()).orElse(holder);
+      add(new Site(name, "", struct.fields(), struct.line()));
+    } else if (expression instanceof Expression.Lambda lambda) {
+      visit(lambda.function());
+    } else {
+      Parts.operandsOf(expression).forEach(it -> visit(it, holder));
+    }
+  }
+
+  private void add(Site site) {
+    sites.add(site);
+    for (Argument argument : site.arguments()) {
+      visit(argument.value(), argument.name().isEmpty() ? site.name() : argument.name());
+    }
+  }
+}

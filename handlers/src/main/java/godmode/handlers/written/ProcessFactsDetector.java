@@ -1,0 +1,81 @@
+package godmode.handlers.written;
+
+import com.google.auto.service.AutoService;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.Evidence;
+import godmode.core.evidence.EvidenceSink;
+import godmode.core.evidence.ObservedValue;
+import godmode.core.evidence.SourceFile;
+import godmode.core.evidence.SourceFileKind;
+import godmode.core.fact.Attributes;
+import godmode.detectors.Detector;
+import godmode.detectors.app.modules.Module;
+import godmode.detectors.deploy.compose.BuiltModules;
+import godmode.detectors.server.workload.ModuleCode;
+import godmode.formats.ParsedRepository;
+import godmode.handlers.library.FactRule;
+import godmode.handlers.library.TextSearch;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reports a module's database pool, its scheduler, and how many processes it starts. */
+@AutoService(Detector.class)
+public final class ProcessFactsDetector implements Detector {
+  /** One process for each core: at least two. */
+  private static final int ALL_CORES = 2;
+
+  @Override
+  public String id() {
+    return "process-facts";
+  }
+
+  @Override
+  public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    BuiltModules.report(repository, catalog, module -> facts(module, repository, sink), sink);
+  }
+
+  /** The first value of each attribute. */
+  private List<ObservedValue<?>> facts(
+      Module module, ParsedRepository repository, EvidenceSink sink) {
+    List<SourceFile> files = ModuleCode.filesOf(module, repository);
+    if (files.isEmpty()) {
+      return List.of();
+    }
+    EvidenceSink.Scoped out =
+        sink.of(
+            id(),
+            new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
+    List<FactRule> open =
+        new ArrayList<>(
+            FactRule.of(FactRule.Kind.POOL_SIZE, FactRule.Kind.PROCESSES, FactRule.Kind.SCHEDULER));
+    TextSearch firstWords = FactRule.firstWords(open);
+    List<ObservedValue<?>> facts = new ArrayList<>();
+    for (SourceFile file : files) {
+      if (!firstWords.occursIn(file.text().orElse(""))) {
+        continue;
+      }
+      for (WrittenFact fact : WrittenFact.in(file, open, out)) {
+        FactRule.Kind kind = fact.rule().kind();
+        if (open.removeIf(it -> it.kind() == kind)
+            && (kind != FactRule.Kind.SCHEDULER
+                || !ModuleCode.mayGuardSchedule(module, repository))) {
+          facts.add(observed(fact));
+        }
+      }
+    }
+    return facts;
+  }
+
+  private static ObservedValue<?> observed(WrittenFact fact) {
+    return switch (fact.rule().kind()) {
+      case POOL_SIZE -> ObservedValue.stated(Attributes.POOL_SIZE, fact.number(), fact.at());
+      case PROCESSES ->
+          fact.value().matches("[1-9]\\d*")
+              ? ObservedValue.stated(Attributes.PROCESSES, fact.number(), fact.at())
+              : ObservedValue.inferred(Attributes.PROCESSES, ALL_CORES, fact.at());
+      default ->
+          ObservedValue.inferred(Attributes.EMBEDDED_SCHEDULER, fact.rule().library(), fact.at());
+    };
+  }
+}
