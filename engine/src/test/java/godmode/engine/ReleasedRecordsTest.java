@@ -2,9 +2,9 @@ package godmode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import godmode.core.promise.Requirements;
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.Requirement;
-import godmode.core.requirement.Requirements;
 import godmode.templates.document.DocumentRequest;
 import godmode.templates.text.SessionSummary;
 import java.io.IOException;

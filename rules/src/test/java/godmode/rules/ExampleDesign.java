@@ -4,8 +4,11 @@ import godmode.core.catalog.Technology;
 import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
 import godmode.core.design.CodeFlow;
+import godmode.core.design.DeclaredFunction;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
+import godmode.core.design.DesignRecordKey;
 import godmode.core.design.MessageChannel;
 import godmode.core.design.MutualExclusionGuard;
 import godmode.core.design.RuleSubject;
@@ -50,6 +53,7 @@ final class ExampleDesign {
           "channels",
           "guards",
           "operations",
+          "functions",
           "links",
           "flows",
           "limits",
@@ -105,6 +109,8 @@ final class ExampleDesign {
       return design.guards();
     } else if (rule instanceof Rule.OfOperation) {
       return design.operations();
+    } else if (rule instanceof Rule.OfFunction) {
+      return design.functions();
     } else if (rule instanceof Rule.OfFlow of) {
       return design.flows().stream().filter(flow -> flow.kind() == of.kind()).toList();
     }
@@ -125,6 +131,8 @@ final class ExampleDesign {
     } else if (rule instanceof Rule.OfOperation of
         && subject instanceof BusinessOperation operation) {
       return of.judge(operation, design);
+    } else if (rule instanceof Rule.OfFunction of && subject instanceof DeclaredFunction function) {
+      return of.judge(function, design);
     } else if (rule instanceof Rule.OfLink of && subject instanceof DependencyLink link) {
       return of.judge(link, design);
     } else if (rule instanceof Rule.OfFlow of && subject instanceof CodeFlow flow) {
@@ -160,7 +168,25 @@ final class ExampleDesign {
         flows(),
         facts(system, without(decisions, "classification")),
         Map.of(),
-        limits());
+        limits(),
+        functions());
+  }
+
+  private List<DeclaredFunction> functions() {
+    FactOrigin origin =
+        new FactOrigin.Declared(new SourceLocation(".godmode/shop.design.yaml", 1, 1));
+    Map<String, DeclaredValues.Declared> values = new LinkedHashMap<>();
+    named("functions")
+        .forEach(
+            (name, fields) ->
+                fields.forEach(
+                    (field, value) -> {
+                      String path = DesignRecordKey.of("functions.*." + field, name);
+                      values.put(
+                          field.equals("covers") ? path + ".0" : path,
+                          new DeclaredValues.Declared(String.valueOf(value), origin));
+                    }));
+    return DeclaredFunction.allOf(DeclaredValues.of(values));
   }
 
   private List<DetectedWiring> limits() {

@@ -3,8 +3,8 @@ package godmode.templates;
 import godmode.core.design.DecisionOrigin;
 import godmode.core.evidence.Environment;
 import godmode.core.fact.SourceLocation;
+import godmode.core.promise.Requirements;
 import godmode.core.requirement.Requirement;
-import godmode.core.requirement.Requirements;
 import godmode.core.review.Finding;
 import godmode.core.review.Fix;
 import godmode.core.review.Review;
@@ -59,7 +59,7 @@ public record RequirementRow(
     return new RequirementRow(
         all.get(0),
         subjects,
-        SharedPhrases.some(subjects, NAMES_SHOWN)
+        SharedPhrases.some(all.stream().map(Requirement::label).distinct().toList(), NAMES_SHOWN)
             + (several ? " must each " : " must ")
             + key.need(),
         key.source(),

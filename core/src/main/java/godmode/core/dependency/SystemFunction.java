@@ -20,6 +20,11 @@ public record SystemFunction(String name, List<Start> starts) {
     return starts.stream().anyMatch(it -> it.by() != Cause.SCHEDULE && !it.evidence().isEmpty());
   }
 
+  /** Whether one of these names is its own, or that of a service that handles it. */
+  public boolean isCoveredBy(List<String> names) {
+    return names.contains(name) || starts.stream().anyMatch(it -> names.contains(it.handler()));
+  }
+
   /** What starts the work. */
   public enum Cause {
     REQUEST,

@@ -80,7 +80,17 @@ final class DeclaredFactLookup {
 
   /** The functions that the record names. */
   List<DeclaredFunction> functions() {
-    return DeclaredFunction.allOf(declarations);
+    return declarations.keys("functions").stream().map(this::function).toList();
+  }
+
+  private DeclaredFunction function(String name) {
+    Facts.Collector facts = Facts.about(name);
+    DeclaredFunction.PARTS.forEach(it -> add(facts, it, DesignRecordKey.of(it.record(), name)));
+    return new DeclaredFunction(
+        name,
+        declarations.list(DesignRecordKey.of(DeclaredFunction.COVERS, name)),
+        FunctionPromise.of(declarations, name),
+        facts.facts());
   }
 
   /** The operations that the record names. */

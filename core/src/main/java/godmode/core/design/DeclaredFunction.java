@@ -1,5 +1,7 @@
 package godmode.core.design;
 
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Facts;
 import java.util.List;
 
 /**
@@ -7,24 +9,47 @@ import java.util.List;
  *
  * @param covers routes, listeners, schedules or entry points as reports name them, or services for
  *     all of their work
+ * @param facts the parts of its promise, with their places in the record
  */
-public record DeclaredFunction(String name, List<String> covers, FunctionPromise promise) {
+public record DeclaredFunction(
+    String name, List<String> covers, FunctionPromise promise, Facts facts) implements RuleSubject {
   public static final String COVERS = "functions.*.covers";
   public static final String BECAUSE = "functions.*.because";
+
+  public static final Attribute<String> FIRST_COVERED = part("covers", String.class, COVERS + ".0");
+  public static final Attribute<String> ON_FAILURE =
+      part("on-failure", String.class, FunctionPromise.ON_FAILURE);
+  public static final Attribute<String> UNREACHABLE =
+      part("unreachable", String.class, FunctionPromise.UNREACHABLE);
+  public static final Attribute<Boolean> MAY_LOSE =
+      part("may-lose", Boolean.class, FunctionPromise.MAY_LOSE);
+  public static final Attribute<Boolean> MAY_REPEAT =
+      part("may-repeat", Boolean.class, FunctionPromise.MAY_REPEAT);
+
+  static final List<Attribute<?>> PARTS =
+      List.of(FIRST_COVERED, ON_FAILURE, UNREACHABLE, MAY_LOSE, MAY_REPEAT);
 
   public DeclaredFunction {
     covers = List.copyOf(covers);
   }
 
+  /** No part is a decision that a review waits for. */
+  private static <T> Attribute<T> part(String name, Class<T> type, String record) {
+    return new Attribute<>(name, type, Attribute.Kind.OBSERVABLE, record, "");
+  }
+
   /** Those of a design record, in its order. */
-  static List<DeclaredFunction> allOf(DeclaredValues declared) {
-    return declared.keys("functions").stream()
-        .map(
-            name ->
-                new DeclaredFunction(
-                    name,
-                    declared.list(DesignRecordKey.of(COVERS, name)),
-                    FunctionPromise.of(declared, name)))
-        .toList();
+  public static List<DeclaredFunction> allOf(DeclaredValues declared) {
+    return new DeclaredFactLookup(declared).functions();
+  }
+
+  @Override
+  public String id() {
+    return name;
+  }
+
+  @Override
+  public String component() {
+    return "";
   }
 }

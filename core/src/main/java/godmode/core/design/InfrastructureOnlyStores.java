@@ -90,6 +90,11 @@ final class InfrastructureOnlyStores {
     if (design.isUnattachedBucket(store)) {
       return Optional.of("no component is known to use " + store.id());
     }
+    if (store.fact(Attributes.FORWARDS_ONLY).value().orElse(false)
+        && design.linksTo(store.id()).isEmpty()
+        && design.linksFrom(store.id()).isEmpty()) {
+      return Optional.of(store.id() + " only forwards notifications, such as alarms");
+    }
     if (isInUse) {
       return Optional.empty();
     }

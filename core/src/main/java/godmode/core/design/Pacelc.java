@@ -24,6 +24,11 @@ public enum Pacelc {
     return word;
   }
 
+  /** Whether it keeps consistency during a partition (CP). */
+  public boolean refuses() {
+    return this == PC_EC || this == PC_EL;
+  }
+
   /** The class that follows from two decisions: refuse or serve, consistency or latency. */
   public static Pacelc of(boolean refuses, boolean consistent) {
     if (refuses) {

@@ -16,6 +16,7 @@ public sealed interface RuleSubject
         MutualExclusionGuard,
         DependencyLink,
         BusinessOperation,
+        DeclaredFunction,
         Service {
   /** Its name in reports; unique among the subjects of its kind. */
   String id();

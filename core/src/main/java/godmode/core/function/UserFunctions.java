@@ -34,13 +34,8 @@ public final class UserFunctions {
                 new UserFunction(
                     it.name(),
                     it.covers(),
-                    detected.stream().filter(found -> isCovered(found, it.covers())).toList(),
+                    detected.stream().filter(found -> found.isCoveredBy(it.covers())).toList(),
                     it.promise()))
         .toList();
-  }
-
-  private static boolean isCovered(SystemFunction function, List<String> covers) {
-    return covers.contains(function.name())
-        || function.starts().stream().anyMatch(it -> covers.contains(it.handler()));
   }
 }

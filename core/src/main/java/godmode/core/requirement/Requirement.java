@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One promise of the design record for one store or operation: need, have, change.
+ * One promise of the design record for one store, operation or function: need, have, change.
  *
- * @param subject the store or operation
+ * @param subject the store, operation or function
  * @param need what the record asks for, as a phrase that starts with a verb
  * @param have what the files provide, as sentences
- * @param change what closes the gap; empty unless there is one
+ * @param change what closes the gap; empty unless there is one, or a hint on what is unknown
  * @param path where the design record holds the need
  * @param promise the need as a fact
  * @param evidence where the facts behind {@code have} are written, the most telling first
@@ -44,12 +44,30 @@ public record Requirement(
 
   /** What a requirement is about, the costliest gap first. */
   public enum Kind {
+    FUNCTION_LOSS,
     RPO,
     PARTITION,
+    FUNCTION_REPEAT,
     DUPLICATES,
+    FUNCTION_AVAILABILITY,
+    FUNCTION_PARTITION,
     FAULT_TOLERANCE,
     READS,
-    RTO
+    RTO,
+    /** The deployment has something of what a function covers. */
+    FUNCTION_PRESENCE;
+
+    public boolean isOfFunction() {
+      return switch (this) {
+        case FUNCTION_LOSS,
+            FUNCTION_REPEAT,
+            FUNCTION_AVAILABILITY,
+            FUNCTION_PARTITION,
+            FUNCTION_PRESENCE ->
+            true;
+        default -> false;
+      };
+    }
   }
 
   /** How the files compare with the need, the worst first. */
@@ -80,12 +98,17 @@ public record Requirement(
     }
   }
 
+  /** The subject in a sentence. The name of a function is a phrase, so it is in quotes. */
+  public String label() {
+    return kind.isOfFunction() ? '"' + subject + '"' : subject;
+  }
+
   /** The requirement as the outcome of a rule. */
   public RuleOutcome outcome() {
     return switch (status) {
-      case MET -> RuleOutcome.holds("%s can %s", subject, need);
+      case MET -> RuleOutcome.holds("%s can %s", label(), need);
       case NOT_CHECKED ->
-          RuleOutcome.notApplicable("files cannot show whether %s can %s", subject, need);
+          RuleOutcome.notApplicable("files cannot show whether %s can %s", label(), need);
       case UNKNOWN -> new RuleOutcome.Undecided(MissingFact.among(facts));
       case BROKEN -> violation(Severity.ERROR, "does not");
       case AT_RISK -> violation(Severity.WARNING, "may not");
@@ -98,7 +121,7 @@ public record Requirement(
             .flatMap(fact -> SupportingFact.of(fact).stream())
             .sorted(Comparator.comparing(this::rank))
             .toList();
-    return RuleOutcome.violated(severity, "%s %s %s", subject, verb, need)
+    return RuleOutcome.violated(severity, "%s %s %s", label(), verb, need)
         .because(have + " The design record requires it in '" + path + "'.")
         .fix(change.orElseThrow())
         .withEvidence(grounds);

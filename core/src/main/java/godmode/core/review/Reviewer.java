@@ -1,5 +1,6 @@
 package godmode.core.review;
 
+import godmode.core.design.DeclaredFunction;
 import godmode.core.design.DeclaredValues;
 import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Applies every rule to every subject of every environment, and aggregates the outcomes. */
@@ -66,6 +68,12 @@ public final class Reviewer {
     List<Row> rows = new ArrayList<>();
     RelevanceFilter relevance = new RelevanceFilter(topology.chartValueOrigins(), policy.remarks());
     RequirementEnvironments scope = new RequirementEnvironments(designs);
+    FunctionEnvironments functions = new FunctionEnvironments(designs, topology);
+    BiPredicate<Design, RuleSubject> isPromised =
+        (design, subject) ->
+            subject instanceof DeclaredFunction function
+                ? functions.covers(design, function)
+                : scope.covers(design, subject);
     List<RuleResult> requirements = new ArrayList<>();
     for (Design design : designs) {
       JudgedDesign outcomes = judge(design);
@@ -77,7 +85,7 @@ public final class Reviewer {
         for (Judged judged : outcomes.byRule().get(i)) {
           boolean isRequirement = rule instanceof RequirementRule;
           if (isRequirement
-              ? !scope.covers(design, judged.subject)
+              ? !isPromised.test(design, judged.subject)
               : shared.contains(judged.subject.component())) {
             continue;
           }
@@ -230,6 +238,9 @@ public final class Reviewer {
     if (rule instanceof Rule.OfOperation) {
       return design.operations();
     }
+    if (rule instanceof Rule.OfFunction) {
+      return design.functions();
+    }
     if (rule instanceof Rule.OfLink) {
       return design.links();
     }
@@ -262,6 +273,9 @@ public final class Reviewer {
     }
     if (rule instanceof Rule.OfOperation of
         && subject instanceof godmode.core.design.BusinessOperation it) {
+      return of.judge(it, design);
+    }
+    if (rule instanceof Rule.OfFunction of && subject instanceof DeclaredFunction it) {
       return of.judge(it, design);
     }
     if (rule instanceof Rule.OfLink of

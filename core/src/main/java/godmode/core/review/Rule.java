@@ -3,6 +3,7 @@ package godmode.core.review;
 import godmode.core.design.BusinessOperation;
 import godmode.core.design.Cluster;
 import godmode.core.design.CodeFlow;
+import godmode.core.design.DeclaredFunction;
 import godmode.core.design.DependencyLink;
 import godmode.core.design.Design;
 import godmode.core.design.MessageChannel;
@@ -51,6 +52,11 @@ public sealed interface Rule {
   /** Judges each operation. */
   non-sealed interface OfOperation extends Rule {
     RuleOutcome judge(BusinessOperation operation, Design design);
+  }
+
+  /** Judges each function that the design record names. */
+  non-sealed interface OfFunction extends Rule {
+    RuleOutcome judge(DeclaredFunction function, Design design);
   }
 
   /** Judges each path through the code. */

@@ -78,7 +78,9 @@ final class RiskRanking {
       computed.addAll(RestartRisks.of(design, impact, importance));
     }
     Map<List<Object>, List<Risk>> alike = new LinkedHashMap<>();
+    AcceptedByFunctions accepted = new AcceptedByFunctions(design, impact, review.declared());
     findings.mergedWith(computed, importance).stream()
+        .filter(it -> !accepted.includes(it))
         .filter(it -> it.components().isEmpty() || it.components().stream().anyMatch(isWanted))
         .map(
             it ->

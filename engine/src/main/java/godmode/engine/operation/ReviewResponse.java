@@ -173,7 +173,8 @@ public record ReviewResponse(
   @JsonClassDescription("A promise of the design record, compared with the files.")
   public record Requirement(
       @JsonProperty(required = true)
-          @JsonPropertyDescription("rpo, partition, duplicates, fault-tolerance, reads or rto.")
+          @JsonPropertyDescription(
+              "rpo, partition, duplicates, fault-tolerance, reads, rto, or a word that starts with function-.")
           String kind,
       @JsonProperty(required = true) @JsonPropertyDescription("What the promise is about.")
           String subject,

@@ -1,8 +1,8 @@
 package godmode.templates.json;
 
 import godmode.core.design.DecisionOrigin;
+import godmode.core.promise.Requirements;
 import godmode.core.requirement.Requirement;
-import godmode.core.requirement.Requirements;
 import godmode.core.review.Review;
 import java.io.IOException;
 import java.util.Locale;

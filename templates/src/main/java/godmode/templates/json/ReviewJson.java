@@ -94,6 +94,7 @@ public final class ReviewJson {
     if (request.changes().isPresent() || !request.transitions().isEmpty()) {
       TransitionsJson.fields(json, request.transitions());
     }
+    UserFunctionsJson.field(json, review);
     RequirementsJson.field(json, review);
     json.list(
         "undecided",

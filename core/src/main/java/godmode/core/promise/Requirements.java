@@ -1,11 +1,14 @@
-package godmode.core.requirement;
+package godmode.core.promise;
 
 import godmode.core.design.BusinessOperation;
 import godmode.core.design.Design;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.requirement.Requirement;
+import godmode.core.requirement.StoreRequirements;
 import godmode.core.review.Fix;
+import godmode.core.review.FunctionEnvironments;
 import godmode.core.review.RequirementEnvironments;
 import godmode.core.review.Review;
 import java.util.ArrayList;
@@ -17,14 +20,11 @@ import java.util.Optional;
 public final class Requirements {
   private Requirements() {}
 
-  /** Those of a review, the worst first. */
+  /** Those of a review, each in the environments where it applies, the worst first. */
   public static List<Requirement> of(Review review) {
-    return of(review.designs());
-  }
-
-  /** Those of the environments in {@link RequirementEnvironments}, the worst first. */
-  public static List<Requirement> of(List<Design> designs) {
+    List<Design> designs = review.designs();
     RequirementEnvironments scope = new RequirementEnvironments(designs);
+    FunctionEnvironments functions = new FunctionEnvironments(designs, review.topology());
     List<Requirement> all = new ArrayList<>();
     for (Design design : designs) {
       design.clusters().stream()
@@ -33,6 +33,11 @@ public final class Requirements {
       design.operations().stream()
           .filter(operation -> scope.covers(design, operation))
           .forEach(operation -> duplicates(design, operation).ifPresent(all::add));
+    }
+    for (Design design : designs) {
+      design.functions().stream()
+          .filter(function -> functions.covers(design, function))
+          .forEach(function -> all.addAll(new FunctionRequirements(design, function).all()));
     }
     all.sort(Comparator.comparing(Requirement::status).thenComparing(Requirement::kind));
     return List.copyOf(all);

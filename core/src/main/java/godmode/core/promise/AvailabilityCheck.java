@@ -1,0 +1,177 @@
+package godmode.core.promise;
+
+import godmode.core.dependency.DependencyGraph;
+import godmode.core.dependency.Step;
+import godmode.core.design.Design;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.design.FunctionPromise;
+import godmode.core.fact.SourceLocation;
+import godmode.core.failure.Fault;
+import godmode.core.function.ComponentNeed;
+import godmode.core.function.FunctionBehavior;
+import godmode.core.function.TradeOff;
+import godmode.core.impact.Impact;
+import godmode.core.impact.ImpactAnalysis;
+import godmode.core.requirement.Requirement;
+import godmode.core.review.Fix;
+import godmode.core.vocabulary.SharedPhrases;
+import java.util.List;
+
+/** Whether a function goes on, or refuses work, as its promise says. */
+final class AvailabilityCheck {
+  private static final int NAMES_SHOWN = 3;
+
+  private final Design design;
+  private final FunctionBehavior behavior;
+  private final Impact impact;
+  private final Fault fault;
+
+  AvailabilityCheck(Design design, FunctionBehavior behavior) {
+    this.design = design;
+    this.behavior = behavior;
+    this.impact = behavior.onFailure();
+    this.fault = impact.fault().orElse(Fault.MEMBER);
+  }
+
+  String need(FunctionPromise.OnFailure allowed) {
+    return (allowed == FunctionPromise.OnFailure.KEEPS_WORKING ? "keep working" : "accept work")
+        + " if one "
+        + unit()
+        + " fails";
+  }
+
+  private String unit() {
+    return fault == Fault.MEMBER ? "instance" : fault.toString();
+  }
+
+  Provision onFailure(FunctionPromise.OnFailure allowed) {
+    String component = impact.component();
+    Provision provision =
+        switch (impact.effect()) {
+          case WORKS ->
+              Provision.of(
+                  Requirement.Status.MET,
+                  "Nothing that it is known to need stops with one " + unit() + ".");
+          case DEGRADED ->
+              Provision.of(Requirement.Status.MET, "It works without " + component + ".");
+          case UNKNOWN ->
+              Provision.unknown(
+                  "It is unknown whether " + component + " survives that: " + cause() + ".",
+                  "Add the settings of "
+                      + component
+                      + " to the files, or declare them in the design record.");
+          case LATE ->
+              allowed == FunctionPromise.OnFailure.MAY_BE_LATE
+                  ? Provision.of(
+                      Requirement.Status.MET, "Its work waits while " + component + " is down.")
+                  : gap(impact.certain() ? "Its work waits for " : "Its work may wait for ");
+          case STOPS -> gap(impact.certain() ? "It stops with " : "It may stop with ");
+        };
+    return provision.at(impact.evidence());
+  }
+
+  private String cause() {
+    return impact.because().split("; ", 2)[0];
+  }
+
+  private Provision gap(String opening) {
+    String component = impact.component();
+    Fix fix =
+        DependencyGraph.of(design)
+            .part(component)
+            .map(it -> Fix.needsDecision(it.fix().endsWith(".") ? it.fix() : it.fix() + "."))
+            .orElseGet(
+                () ->
+                    design
+                        .derived(ImpactAnalysis.class, ImpactAnalysis::new)
+                        .outage(component, fault)
+                        .orElseThrow()
+                        .fix());
+    return Provision.gap(
+        impact.certain(), opening + component + ": " + cause() + ".", fix, impact.evidence());
+  }
+
+  Provision refusing() {
+    TradeOff tradeOff = behavior.tradeOff();
+    if (tradeOff.choice().isEmpty()) {
+      return withoutDependencies();
+    }
+    if (tradeOff.awaited().isEmpty()) {
+      String names = names(tradeOff.deferred());
+      boolean isCertain = tradeOff.deferred().stream().anyMatch(ComponentNeed::certain);
+      return Provision.gap(
+          isCertain,
+          (isCertain ? "It goes on without " : "It may go on without ") + names + ".",
+          Fix.needsDecision("Wait for " + names + ", and return an error if that fails."),
+          evidence(tradeOff.deferred()));
+    }
+    List<ComponentNeed> awaited = surest(tradeOff.awaited());
+    Provision provision =
+        tradeOff.isCertain()
+            ? Provision.of(Requirement.Status.MET, "It waits for " + names(awaited) + ".")
+            : Provision.unknown(
+                "It is unknown whether it waits for " + names(awaited) + ".",
+                declaring(awaited.get(0), "waits"));
+    return provision.at(evidence(awaited));
+  }
+
+  Provision continuing() {
+    TradeOff tradeOff = behavior.tradeOff();
+    if (tradeOff.choice().isEmpty()) {
+      return withoutDependencies();
+    }
+    if (tradeOff.awaited().isEmpty()) {
+      return Provision.of(
+              Requirement.Status.MET, "It does not wait for " + names(tradeOff.deferred()) + ".")
+          .at(evidence(tradeOff.deferred()));
+    }
+    List<ComponentNeed> awaited = surest(tradeOff.awaited());
+    Fix fallback =
+        Fix.needsDecision(
+            "Queue the work for "
+                + awaited.get(0).component()
+                + ", or give its call a timeout and a fallback.");
+    return tradeOff.isCertain()
+        ? Provision.gap(
+            true, "It fails without " + names(awaited) + ".", fallback, evidence(awaited))
+        : Provision.gap(
+            false,
+            "It may fail without " + names(awaited) + ".",
+            fallback.or(
+                "Or, if it works without, declare that under 'needs' in the design record."),
+            evidence(awaited));
+  }
+
+  private static Provision withoutDependencies() {
+    return Provision.of(
+        Requirement.Status.NOT_CHECKED, "Nothing was found that it needs over a network.");
+  }
+
+  /** The hint for the first edge of unknown type on the way to a component. */
+  private static String declaring(ComponentNeed need, String type) {
+    Step step = need.step();
+    while (step.previous() != null && !step.previous().certain()) {
+      step = step.previous();
+    }
+    String caller = step.previous() == null ? step.component() : step.previous().component();
+    return "If it does, list "
+        + step.component()
+        + " under "
+        + DesignRecordKey.of("needs.*." + type, caller)
+        + " in the design record.";
+  }
+
+  /** The certain ones, if there are any. */
+  private static List<ComponentNeed> surest(List<ComponentNeed> needs) {
+    List<ComponentNeed> certain = needs.stream().filter(ComponentNeed::certain).toList();
+    return certain.isEmpty() ? needs : certain;
+  }
+
+  private static String names(List<ComponentNeed> needs) {
+    return SharedPhrases.some(needs.stream().map(ComponentNeed::component).toList(), NAMES_SHOWN);
+  }
+
+  private static List<SourceLocation> evidence(List<ComponentNeed> needs) {
+    return needs.stream().flatMap(it -> it.step().evidence().stream().limit(1)).distinct().toList();
+  }
+}

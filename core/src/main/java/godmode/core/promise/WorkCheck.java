@@ -1,0 +1,162 @@
+package godmode.core.promise;
+
+import godmode.core.delivery.Delivery;
+import godmode.core.delivery.DeliveryCause;
+import godmode.core.delivery.Judgment;
+import godmode.core.design.Design;
+import godmode.core.evidence.ComponentType;
+import godmode.core.failure.FailureModel;
+import godmode.core.failure.FailureOutcome;
+import godmode.core.failure.Fault;
+import godmode.core.failure.Loss;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.function.ComponentNeed;
+import godmode.core.function.FunctionBehavior;
+import godmode.core.remedy.Remedies;
+import godmode.core.requirement.Requirement;
+import godmode.core.review.Fix;
+import godmode.core.wording.FaultDescription;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Whether the work of a function can be lost, or take effect twice. */
+final class WorkCheck {
+  private final Design design;
+  private final FunctionBehavior behavior;
+
+  WorkCheck(Design design, FunctionBehavior behavior) {
+    this.design = design;
+    this.behavior = behavior;
+  }
+
+  Provision loss() {
+    if (behavior.canLose().equals(Optional.of(false))) {
+      return Provision.of(
+          Requirement.Status.MET,
+          "No crash or restart loses data of its stores or one of its messages.");
+    }
+    Stream<Provision> ofMessages =
+        behavior.deliveries().stream()
+            .flatMap(
+                delivery -> delivery.whole().losses().stream().map(cause -> lost(delivery, cause)));
+    return Stream.concat(behavior.storeLosses().stream().map(this::lost), ofMessages)
+        .min(Comparator.comparing(Provision::status))
+        .or(() -> unknownOfMessages(it -> true))
+        .orElseGet(this::unknownOfStores);
+  }
+
+  private Provision lost(FunctionBehavior.StoreLoss loss) {
+    FailureOutcome outcome = loss.outcome();
+    StoreAnalysis store = FailureModel.of(design, design.cluster(loss.store()).orElseThrow());
+    boolean isCertain =
+        outcome.certain() && behavior.need(loss.store()).filter(ComponentNeed::certain).isPresent();
+    String condition =
+        FaultDescription.of(store, outcome.fault()).map(it -> " if " + it.condition()).orElse("");
+    String data = outcome.loss() == Loss.ALL ? "data" : "latest writes";
+    return Provision.gap(
+        isCertain,
+        "The " + data + " of " + loss.store() + " can be lost" + condition + ".",
+        Remedies.durability(design, store, outcome),
+        outcome.evidence());
+  }
+
+  private Provision lost(Delivery delivery, DeliveryCause cause) {
+    boolean isCertain = isItsOwn(delivery);
+    return Provision.gap(
+        isCertain,
+        "A message " + (isCertain ? "is" : "may be") + " lost if " + cause.when() + ".",
+        Fix.needsDecision(cause.change() + "."),
+        cause.evidence());
+  }
+
+  /** False if only an unknown edge or an unknown route leads to the ends of a path. */
+  private boolean isItsOwn(Delivery delivery) {
+    return delivery.path().ends().stream()
+        .flatMap(end -> behavior.need(end.handler().owner()).stream())
+        .anyMatch(
+            need ->
+                need.certain() && (!need.step().route().isEmpty() || isHandler(need.component())));
+  }
+
+  private boolean isHandler(String component) {
+    return behavior.function().starts().stream().anyMatch(it -> it.handler().equals(component));
+  }
+
+  private Optional<Provision> unknownOfMessages(Predicate<Judgment.Unknown> matters) {
+    return behavior.deliveries().stream()
+        .flatMap(
+            delivery ->
+                delivery.whole().unknowns().stream()
+                    .filter(matters)
+                    .map(
+                        it ->
+                            Provision.unknown(
+                                    "It is unknown " + it.what() + ".",
+                                    "Review a folder that holds the producer, the broker and the consumer, or check this yourself.")
+                                .at(delivery.evidence())))
+        .findFirst();
+  }
+
+  private Provision unknownOfStores() {
+    List<String> stores =
+        behavior.needs().stream()
+            .filter(it -> it.effect() != ComponentNeed.Effect.DEGRADED)
+            .flatMap(it -> design.cluster(it.component()).stream())
+            .filter(
+                it -> it.type() != ComponentType.CACHE && design.internalStoreReason(it).isEmpty())
+            .map(it -> FailureModel.of(design, it))
+            .filter(it -> !it.isCache() && mayLose(it))
+            .map(StoreAnalysis::component)
+            .toList();
+    return stores.isEmpty()
+        ? Provision.of(
+            Requirement.Status.NOT_CHECKED, "No store or message was found that keeps its work.")
+        : Provision.unknown(
+            "The files do not show that "
+                + stores.get(0)
+                + " keeps its data in a crash or restart.",
+            "Add the storage and durability settings of "
+                + stores.get(0)
+                + " to the files, or declare them in the design record.");
+  }
+
+  private static boolean mayLose(StoreAnalysis store) {
+    return Stream.of(Fault.MEMBER, Fault.RESTART)
+        .flatMap(it -> store.outcome(it).stream())
+        .anyMatch(it -> it.loss() != Loss.NONE);
+  }
+
+  /** A repeat is a certain gap only where the consumer's code shows that it does harm. */
+  Provision repeat() {
+    if (behavior.canRepeat().equals(Optional.of(false))) {
+      return Provision.of(
+          Requirement.Status.MET,
+          "Its messages arrive at most once, or their consumers skip repeats.");
+    }
+    return behavior.deliveries().stream()
+        .filter(it -> !it.whole().idempotent() && !it.whole().repeats().isEmpty())
+        .map(this::repeated)
+        .min(Comparator.comparing(Provision::status))
+        .or(() -> unknownOfMessages(it -> true))
+        .orElseGet(
+            () ->
+                Provision.of(
+                    Requirement.Status.NOT_CHECKED,
+                    "No message of it was found, and files do not show whether its callers retry."));
+  }
+
+  private Provision repeated(Delivery delivery) {
+    DeliveryCause repeat = delivery.whole().repeats().get(0);
+    Optional<DeliveryCause> harm = delivery.harmOfRepeat();
+    DeliveryCause cause = harm.orElse(repeat);
+    return Provision.gap(
+        harm.isPresent() && isItsOwn(delivery),
+        harm.map(it -> "A message can arrive twice, and " + it.when() + ".")
+            .orElse("A message can arrive twice if " + repeat.when() + "."),
+        Fix.needsDecision(cause.change() + "."),
+        cause.evidence());
+  }
+}

@@ -1,0 +1,165 @@
+package godmode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.function.FunctionBehavior;
+import godmode.core.promise.Requirements;
+import godmode.core.requirement.Requirement;
+import godmode.core.review.Finding;
+import godmode.core.review.Review;
+import godmode.core.risk.Risk;
+import godmode.core.risk.SystemAnalysis;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FunctionPromisesTest {
+  private static final String RECORD = ".godmode/shop.design.yaml";
+  private static final String COMPOSE =
+      """
+      name: shop
+      services:
+        web:
+          image: acme/web:1
+          ports: ["80:80"]
+          environment: {DATABASE_URL: "postgresql://db:5432/app"}
+        db: {image: "postgres:17"}
+      """;
+  private static final String WORKER =
+      """
+      import pika
+
+      def handle(channel, method, properties, body):
+          print(body)
+
+      channel = pika.BlockingConnection(pika.ConnectionParameters("rabbit")).channel()
+      channel.queue_declare(queue="emails", durable=True)
+      channel.basic_consume(queue="emails", on_message_callback=handle, auto_ack=True)
+      channel.start_consuming()
+      """;
+
+  @TempDir Path folder;
+
+  private Shop shop(String record) throws IOException {
+    return new Shop(folder)
+        .with("compose.yaml", COMPOSE)
+        .with(RECORD, "schema: 1\nsystem: {name: shop}\n" + record);
+  }
+
+  private Shop withMailer(String record) throws IOException {
+    return shop(record)
+        .with(
+            "compose.yaml",
+            COMPOSE
+                + "  mailer: {build: mailer, depends_on: [rabbit]}\n  rabbit: {image: \"rabbitmq:4\", hostname: rabbit, volumes: [\"mq:/var/lib/rabbitmq\"]}\nvolumes: {mq: {}}\n")
+        .with("mailer/Dockerfile", "FROM python:3\nCOPY . .\nCMD [\"python\", \"main.py\"]\n")
+        .with("mailer/requirements.txt", "pika\n")
+        .with("mailer/main.py", WORKER);
+  }
+
+  private static List<String> rows(Shop shop) throws IOException {
+    return Requirements.of(shop.session().review()).stream()
+        .map(it -> it.status().word() + " | " + it.path() + " | " + it.have())
+        .toList();
+  }
+
+  private static List<String> risks(Shop shop) throws IOException {
+    return SystemAnalysis.of(shop.session().review()).get(0).risks().stream()
+        .map(Risk::id)
+        .toList();
+  }
+
+  @Test
+  void each_part_of_a_promise_is_compared_with_the_files() throws IOException {
+    Shop shop =
+        shop(
+            "functions:\n  order: {covers: [web], on-failure: keeps-working, unreachable: refuse, may-lose: false, may-repeat: false}\n");
+
+    assertThat(rows(shop))
+        .containsExactly(
+            "not met | functions.order.on-failure | It stops with web: it has one replica.",
+            "at risk | functions.order.may-lose | The data of db can be lost if its container is removed and recreated.",
+            "unknown | functions.order.unreachable | It is unknown whether it waits for db.",
+            "not checked | functions.order.may-repeat | No message of it was found, and files do not show whether its callers retry.");
+    assertThat(shop.session().review().findings())
+        .map(Finding::what)
+        .contains("\"order\" does not keep working if one instance fails");
+  }
+
+  @Test
+  void a_lost_message_breaks_the_promise_of_its_consumer_only() throws IOException {
+    Shop shop =
+        withMailer(
+            "functions:\n  mail: {covers: [mailer], may-lose: false}\n  order: {covers: [web], may-lose: true}\n");
+
+    assertThat(rows(shop))
+        .containsExactly(
+            "not met | functions.mail.may-lose | A message is lost if mailer stops during the work.");
+  }
+
+  @Test
+  void the_behavior_of_today_keeps_its_own_promise() throws IOException {
+    Shop shop = withMailer("functions:\n  mail: {covers: [mailer]}\n  order: {covers: [web]}\n");
+    String[] kept =
+        FunctionBehavior.allOf(shop.session().review().design()).stream()
+            .flatMap(it -> it.asPromise().values(it.name()).entrySet().stream())
+            .flatMap(it -> Stream.of(it.getKey(), it.getValue()))
+            .toArray(String[]::new);
+
+    assertThat(Requirements.of(shop.session(kept).review()))
+        .isNotEmpty()
+        .allMatch(it -> it.status() == Requirement.Status.MET);
+  }
+
+  @Test
+  void a_function_that_covers_nothing_is_unknown() throws IOException {
+    Review review =
+        shop("functions:\n  order: {covers: [checkout], may-lose: false}\n").session().review();
+
+    assertThat(Requirements.of(review))
+        .singleElement()
+        .satisfies(
+            it -> {
+              assertThat(it.status()).isEqualTo(Requirement.Status.UNKNOWN);
+              assertThat(it.change().orElseThrow().action()).contains("functions.order.covers");
+            });
+  }
+
+  @Test
+  void promises_apply_only_in_the_main_deployment() throws IOException {
+    Shop shop =
+        shop("functions:\n  order: {covers: [web], may-lose: false}\n")
+            .with(
+                "compose.prod.yaml",
+                "services:\n  db: {volumes: [\"db:/var/lib/postgresql/data\"]}\nvolumes: {db: {}}\n");
+
+    assertThat(shop.session().review().designs()).hasSize(2);
+    assertThat(Requirements.of(shop.session().review()))
+        .map(Requirement::status)
+        .containsExactly(Requirement.Status.MET);
+  }
+
+  @Test
+  void an_outage_that_every_function_accepts_is_no_risk() throws IOException {
+    String order = "functions:\n  order: {covers: [web], on-failure: may-stop}\n";
+    String mail = "  mail: {covers: [mailer], on-failure: may-stop}\n";
+    String proposed = "decided:\n  functions.mail.on-failure: {from: defaulted}\n";
+
+    assertThat(risks(withMailer(order + mail))).doesNotContain("one-host");
+    assertThat(risks(withMailer(order))).contains("one-host");
+    assertThat(risks(withMailer(order + mail + proposed))).contains("one-host");
+  }
+
+  @Test
+  void a_loss_that_its_function_accepts_is_no_risk() throws IOException {
+    String id = "early-acknowledgment:mailer";
+
+    assertThat(risks(withMailer("functions:\n  mail: {covers: [mailer], may-lose: true}\n")))
+        .doesNotContain(id);
+    assertThat(risks(withMailer("functions:\n  order: {covers: [web], may-lose: true}\n")))
+        .contains(id);
+  }
+}

@@ -1,0 +1,62 @@
+package godmode.templates.json;
+
+import godmode.core.design.Design;
+import godmode.core.design.FunctionPromise;
+import godmode.core.design.Pacelc;
+import godmode.core.function.FunctionBehavior;
+import godmode.core.function.UserFunction;
+import godmode.core.review.FunctionEnvironments;
+import godmode.core.review.Review;
+import godmode.core.vocabulary.EnumSpelling;
+import java.io.IOException;
+import java.util.Optional;
+
+/** The field {@code userFunctions} of the review document. */
+final class UserFunctionsJson {
+  private UserFunctionsJson() {}
+
+  static void field(JsonWriter json, Review review) throws IOException {
+    json.list(
+        "userFunctions",
+        () -> {
+          for (Design design :
+              new FunctionEnvironments(review.designs(), review.topology()).designs()) {
+            for (FunctionBehavior behavior : FunctionBehavior.allOf(design)) {
+              json.item(() -> function(json, behavior, design));
+            }
+          }
+        });
+  }
+
+  private static void function(JsonWriter json, FunctionBehavior behavior, Design design)
+      throws IOException {
+    UserFunction function = behavior.function();
+    json.text("name", function.name());
+    json.text("environment", design.environment().name());
+    json.texts("covers", function.covers());
+    json.flag(
+        "declared", design.functions().stream().anyMatch(it -> it.name().equals(function.name())));
+    Optional<Pacelc> pacelc = behavior.tradeOff().pacelc();
+    if (pacelc.isPresent()) {
+      json.text("cap", pacelc.get().refuses() ? "CP" : "AP");
+      json.text("pacelc", pacelc.get().word());
+      json.flag("certain", behavior.tradeOff().isCertain());
+    }
+    json.object("promise", () -> promise(json, function.promise()));
+  }
+
+  private static void promise(JsonWriter json, FunctionPromise promise) throws IOException {
+    if (promise.onFailure().isPresent()) {
+      json.text("onFailure", EnumSpelling.of(promise.onFailure().get()));
+    }
+    if (promise.unreachable().isPresent()) {
+      json.text("unreachable", EnumSpelling.of(promise.unreachable().get()));
+    }
+    if (promise.mayLose().isPresent()) {
+      json.flag("mayLose", promise.mayLose().get());
+    }
+    if (promise.mayRepeat().isPresent()) {
+      json.flag("mayRepeat", promise.mayRepeat().get());
+    }
+  }
+}
