@@ -21,5 +21,11 @@
       <artifactId>godmode-core</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>godmode</groupId>
+      <artifactId>godmode-catalog</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

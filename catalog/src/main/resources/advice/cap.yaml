@@ -83,3 +83,43 @@ choices:
       CP for everything: reads that could be served fail on the minority side
       AP for everything: operations on money or stock act on stale data
     generate: [session-token]
+decisions:
+  invariant:
+    topic: consistency
+    when: {partition: refuse, replicas: possible, reads: latest, operations: "*"}
+    choose: run {operations} through the leader or a quorum of {stores} (R + W > N)
+    because: >-
+      {operations} must not act on old data. Only a store that rejects requests on the minority side of a partition and
+      is accessed through its leader or overlapping quorums can guarantee that.
+    instead-of:
+      a cache or an AP registry as the source of truth: it may return old data
+      reads or writes of one replica (ONE): a read can miss the latest write
+    sources:
+      - unstated-trade-off
+      - disjoint-quorums
+      - "Herlihy and Wing, Linearizability: A Correctness Condition for Concurrent Objects, ACM TOPLAS 12(3), 1990"
+  latest:
+    topic: consistency
+    when: {partition: refuse, replicas: possible, reads: latest, replica-chosen-by: client}
+    choose: read {stores} from the leader or a quorum, never from a cache
+    because: Every read of {subject} must return the latest acknowledged write. A replica or a cache may lack it.
+    instead-of:
+      reads from replicas: a replica answers before it has caught up
+      a cache with a time to live: it may return old data until the entry expires
+    sources:
+      - unstated-consistency
+      - disjoint-quorums
+      - "Brewer, CAP Twelve Years Later: How the Rules Have Changed, IEEE Computer 45(2), 2012"
+  bounded:
+    topic: consistency
+    when: {partition: refuse, replicas: possible, staleness: "*"}
+    choose: read {stores} from replicas with less than {staleness} lag
+    because: >-
+      Reads of {subject} may be {staleness} old, so replicas can answer them, as long as their lag is monitored and a
+      replica that lags more is removed.
+    instead-of:
+      replica reads without a limit: replication lag has no upper bound
+      leader reads only: they limit throughput without need
+    sources:
+      - unstated-consistency
+      - Bailis et al., Probabilistically Bounded Staleness for Practical Partial Quorums, VLDB 2012

@@ -58,3 +58,45 @@ choices:
       an even number of voters: it tolerates no more failures than one voter fewer
       Byzantine fault tolerance: it needs 3f + 1 members, and pays off only if members may be malicious
     generate: [raft]
+decisions:
+  two-sites:
+    topic: placement
+    when: {sites: two}
+    choose: place a witness of {subject} in a third {domain}, or fail over manually
+    because: Two {domain}s cannot tell which of them is isolated. A third vote without data decides.
+    instead-of:
+      automatic failover between two {domain}s: either both sides continue, or both stop
+    sources: [even-membership, zone-quorum-loss]
+  wide-area:
+    topic: placement
+    when: {domain: region, round-trip: "*"}
+    choose: >-
+      set heartbeats of {subject} to {round-trip} ms and the election timeout to {election-timeout} ms, or run one
+      primary per region
+    because: >-
+      The round trip between the regions takes {round-trip} ms. An election timeout below ten round trips replaces
+      healthy leaders.
+    instead-of:
+      defaults for one data center: 100 ms heartbeats and 1 s elections cause needless failovers
+    sources:
+      - hasty-election
+      - Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014
+      - https://etcd.io/docs/v3.6/tuning/
+  majority:
+    topic: placement
+    variants:
+      - when: {product: kafka}
+        choose: "{subject}: replication factor {replicas} and min.insync.replicas 2, at most {per-domain} per {domain}"
+        because: >-
+          With two in-sync replicas a record survives the loss of one broker, and writes continue while {spare} of
+          {replicas} are down.
+      - choose: "{subject}: {voters} voters, at most {per-domain} per {domain}"
+        because: A majority of {voters} is {majority}, so {spare} may fail.
+    instead-of:
+      an even number: it tolerates no more failures than one member less
+      two {domain}s: losing the one with more voters loses the majority
+    sources:
+      - even-membership
+      - node-quorum-loss
+      - zone-quorum-loss
+      - Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014

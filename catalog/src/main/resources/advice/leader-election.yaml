@@ -42,3 +42,23 @@ choices:
       a lease without a token: a stale leader continues to write
       the bully algorithm: each side of a partition elects a leader
     generate: [kubernetes-leader-election, fenced-write]
+decisions:
+  fenced-leader:
+    topic: leaders
+    when: {two-at-once: corruption}
+    choose: send the fencing token of {subject} with every write and reject outdated ones; stop a leader that cannot renew its lease
+    because: Two leaders of {subject} corrupt data, so the store must reject writes of the old one.
+    instead-of:
+      a Deployment with one replica: a rolling update runs two at once
+      an AP registry as the judge: each side of a partition elects a leader
+    sources:
+      - unfenced-leader
+      - "Kleppmann, How to do distributed locking, 2016: https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html"
+  plain-leader:
+    topic: leaders
+    when: {two-at-once: duplicates}
+    choose: use leader election for {subject}, and make its effects idempotent
+    because: Two leaders of {subject} do work twice. Leader election makes that rare, and idempotent effects make it harmless.
+    instead-of:
+      election alone: two leaders can overlap briefly
+    sources: [unfenced-leader]

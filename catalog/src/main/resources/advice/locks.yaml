@@ -57,3 +57,40 @@ choices:
       Redlock for correctness: it has no fencing token
       a lock where one database holds all the data: a transaction already protects the data
     generate: [etcd-lock, fenced-write]
+decisions:
+  efficiency-lock:
+    topic: locks
+    when: {purpose: efficiency}
+    choose: use any lease for {subject} that outlasts the work, and make the work idempotent
+    because: Two holders of {subject} only waste work.
+    instead-of:
+      a consensus system for this lock alone: it costs more than the work it saves
+    sources:
+      - unfenced-lock
+      - "Kleppmann, How to do distributed locking, 2016: https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html"
+  fenced-lock:
+    topic: locks
+    when: {purpose: correctness, resource: can-check}
+    choose: send the fencing token of {subject} with every write and reject outdated ones
+    because: >-
+      A holder of {subject} that pauses longer than the lease continues as if it still held it. Only the store can
+      detect that, by a number that grows with each lease.
+    instead-of:
+      Redlock: it provides no fencing token and depends on clocks and short pauses
+      SET NX on one Redis: after a failover two processes can hold the lock
+    sources:
+      - unfenced-lock
+      - "Kleppmann, How to do distributed locking, 2016: https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html"
+      - https://etcd.io/docs/v3.6/learning/why/
+  invariant-in-store:
+    topic: locks
+    when: {purpose: correctness, resource: cannot-check}
+    choose: "protect the data of {subject} in the database: with a unique constraint, a conditional update or SELECT FOR UPDATE"
+    because: >-
+      The store behind {subject} accepts every write, so no lock can stop a stale holder. The database that holds the
+      data can.
+    instead-of:
+      any distributed lock: a stale holder can still write
+    sources:
+      - unfenced-lock
+      - "Kleppmann, How to do distributed locking, 2016: https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html"

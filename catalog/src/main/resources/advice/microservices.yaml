@@ -38,3 +38,26 @@ choices:
       a shared database: every schema change has to be coordinated
       chains of synchronous calls: the slowest and least available service limits the whole chain
     generate: [timeouts, circuit-breaker, transactional-outbox, idempotent-consumer]
+decisions:
+  queue:
+    topic: resilience
+    when: {when-down: queue}
+    choose: store work for {subject} in an outbox, retry with backoff and jitter, and limit the queue
+    because: >-
+      Work waits while {subject} is down. It must survive a crash of its sender, and the queue must not grow without a
+      limit.
+    instead-of:
+      an unbounded buffer in memory: a crash loses everything in it
+    sources:
+      - unplanned-partition
+      - Richardson, Microservices Patterns, chapters 3 and 4, 2018
+  stale:
+    topic: resilience
+    when: {when-down: stale}
+    choose: serve the last response of {subject}, up to a maximum age, behind a circuit breaker
+    because: Callers of {subject} may return older data, provided that its age is known and limited.
+    instead-of:
+      default values: a made-up value can end up in a write
+    sources:
+      - unplanned-partition
+      - Nygard, Release It!, 2nd edition, chapter 5

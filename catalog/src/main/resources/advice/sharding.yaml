@@ -46,3 +46,39 @@ choices:
       hash modulo N: almost every key moves when N changes
       range sharding of an increasing key: one shard takes all writes
     generate: [consistent-hashing]
+decisions:
+  no-sharding:
+    topic: sharding
+    when: {size: small}
+    choose: no sharding; a larger node first, then replicas for reads
+    because: One node carries the load for years. Shards would cost cross-shard transactions and a key that can hardly be changed.
+    instead-of:
+      sharding now: it pays for growth that is not there
+    sources:
+      - unstated-sharding
+      - Kleppmann, Designing Data-Intensive Applications, chapter 6
+  monotonic-key:
+    topic: sharding
+    when: {key-order: monotonic}
+    defaults: {key: the key}
+    choose: a hash or a prefix of {key} picks the shard
+    because: New values of {key} are always the largest, so a range puts every write on the last shard.
+    instead-of:
+      ranges of a growing key: one shard takes all writes, the others look on
+    sources:
+      - unstated-sharding
+      - Karger et al., Consistent Hashing and Random Trees, STOC 1997
+  skewed-key:
+    topic: sharding
+    when: {key-values: few}
+    defaults: {key: the key}
+    variants:
+      - when: {useful-shards: "*"}
+        choose: "{key} and a second attribute, or buckets of it, as the key; at most {useful-shards} shards"
+      - choose: "{key} and a second attribute, or buckets of it, as the key"
+    because: A shard is never smaller than the largest single key. {key} has few values, or some that weigh much more.
+    instead-of:
+      more shards: the largest key still sits on one of them
+    sources:
+      - unstated-sharding
+      - Karger et al., Consistent Hashing and Random Trees, STOC 1997

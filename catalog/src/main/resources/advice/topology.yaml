@@ -37,3 +37,47 @@ choices:
       several regions: each adds a round trip or conflicts, and few systems need them
       asynchronous replication only: a failover loses the latest writes
     generate: [patroni-kubernetes]
+decisions:
+  one-copy:
+    topic: replication
+    when: {partition: single-copy}
+    variants:
+      - when: {rto: "*"}
+        choose: run one server for {stores}, with backups and tested restores (restored within {rto})
+      - choose: run one server for {stores}, with backups and tested restores
+    because: >-
+      With one member there are no replicas that could disagree. The price is downtime until it is restored, and the
+      writes since the last backup.
+    instead-of:
+      a second server for high availability: two servers cannot tell a failed peer from a network partition
+    sources:
+      - single-copy
+      - even-membership
+      - "Brewer, CAP Twelve Years Later: How the Rules Have Changed, IEEE Computer 45(2), 2012"
+  rpo-zero:
+    topic: durability
+    when: {loss: none}
+    variants:
+      - when: {store-type: broker}
+        choose: acknowledge {subject} only when two in-sync replicas have it (acks=all)
+      - choose: acknowledge {subject} only when a quorum or one of two standbys has it on disk
+    because: >-
+      No acknowledged write may be lost, so the acknowledgment must wait for another replica. One replica more than
+      required keeps writes available when one fails.
+    instead-of:
+      asynchronous replication: a failover loses writes that were not replicated
+      synchronous with a fallback to asynchronous: it loses data exactly during a failure
+    sources: [lossy-failover, unsynced-writes, min-isr-without-spare]
+  rpo-some:
+    topic: durability
+    when: {loss: some, failover: automatic}
+    choose: replicate {subject} asynchronously with less than {rpo} lag; fence the old primary on failover
+    because: >-
+      Up to {rpo} of data may be lost, so writes need not wait. A replica that lags more must not be promoted, and
+      writes of the old primary must be rejected.
+    instead-of:
+      promotion without fencing: the old primary continues to accept writes
+    sources:
+      - lossy-failover
+      - unguarded-failover
+      - https://patroni.readthedocs.io/en/latest/replication_modes.html

@@ -1,12 +1,12 @@
 package godmode.catalog;
 
-import godmode.catalog.AdviceTopic.Algorithm;
-import godmode.catalog.AdviceTopic.Alternative;
-import godmode.catalog.AdviceTopic.Choice;
+import godmode.core.catalog.Advice;
+import godmode.core.catalog.AdviceTopic;
+import godmode.core.catalog.AdviceTopic.Algorithm;
+import godmode.core.catalog.AdviceTopic.Choice;
+import godmode.core.catalog.AdviceTopic.Decision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +23,8 @@ public final class AdviceCatalog {
   public static AdviceCatalog load() {
     SortedMap<String, AdviceTopic> topics = new TreeMap<>();
     try {
-      for (Map.Entry<String, String> file : BundledFiles.advice().all().entrySet()) {
+      for (Map.Entry<String, Map<String, Object>> file :
+          PreparsedCatalogFiles.advice().entrySet()) {
         topics.put(file.getKey(), topic(file.getKey(), file.getValue()));
       }
     } catch (IOException e) {
@@ -32,10 +33,10 @@ public final class AdviceCatalog {
     return new AdviceCatalog(topics);
   }
 
-  private static AdviceTopic topic(String name, String text) {
+  private static AdviceTopic topic(String name, Map<String, Object> document) {
     try {
-      return new YamlSection("", CatalogYaml.read(text)).as(file -> topic(name, file));
-    } catch (IOException | IllegalArgumentException e) {
+      return new YamlSection("", document).as(file -> topic(name, file));
+    } catch (IllegalArgumentException e) {
       throw new IllegalStateException("advice/" + name + ".yaml: " + e.getMessage(), e);
     }
   }
@@ -51,7 +52,8 @@ public final class AdviceCatalog {
         file.text("concept"),
         file.text("simulate"),
         algorithms,
-        file.list("choices", AdviceCatalog::choice));
+        file.list("choices", AdviceCatalog::choice),
+        file.listByName("decisions", AdviceCatalog::decision));
   }
 
   private static Map.Entry<String, Algorithm> algorithm(String name, YamlSection in) {
@@ -59,17 +61,22 @@ public final class AdviceCatalog {
   }
 
   private static Choice choice(YamlSection in) {
-    List<Alternative> others = new ArrayList<>();
-    Map<String, String> reasons = in.textByWord("instead-of");
-    for (String other : in.keys("instead-of")) {
-      others.add(new Alternative(other, reasons.getOrDefault(other, "")));
-    }
-    return new Choice(
+    return new Choice(advice(in), in.texts("generate"));
+  }
+
+  private static Decision decision(String id, YamlSection in) {
+    return new Decision(id, in.text("topic"), advice(in), in.texts("sources"));
+  }
+
+  private static Advice advice(YamlSection in) {
+    return new Advice(
         in.textsByWord("when"),
+        in.textByWord("defaults"),
         in.text("choose"),
         in.text("because"),
-        others,
-        in.texts("generate"));
+        in.orderedTexts("instead-of").entrySet().stream()
+            .map(other -> new Advice.Alternative(other.getKey(), other.getValue()))
+            .toList());
   }
 
   /** By name, sorted. */

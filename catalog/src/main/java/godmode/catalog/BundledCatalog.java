@@ -1,5 +1,6 @@
 package godmode.catalog;
 
+import godmode.core.catalog.AdviceTopic;
 import godmode.core.catalog.CatalogSource;
 import godmode.core.catalog.DeclarativeRule;
 import godmode.core.catalog.TechnologyLookup;
@@ -53,6 +54,11 @@ public final class BundledCatalog implements CatalogSource {
     } catch (IOException e) {
       throw new UncheckedIOException("the catalog cannot be read from the class path", e);
     }
+  }
+
+  @Override
+  public SortedMap<String, AdviceTopic> advice() {
+    return AdviceCatalog.load().topics();
   }
 
   private static SortedMap<String, String> all(BundledFiles files) {

@@ -24,6 +24,7 @@ final class PreparsedCatalogFiles {
   private static final String TECHNOLOGIES = "technologies";
   private static final String REPLICATION = "replication";
   private static final String RULES = "rules";
+  private static final String ADVICE = "advice";
 
   /**
    * Files by folder and id. Read when it is first asked for; empty unless the program runs from a
@@ -56,7 +57,15 @@ final class PreparsedCatalogFiles {
       // Map.of has another order in each JVM, and packages must be reproducible.
       write(
           new TreeMap<>(
-              Map.of(TECHNOLOGIES, technologies(), REPLICATION, replication(), RULES, rules())),
+              Map.of(
+                  TECHNOLOGIES,
+                  technologies(),
+                  REPLICATION,
+                  replication(),
+                  RULES,
+                  rules(),
+                  ADVICE,
+                  advice())),
           out);
     }
   }
@@ -77,6 +86,12 @@ final class PreparsedCatalogFiles {
   static Map<String, Map<String, Object>> rules() throws IOException {
     Map<String, Map<String, Object>> parsed = Jar.FILES.get(RULES);
     return parsed == null ? DeclarativeRuleLoader.parse(BundledFiles.rules().all()) : parsed;
+  }
+
+  /** Recommendations by topic. */
+  static Map<String, Map<String, Object>> advice() throws IOException {
+    Map<String, Map<String, Object>> parsed = Jar.FILES.get(ADVICE);
+    return parsed == null ? Catalog.parse(BundledFiles.advice().all()) : parsed;
   }
 
   private static void write(Object value, DataOutputStream out) throws IOException {

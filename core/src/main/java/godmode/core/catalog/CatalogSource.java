@@ -26,4 +26,7 @@ public interface CatalogSource {
 
   /** The YAML file with the time limits and capacities of a program, or their {@code index}. */
   Optional<String> limits(String name);
+
+  /** The recommendations, by the name of their topic. */
+  SortedMap<String, AdviceTopic> advice();
 }

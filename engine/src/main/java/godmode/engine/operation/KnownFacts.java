@@ -87,16 +87,17 @@ final class KnownFacts {
     return percent >= PERCENT_HIGH ? "high" : "standard";
   }
 
-  /** A text with its names in braces replaced. */
-  String fill(String text) {
+  /** What the names in braces in a recommendation stand for. */
+  Map<String, String> values() {
     int voters = voters();
     int nodes = system.nodes().orElse(VOTERS_STANDARD);
-    return text.replace("{db}", store.map(Technology::name).orElse("the store"))
-        .replace("{voters}", String.valueOf(voters))
-        .replace("{majority}", String.valueOf(voters / 2 + 1))
-        .replace("{spare}", String.valueOf((voters - 1) / 2))
-        .replace("{nodes}", String.valueOf(nodes))
-        .replace("{next}", String.valueOf(nodes + 1));
+    return Map.of(
+        "db", store.map(Technology::name).orElse("the store"),
+        "voters", String.valueOf(voters),
+        "majority", String.valueOf(voters / 2 + 1),
+        "spare", String.valueOf((voters - 1) / 2),
+        "nodes", String.valueOf(nodes),
+        "next", String.valueOf(nodes + 1));
   }
 
   /** The numbers of the members, and what is documented of the store. */

@@ -1,7 +1,8 @@
 package godmode.engine.operation;
 
 import godmode.catalog.AdviceCatalog;
-import godmode.catalog.AdviceTopic;
+import godmode.core.catalog.Advice;
+import godmode.core.catalog.AdviceTopic;
 import godmode.core.catalog.Technology;
 import godmode.core.consistency.ConflictingAnswers;
 import godmode.core.design.DeclaredValues;
@@ -48,6 +49,7 @@ final class Skill {
     Optional<AdviceTopic.Algorithm> algorithm = algorithm(book, system);
     KnownFacts known = new KnownFacts(topic, system, technology);
     AdviceTopic.Choice choice = book.choice(known.words());
+    Advice advice = choice.advice().filled(known.values());
     DeclaredValues declared = DescribedSystem.of(topic, system, technology.map(Technology::id));
     Review review =
         system.path().isPresent()
@@ -58,11 +60,9 @@ final class Skill {
     return new SkillResponse(
         topic,
         action,
-        known.fill(choice.choose()),
-        known.fill(choice.because()),
-        choice.insteadOf().stream()
-            .map(other -> new Rejected(known.fill(other.what()), known.fill(other.why())))
-            .toList(),
+        advice.choose(),
+        advice.because(),
+        advice.insteadOf().stream().map(other -> new Rejected(other.what(), other.why())).toList(),
         verdict(
             topic, review, !findings.isEmpty() || !impossible.isEmpty(), system.path().isEmpty()),
         impossible.stream().map(ConflictingAnswers::explained).toList(),

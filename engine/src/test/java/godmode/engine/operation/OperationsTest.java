@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import godmode.catalog.AdviceCatalog;
-import godmode.catalog.AdviceTopic;
 import godmode.catalog.Concepts;
+import godmode.core.catalog.AdviceTopic;
 import godmode.engine.Engine;
 import godmode.engine.operation.Problem.Code;
 import godmode.patterns.PatternRegistry;
@@ -71,15 +71,15 @@ class OperationsTest {
             List.of(Topic.values()).stream().map(Topic::word).toList());
     for (AdviceTopic topic : topics.values()) {
       int last = topic.choices().size() - 1;
-      assertThat(topic.choices().get(last).when()).as(topic.name()).isEmpty();
+      assertThat(topic.choices().get(last).advice().when()).as(topic.name()).isEmpty();
       assertThat(Concepts.load().find(topic.concept())).as(topic.name()).isPresent();
       topic
           .algorithms()
           .values()
           .forEach(it -> assertThat(patterns).as(topic.name()).contains(it.generate()));
       for (AdviceTopic.Choice choice : topic.choices()) {
-        assertThat(choice.insteadOf()).as(choice.choose()).isNotEmpty();
-        assertThat(patterns).as(choice.choose()).containsAll(choice.generate());
+        assertThat(choice.advice().insteadOf()).as(choice.advice().choose()).isNotEmpty();
+        assertThat(patterns).as(choice.advice().choose()).containsAll(choice.generate());
       }
     }
   }

@@ -1,44 +1,69 @@
 package godmode.interview.advice;
 
-import java.util.ArrayList;
+import godmode.core.catalog.Advice;
+import godmode.core.catalog.AdviceTopic.Decision;
+import godmode.core.catalog.CatalogSource;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /**
- * Maps answers to recommendations. Rows of one group exclude each other, so that each subject gets
- * at most one recommendation from a group: the first row that matches.
+ * Maps answers to the recommendations of the catalog. Each subject gets the first row of its topic
+ * that fits its facts.
  */
 public final class DecisionTable {
-  /** The names of all rows, in the order of the table. */
-  public static final List<String> ROWS =
-      Stream.of(
-              CapAdvice.NAMES,
-              ConflictAdvice.NAMES,
-              ReplicationAdvice.NAMES,
-              LockAdvice.NAMES,
-              DependencyAdvice.NAMES,
-              ShardingAdvice.NAMES)
-          .flatMap(List::stream)
+  private static final List<Decision> ROWS =
+      ServiceLoader.load(CatalogSource.class).findFirst().orElseThrow().advice().values().stream()
+          .flatMap(topic -> topic.decisions().stream())
           .toList();
-
-  private static final List<Function<DecisionContext, List<Recommendation>>> GROUPS =
-      List.of(
-          CapAdvice::of,
-          ConflictAdvice::of,
-          ReplicationAdvice::of,
-          LockAdvice::of,
-          DependencyAdvice::of,
-          ShardingAdvice::of);
 
   private DecisionTable() {}
 
-  /** Everything that follows from what is known, in the order of the table. */
-  public static List<Recommendation> of(DecisionContext situation) {
-    List<Recommendation> all = new ArrayList<>();
-    if (situation.isDistributed()) {
-      GROUPS.forEach(group -> all.addAll(group.apply(situation)));
+  /** The names of all rows. */
+  static List<String> names() {
+    return ROWS.stream().map(Decision::id).distinct().toList();
+  }
+
+  /** Everything that follows from what is known: about the data first, then about its users. */
+  public static List<Recommendation> of(DecisionContext context) {
+    if (!context.isDistributed()) {
+      return List.of();
     }
-    return List.copyOf(all);
+    DataSubjects data = new DataSubjects(context);
+    ServiceSubjects services = new ServiceSubjects(context);
+    return Stream.of(
+            data.reads(),
+            data.conflicts(),
+            data.placement(),
+            data.durability(),
+            services.guards(),
+            services.dependencies(),
+            services.dualWrites(),
+            services.messages(),
+            data.sharding())
+        .flatMap(subjects -> subjects)
+        .flatMap(subject -> recommendation(subject).stream())
+        .toList();
+  }
+
+  private static Optional<Recommendation> recommendation(AdviceSubject subject) {
+    return ROWS.stream()
+        .filter(row -> row.topic().equals(subject.topic()) && row.advice().fits(subject.facts()))
+        .findFirst()
+        .map(
+            row -> {
+              Advice advice = row.advice().filled(subject.facts());
+              return new Recommendation(
+                  row.id(),
+                  row.topic(),
+                  subject.id(),
+                  advice.choose(),
+                  advice.because(),
+                  advice.insteadOf().stream()
+                      .map(other -> new Recommendation.Rejected(other.what(), other.why()))
+                      .toList(),
+                  row.sources());
+            });
   }
 }

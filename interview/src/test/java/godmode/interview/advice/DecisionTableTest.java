@@ -155,7 +155,7 @@ class DecisionTableTest {
               }
               reached.add(row);
             });
-    assertThat(reached).containsExactlyInAnyOrderElementsOf(DecisionTable.ROWS);
+    assertThat(reached).containsExactlyInAnyOrderElementsOf(DecisionTable.names());
   }
 
   @Test
@@ -204,6 +204,38 @@ class DecisionTableTest {
                 .get(0)
                 .choice())
         .isEqualTo("orders-db: 5 voters, at most 2 per node");
+  }
+
+  @Test
+  void an_answer_that_looks_like_a_placeholder_stays_text() {
+    DesignFixture design =
+        new DesignFixture()
+            .database(1)
+            .says("sharding.key", "$1 {subject}", "sharding.key-order", "monotonic");
+
+    assertThat(DecisionTable.of(design.situation()))
+        .extracting(Recommendation::choice)
+        .containsExactly("a hash or a prefix of $1 {subject} picks the shard");
+  }
+
+  @Test
+  void a_reason_states_only_what_is_known() {
+    assertThat(reasons(serving("last-writer-wins").says("clocks.synchronised", "unknown")))
+        .contains("it is unknown whether they are monitored");
+    assertThat(reasons(serving("last-writer-wins").says("clocks.synchronised", "unmonitored")))
+        .contains("nobody watches them");
+    assertThat(reasons(writer("first-may-be-undone"))).contains("the 2 places that");
+    assertThat(
+            reasons(
+                new DesignFixture()
+                    .database(1)
+                    .says("dual-writes.billing.after-crash", "first-may-be-undone")))
+        .startsWith("No transaction spans the places that billing writes to.");
+  }
+
+  private static String reasons(DesignFixture design) {
+    return String.join(
+        " ", DecisionTable.of(design.situation()).stream().map(Recommendation::because).toList());
   }
 
   @Test

@@ -1,4 +1,4 @@
-package godmode.catalog;
+package godmode.core.catalog;
 
 import java.util.List;
 import java.util.Map;
@@ -12,16 +12,20 @@ import java.util.SortedMap;
  * @param concept the page that explains the topic
  * @param simulate the protocol that shows it under faults
  * @param algorithms the algorithms that can be asked for, sorted by name
- * @param choices the first match applies; the last always matches
+ * @param choices for a system that a request describes: the first match applies, and the last
+ *     always matches
+ * @param decisions for the parts of a reviewed design, by what its record decides
  */
 public record AdviceTopic(
     String name,
     String concept,
     String simulate,
     SortedMap<String, Algorithm> algorithms,
-    List<Choice> choices) {
+    List<Choice> choices,
+    List<Decision> decisions) {
   public AdviceTopic {
     choices = List.copyOf(choices);
+    decisions = List.copyOf(decisions);
   }
 
   /**
@@ -33,40 +37,33 @@ public record AdviceTopic(
    */
   public record Algorithm(String generate, String simulate) {}
 
-  /** An alternative, with the argument against it as a clause. */
-  public record Alternative(String what, String why) {}
-
   /**
-   * A recommendation and when it is given. Texts may contain names in braces, such as {@code
-   * {voters}}.
+   * Advice for a whole system.
    *
-   * @param when the accepted values by fact; one must match for each
-   * @param choose what to do, as a clause
-   * @param because why, as sentences
-   * @param insteadOf the rejected alternatives
    * @param generate patterns that implement it
    */
-  public record Choice(
-      SortedMap<String, List<String>> when,
-      String choose,
-      String because,
-      List<Alternative> insteadOf,
-      List<String> generate) {
+  public record Choice(Advice advice, List<String> generate) {
     public Choice {
-      insteadOf = List.copyOf(insteadOf);
       generate = List.copyOf(generate);
     }
+  }
 
-    /** Whether all its conditions are known and met. */
-    public boolean fits(Map<String, String> known) {
-      return when.entrySet().stream()
-          .allMatch(one -> one.getValue().contains(known.getOrDefault(one.getKey(), "")));
+  /**
+   * Advice for one store, class of data, lock or service.
+   *
+   * @param id the released name of the recommendation, which its variants share: {@code rpo-zero}
+   * @param topic what it decides, as one word: {@code durability}
+   * @param sources rules that 'godmode explain' prints, papers, and pages
+   */
+  public record Decision(String id, String topic, Advice advice, List<String> sources) {
+    public Decision {
+      sources = List.copyOf(sources);
     }
   }
 
   /** The recommendation for a system. */
   public Choice choice(Map<String, String> known) {
-    return choices.stream().filter(choice -> choice.fits(known)).findFirst().orElseThrow();
+    return choices.stream().filter(choice -> choice.advice().fits(known)).findFirst().orElseThrow();
   }
 
   /** The algorithm of that name. */

@@ -1,0 +1,72 @@
+package godmode.core.catalog;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One row of the table of advice. Its texts may name facts in braces, such as {@code {voters}}.
+ *
+ * @param when the accepted values by fact, of which one must match; {@code *} accepts any known
+ *     value
+ * @param defaults what the texts say in place of a fact that is unknown
+ * @param choose what to do, as a clause
+ * @param because why, as sentences
+ * @param insteadOf the rejected alternatives
+ */
+public record Advice(
+    SortedMap<String, List<String>> when,
+    SortedMap<String, String> defaults,
+    String choose,
+    String because,
+    List<Alternative> insteadOf) {
+  private static final String ANY = "*";
+  private static final Pattern FACT = Pattern.compile("\\{([a-z-]+)}");
+
+  public Advice {
+    insteadOf = List.copyOf(insteadOf);
+  }
+
+  /** An alternative, with the argument against it as a clause. */
+  public record Alternative(String what, String why) {}
+
+  /** Whether all its conditions are known and met. */
+  public boolean fits(Map<String, String> facts) {
+    return when.entrySet().stream()
+        .allMatch(
+            condition ->
+                facts.containsKey(condition.getKey())
+                    && (condition.getValue().contains(ANY)
+                        || condition.getValue().contains(facts.get(condition.getKey()))));
+  }
+
+  /**
+   * The same with the facts in its texts. Braces within a fact stay text.
+   *
+   * @throws IllegalStateException if a text names a fact that is unknown and has no default
+   */
+  public Advice filled(Map<String, String> facts) {
+    return new Advice(
+        when,
+        defaults,
+        fill(choose, facts),
+        fill(because, facts),
+        insteadOf.stream()
+            .map(other -> new Alternative(fill(other.what, facts), fill(other.why, facts)))
+            .toList());
+  }
+
+  private String fill(String text, Map<String, String> facts) {
+    return FACT.matcher(text)
+        .replaceAll(
+            name -> {
+              String value = facts.getOrDefault(name.group(1), defaults.get(name.group(1)));
+              if (value == null) {
+                throw new IllegalStateException("no fact for " + name.group() + " in: " + text);
+              }
+              return Matcher.quoteReplacement(value);
+            });
+  }
+}
