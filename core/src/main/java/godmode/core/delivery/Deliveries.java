@@ -72,7 +72,14 @@ public final class Deliveries {
             .findFirst()
             .orElse("");
     Optional<Judgment> queue =
-        path.notDurable().map(it -> having(Hazard.NOT_DURABLE.in(declarer, it)));
+        path.notDurable()
+            .map(it -> Hazard.NOT_DURABLE.in(declarer, it))
+            .map(
+                it ->
+                    path.dropsWithoutConsumer()
+                        ? it
+                        : it.told("the broker restarts: the queue is not durable"))
+            .map(Deliveries::having);
     // A message that the broker does not store does not depend on its disks.
     return queue.or(() -> broker);
   }

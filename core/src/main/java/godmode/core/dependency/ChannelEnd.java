@@ -77,6 +77,14 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
     return send.isPresent() && !exchange.isEmpty() ? exchange + "/" + channel : channel;
   }
 
+  /** A queue that the broker names has a description in parentheses. */
+  boolean isNamedRabbitQueue() {
+    boolean isRabbit =
+        broker.technology().equals("rabbitmq")
+            || broker.cluster().filter(it -> it.runs("rabbitmq")).isPresent();
+    return isRabbit && !channel.isEmpty() && !channel.startsWith("(");
+  }
+
   /** A task that is named after its function is sent under that name with its module before it. */
   private boolean namesFunctionOf(ChannelEnd consumer) {
     return consumer.channel.equals(consumer.handler.name())

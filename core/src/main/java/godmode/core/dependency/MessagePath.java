@@ -105,6 +105,14 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
   }
 
   /**
+   * Whether messages are dropped while the consumer is away. A RabbitMQ queue that has a name
+   * usually outlives its consumer, even if it does not outlive the broker.
+   */
+  public boolean dropsWithoutConsumer() {
+    return notDurable().isPresent() && receiver.filter(ChannelEnd::isNamedRabbitQueue).isEmpty();
+  }
+
+  /**
    * The work that sends a message is done late while its consumer is down. Where the channel may
    * not keep the message, that part of it is not done at all.
    */
@@ -115,14 +123,13 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
   private Edge edge(ChannelEnd send, ChannelEnd consumer) {
     Handler.Trigger trigger = send.handler().trigger();
     boolean isFunction = trigger.kind() != Handler.TriggerKind.PROGRAM;
-    boolean isKept = notDurable().isEmpty();
     return new Edge(
         producer(),
         isFunction ? trigger.function() : "",
         consumer(),
         consumer.handler().trigger().function(),
-        isKept ? EdgeType.QUEUED : EdgeType.OPTIONAL,
-        isFunction && isKept,
+        dropsWithoutConsumer() ? EdgeType.OPTIONAL : EdgeType.QUEUED,
+        isFunction && notDurable().isEmpty(),
         false,
         isFunction ? Wiring.Basis.FILES : Wiring.Basis.CONNECTION,
         consumer() + " receives what " + producer() + " sends to " + send.name(),

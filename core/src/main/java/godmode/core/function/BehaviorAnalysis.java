@@ -91,33 +91,51 @@ final class BehaviorAnalysis {
         function.members().stream().map(it -> reach.from(List.of(it))).toList();
     return reach.from(function.members()).values().stream()
         .map(
-            step ->
-                new ComponentNeed(
-                    effect(step),
-                    step.certain(),
-                    byMember.stream()
-                        .map(own -> own.get(step.component()))
-                        .anyMatch(own -> own == null || own.type() != step.type()),
-                    step))
+            step -> {
+              if (isDatabaseOfWholeService(step)) {
+                return new ComponentNeed(effect(step), true, ComponentNeed.Extent.SOME_OR_ALL, step);
+              }
+              boolean isPartial =
+                  byMember.stream()
+                      .map(own -> own.get(step.component()))
+                      .anyMatch(own -> own == null || own.type() != step.type());
+              return new ComponentNeed(
+                  effect(step),
+                  step.certain(),
+                  isPartial ? ComponentNeed.Extent.SOME : ComponentNeed.Extent.ALL,
+                  step);
+            })
         .toList();
   }
 
+  /**
+   * It is unknown which routes of a service use its database, but some do. So a function that is
+   * all the work of that service needs it.
+   */
+  private boolean isDatabaseOfWholeService(Step step) {
+    Step caller = step.previous();
+    return !step.certain()
+        && caller != null
+        && caller.certain()
+        && caller.route().isEmpty()
+        && caller.because().isEmpty()
+        && design.cluster(step.component()).filter(it -> it.type() == ComponentType.DATABASE).isPresent();
+  }
+
   private ComponentNeed.Effect effect(Step step) {
+    if (step.type() != EdgeType.WAITS
+        && receivedAt(step).anyMatch(it -> it.path().dropsWithoutConsumer())) {
+      return ComponentNeed.Effect.LOST;
+    }
     return switch (step.type()) {
       case OPTIONAL -> ComponentNeed.Effect.DEGRADED;
-      case QUEUED -> isLost(step) ? ComponentNeed.Effect.LOST : ComponentNeed.Effect.LATE;
+      case QUEUED -> isGivenUp(step) ? ComponentNeed.Effect.LOST : ComponentNeed.Effect.LATE;
       default -> ComponentNeed.Effect.STOPS;
     };
   }
 
-  /**
-   * Queued work is lost while its consumer is down if the channel does not keep it, and while
-   * something behind the consumer is down if that gives up failed messages.
-   */
-  private boolean isLost(Step step) {
-    if (receivedAt(step).anyMatch(it -> it.path().notDurable().isPresent())) {
-      return true;
-    }
+  /** Whether the step lies behind a consumer that gives up the messages on which it fails. */
+  private boolean isGivenUp(Step step) {
     for (Step before = step.previous(); before != null; before = before.previous()) {
       List<Delivery> received = receivedAt(before).toList();
       if (!received.isEmpty()) {

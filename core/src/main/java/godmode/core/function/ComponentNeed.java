@@ -6,10 +6,9 @@ import godmode.core.dependency.Step;
  * What the outage of one component does to a function.
  *
  * @param certain false if it rests on an edge whose type is unknown
- * @param isPartial whether some routes or listeners of the function are better off
  * @param step the most harmful way to the component
  */
-public record ComponentNeed(Effect effect, boolean certain, boolean isPartial, Step step) {
+public record ComponentNeed(Effect effect, boolean certain, Extent extent, Step step) {
   /** What becomes of the work, from the best to the worst. */
   public enum Effect {
     /** It is done without this part. */
@@ -20,9 +19,11 @@ public record ComponentNeed(Effect effect, boolean certain, boolean isPartial, S
     STOPS
   }
 
-  /** Whether it is certain that some, but not all, of its routes stop. */
-  public boolean stopsInPart() {
-    return effect == Effect.STOPS && certain && isPartial;
+  /** How many of the function's routes and listeners have that effect. */
+  public enum Extent {
+    ALL,
+    SOME,
+    SOME_OR_ALL
   }
 
   public String component() {

@@ -1,4 +1,5 @@
 package godmode.templates.diagram;
+import java.util.HashSet;
 
 import godmode.core.dependency.DependencyGraph;
 import godmode.core.dependency.Edge;
@@ -28,7 +29,14 @@ public final class FunctionDiagram {
 
   private static final String USERS = "\0users";
 
-  private record Arrow(String from, String to, Flowchart.Line line) {}
+  /** With more, an arrow that rests only on an address is left out if others reach its target. */
+  private static final int ARROWS_MAX = 16;
+
+  private record Arrow(String from, String to, Flowchart.Line line, boolean certain) {
+    Arrow(String from, String to, Flowchart.Line line) {
+      this(from, to, line, true);
+    }
+  }
 
   private final Design design;
   private final DependencyGraph graph;
@@ -123,7 +131,15 @@ public final class FunctionDiagram {
         .filter(it -> it.from().equals(USERS) || components.contains(it.from()))
         .filter(it -> components.contains(it.to()))
         .forEach(it -> byPair.putIfAbsent(List.of(it.from(), it.to()), it));
-    return List.copyOf(byPair.values());
+    List<Arrow> all = List.copyOf(byPair.values());
+    return all.size() <= ARROWS_MAX ? all : withoutDoubtful(all);
+  }
+
+  /** Services that share one block of settings all have each other's addresses. */
+  private static List<Arrow> withoutDoubtful(List<Arrow> arrows) {
+    Set<String> reached =
+        arrows.stream().filter(Arrow::certain).map(Arrow::to).collect(Collectors.toCollection(HashSet::new));
+    return arrows.stream().filter(it -> it.certain() || reached.add(it.to())).toList();
   }
 
   private static Set<String> ends(Arrow arrow) {
@@ -172,7 +188,7 @@ public final class FunctionDiagram {
         new Arrow(
             edge.source(),
             edge.target(),
-            isMessage ? Flowchart.Line.GOES_ON : Flowchart.Line.WAITS));
+            isMessage ? Flowchart.Line.GOES_ON : Flowchart.Line.WAITS, toStore || edge.type() != EdgeType.UNKNOWN));
   }
 
   private boolean isMessage(Edge edge) {

@@ -35,7 +35,7 @@ final class OpenQuestions {
 
   /** The most important first. */
   List<Statement> questions() {
-    return Stream.of(undecided(), unknownEdges(), unknownStores())
+    return Stream.of(undecided(), unknownUsers(), unknownEdges(), unknownStores())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -99,6 +99,25 @@ final class OpenQuestions {
         .cluster(component)
         .filter(it -> it.type() == ComponentType.DATABASE)
         .isPresent();
+  }
+
+  /** Stores of record to which no connection was found, so that a dash may hide an outage. */
+  private Optional<Statement> unknownUsers() {
+    List<StoreAnalysis> stores =
+        page.stores().stream()
+            .filter(it -> page.holdsRecords(it.component()))
+            .filter(it -> page.analysis().graph().usesOf(it.component()).isEmpty())
+            .filter(it -> !page.isNeeded(it.component()))
+            .toList();
+    return stores.stream()
+        .findFirst()
+        .map(
+            first ->
+                page.about((Cluster) first.subject(), page.definition(first.component()))
+                    .text("What stops without ")
+                    .names(stores.stream().map(StoreAnalysis::component).toList(), "or")
+                    .text("? No client was found")
+                    .end());
   }
 
   /** Stores whose address is known, but not how they are run. */
@@ -174,8 +193,7 @@ final class OpenQuestions {
         .map(
             first ->
                 page.about(first, List.of(first.at()))
-                    .text("godmode could not read " + ValueFormat.count(unread.size(), "place"))
-                    .cited()
+                    .text("Some input could not be read, such as ").linked(first.at().toString())
                     .end());
   }
 }

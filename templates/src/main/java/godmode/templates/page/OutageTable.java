@@ -20,9 +20,9 @@ final class OutageTable {
   private final PageContext page;
 
   /** What a cell says, without its reasons. */
-  private record Outcome(ComponentNeed.Effect effect, boolean certain, boolean isPartial) {
+  private record Outcome(ComponentNeed.Effect effect, boolean certain, String extent) {
     static Outcome of(ComponentNeed need) {
-      return new Outcome(need.effect(), need.certain(), need.stopsInPart());
+      return new Outcome(need.effect(), need.certain(), extentOf(need));
     }
   }
 
@@ -76,7 +76,7 @@ final class OutageTable {
     String first = group.get(0);
     ComponentNeed any =
         page.functions().stream().flatMap(it -> it.need(first).stream()).findFirst().orElseThrow();
-    Statement names = page.about(any, page.definition(first)).names(group).cell();
+    Statement names = page.about(any, page.definition(first)).names(group, "or").cell();
     return Stream.concat(
             Stream.of(Optional.of(names)),
             page.functions().stream()
@@ -98,8 +98,19 @@ final class OutageTable {
         };
     boolean isSevere = need.certain() && need.effect().compareTo(ComponentNeed.Effect.LOST) >= 0;
     return (isSevere ? cell.bold(words) : cell.text(words))
-        .text(need.stopsInPart() ? " in part" : "")
+        .text(extentOf(need))
         .cell();
+  }
+
+  private static String extentOf(ComponentNeed need) {
+    if (need.effect() != ComponentNeed.Effect.STOPS || !need.certain()) {
+      return "";
+    }
+    return switch (need.extent()) {
+      case ALL -> "";
+      case SOME -> " in part";
+      case SOME_OR_ALL -> ", at least in part";
+    };
   }
 
   /** Empty if no function has a known outcome. */

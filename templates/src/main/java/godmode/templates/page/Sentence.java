@@ -10,7 +10,7 @@ final class Sentence {
   /** Text that means the same between backticks as escaped, also in a table. */
   private static final Pattern SAFE_AS_CODE = Pattern.compile("[^`|\\\\\\p{C}]+");
 
-  private static final int NAMES_MAX = 4;
+  private static final int NAMES_MAX = 5;
 
   private final Record fact;
   private final List<SourceLocation> places;

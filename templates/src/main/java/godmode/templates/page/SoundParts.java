@@ -1,4 +1,6 @@
 package godmode.templates.page;
+import java.util.stream.Collectors;
+import java.util.Set;
 
 import godmode.core.delivery.Delivery;
 import godmode.core.delivery.Guarantee;
@@ -107,8 +109,11 @@ final class SoundParts {
         .findFirst()
         .map(
             first -> {
-              boolean isOneReason =
-                  stores.stream().allMatch(it -> it.because().equals(first.because()));
+              Set<String> retentions =
+                  stores.stream()
+                      .map(it -> it.made().isEmpty() ? "" : it.made().get(0).retention())
+                      .collect(Collectors.toSet());
+              String retention = retentions.size() == 1 ? retentions.iterator().next() : "";
               return page.about(first, first.evidence(), first.component())
                   .names(stores.stream().map(StoreRecovery::component).toList())
                   .text(stores.size() == 1 ? " has " : " have ")
@@ -116,7 +121,7 @@ final class SoundParts {
                       kind == StoreRecovery.Backup.CONTINUOUS
                           ? "point-in-time recovery"
                           : "backups")
-                  .text(isOneReason ? ": " + first.because() : "")
+                  .text(retention.isEmpty() ? "" : ", kept for " + retention)
                   .cited()
                   .end();
             });

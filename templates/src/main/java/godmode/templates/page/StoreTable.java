@@ -1,4 +1,5 @@
 package godmode.templates.page;
+import godmode.core.failure.FaultWords;
 
 import godmode.core.failure.Fault;
 import godmode.core.failure.StoreAnalysis;
@@ -28,7 +29,11 @@ final class StoreTable {
 
   PageTable table(int rowsMax) {
     boolean hasZones = page.analysis().faults().contains(Fault.ZONE) && !page.isOnOneHost();
-    List<Fault> faults = hasZones ? List.of(Fault.MEMBER, Fault.ZONE) : List.of(Fault.MEMBER);
+    List<Fault> faults =
+        Stream.of(Fault.MEMBER, Fault.ZONE, Fault.PARTITION)
+            .filter(it -> it != Fault.ZONE || hasZones)
+            .filter(it -> stores().stream().anyMatch(store -> cell(store, it).isPresent()))
+            .toList();
     Map<List<Optional<String>>, List<StoreAnalysis>> alike = new LinkedHashMap<>();
     for (StoreAnalysis store : stores()) {
       alike
@@ -40,7 +45,7 @@ final class StoreTable {
     return new PageTable(
         "store",
         faults.stream()
-            .map(it -> it == Fault.MEMBER ? "if an instance fails" : "if a zone fails")
+            .map(it -> "if " + FaultWords.of(it).title())
             .toList(),
         alike.values().stream().limit(rowsMax).map(group -> row(group, faults)).toList());
   }

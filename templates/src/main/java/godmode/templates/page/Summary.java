@@ -82,7 +82,7 @@ final class Summary {
   private static boolean stops(FunctionBehavior function, String component) {
     return function
         .need(component)
-        .filter(it -> it.certain() && !it.isPartial() && it.effect() == ComponentNeed.Effect.STOPS)
+        .filter(it -> it.certain() && it.extent() == ComponentNeed.Extent.ALL && it.effect() == ComponentNeed.Effect.STOPS)
         .isPresent();
   }
 
