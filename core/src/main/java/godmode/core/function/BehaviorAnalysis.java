@@ -93,7 +93,8 @@ final class BehaviorAnalysis {
         .map(
             step -> {
               if (isDatabaseOfWholeService(step)) {
-                return new ComponentNeed(effect(step), true, ComponentNeed.Extent.SOME_OR_ALL, step);
+                return new ComponentNeed(
+                    effect(step), true, ComponentNeed.Extent.SOME_OR_ALL, step);
               }
               boolean isPartial =
                   byMember.stream()
@@ -119,7 +120,10 @@ final class BehaviorAnalysis {
         && caller.certain()
         && caller.route().isEmpty()
         && caller.because().isEmpty()
-        && design.cluster(step.component()).filter(it -> it.type() == ComponentType.DATABASE).isPresent();
+        && design
+            .cluster(step.component())
+            .filter(it -> it.type() == ComponentType.DATABASE)
+            .isPresent();
   }
 
   private ComponentNeed.Effect effect(Step step) {

@@ -11,6 +11,8 @@ import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Fault;
 import godmode.core.failure.FaultWords;
+import godmode.core.function.ComponentNeed;
+import godmode.core.function.FunctionBehavior;
 import godmode.core.impact.ImpactAnalysis;
 import godmode.core.impact.Outage;
 import godmode.core.review.Fix;
@@ -21,7 +23,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -222,21 +223,27 @@ final class OutageRisks {
           + part.get().purpose()
           + lasting;
     }
-    List<String> functions = importance.functionsStopped(List.of(id));
-    if (functions.isEmpty() || functions.equals(List.of(id))) {
+    Map<String, Boolean> isCertain = new LinkedHashMap<>();
+    for (FunctionBehavior function : FunctionBehavior.allOf(design)) {
+      function
+          .need(id)
+          .filter(it -> it.effect() == ComponentNeed.Effect.STOPS)
+          .ifPresent(
+              it ->
+                  isCertain.put('"' + function.name() + '"', weakness.isCertain() && it.certain()));
+    }
+    if (isCertain.isEmpty()) {
       return id + " " + ImpactWords.verb(1, weakness.isCertain(), "stop") + lasting;
     }
-    List<String> sure =
-        functions.stream()
-            .filter(
-                it ->
-                    weakness.isCertain()
-                        && Objects.requireNonNull(impact.neededBy(id).get(it)).certain())
+    boolean isAnyCertain = isCertain.containsValue(true);
+    List<String> named =
+        isCertain.entrySet().stream()
+            .filter(it -> it.getValue() == isAnyCertain)
+            .map(Map.Entry::getKey)
             .toList();
-    List<String> named = sure.isEmpty() ? functions : sure;
     return ImpactWords.names(named)
         + " "
-        + ImpactWords.verb(named.size(), !sure.isEmpty(), "stop")
+        + ImpactWords.verb(named.size(), isAnyCertain, "stop")
         + lasting;
   }
 }

@@ -1,5 +1,4 @@
 package godmode.templates.diagram;
-import java.util.HashSet;
 
 import godmode.core.dependency.DependencyGraph;
 import godmode.core.dependency.Edge;
@@ -14,6 +13,7 @@ import godmode.core.vocabulary.EdgeType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +138,10 @@ public final class FunctionDiagram {
   /** Services that share one block of settings all have each other's addresses. */
   private static List<Arrow> withoutDoubtful(List<Arrow> arrows) {
     Set<String> reached =
-        arrows.stream().filter(Arrow::certain).map(Arrow::to).collect(Collectors.toCollection(HashSet::new));
+        arrows.stream()
+            .filter(Arrow::certain)
+            .map(Arrow::to)
+            .collect(Collectors.toCollection(HashSet::new));
     return arrows.stream().filter(it -> it.certain() || reached.add(it.to())).toList();
   }
 
@@ -188,7 +191,8 @@ public final class FunctionDiagram {
         new Arrow(
             edge.source(),
             edge.target(),
-            isMessage ? Flowchart.Line.GOES_ON : Flowchart.Line.WAITS, toStore || edge.type() != EdgeType.UNKNOWN));
+            isMessage ? Flowchart.Line.GOES_ON : Flowchart.Line.WAITS,
+            toStore || edge.type() != EdgeType.UNKNOWN));
   }
 
   private boolean isMessage(Edge edge) {

@@ -24,11 +24,16 @@ final class FixList {
     for (Risk risk : page.analysis().risks()) {
       if (risks.size() < max
           && !isOfOnlyHost(risk)
+          && risks.stream().noneMatch(it -> hasSameFix(it, risk))
           && shown.merge(risk.damage(), 1, Integer::sum) <= OF_ONE_KIND_MAX) {
         risks.add(risk);
       }
     }
     return risks;
+  }
+
+  private static boolean hasSameFix(Risk one, Risk other) {
+    return one.damage() == other.damage() && one.fix().action().equals(other.fix().action());
   }
 
   private boolean isOfOnlyHost(Risk risk) {
@@ -43,6 +48,13 @@ final class FixList {
 
   private Statement statement(Risk risk) {
     Sentence sentence = page.about(risk, risk.evidence(), risk.component());
+    List<String> alike =
+        page.analysis().risks().stream()
+            .filter(it -> hasSameFix(it, risk))
+            .flatMap(it -> it.components().stream())
+            .filter(it -> !risk.components().contains(it))
+            .distinct()
+            .toList();
     // A message states the damage, and then its cause after a colon or in a further sentence.
     String[] parts = risk.message().split("(?=[:.] )", 2);
     return sentence
@@ -50,6 +62,9 @@ final class FixList {
         .text(parts.length > 1 ? parts[1] : "")
         .cited()
         .text(". " + risk.fix().action())
+        .text(alike.isEmpty() ? "" : " Do the same for ")
+        .names(alike)
+        .text(alike.isEmpty() ? "" : ".")
         .text(risk.fix().steps().isEmpty() ? "" : " †")
         .cell();
   }
@@ -61,7 +76,9 @@ final class FixList {
 
   /** How many risks the page leaves to the reports. */
   long omitted(int max) {
-    return page.analysis().risks().stream().filter(it -> !isOfOnlyHost(it)).count()
-        - risks(max).size();
+    List<Risk> shown = risks(max);
+    return page.analysis().risks().stream()
+        .filter(it -> !isOfOnlyHost(it) && shown.stream().noneMatch(one -> hasSameFix(one, it)))
+        .count();
   }
 }

@@ -15,7 +15,6 @@ import godmode.core.function.FunctionBehavior;
 import godmode.core.function.UserFunction;
 import godmode.core.vocabulary.SharedPhrases;
 import godmode.core.wording.FaultDescription;
-import godmode.templates.ValueFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -193,7 +192,8 @@ final class OpenQuestions {
         .map(
             first ->
                 page.about(first, List.of(first.at()))
-                    .text("Some input could not be read, such as ").linked(first.at().toString())
+                    .text("Some input could not be read, such as ")
+                    .linked(first.at().toString())
                     .end());
   }
 }

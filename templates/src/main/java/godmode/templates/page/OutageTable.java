@@ -97,9 +97,7 @@ final class OutageTable {
           case DEGRADED -> need.certain() ? "goes on without it" : "may go on without it";
         };
     boolean isSevere = need.certain() && need.effect().compareTo(ComponentNeed.Effect.LOST) >= 0;
-    return (isSevere ? cell.bold(words) : cell.text(words))
-        .text(extentOf(need))
-        .cell();
+    return (isSevere ? cell.bold(words) : cell.text(words)).text(extentOf(need)).cell();
   }
 
   private static String extentOf(ComponentNeed need) {

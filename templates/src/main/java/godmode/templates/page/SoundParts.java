@@ -1,6 +1,4 @@
 package godmode.templates.page;
-import java.util.stream.Collectors;
-import java.util.Set;
 
 import godmode.core.delivery.Delivery;
 import godmode.core.delivery.Guarantee;
@@ -17,6 +15,8 @@ import godmode.core.risk.Risk;
 import godmode.core.wording.FaultDescription;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What positive evidence shows to be safe, the most valuable first. */

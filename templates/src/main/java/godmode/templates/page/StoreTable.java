@@ -1,7 +1,7 @@
 package godmode.templates.page;
-import godmode.core.failure.FaultWords;
 
 import godmode.core.failure.Fault;
+import godmode.core.failure.FaultWords;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.wording.FaultDescription;
 import java.util.ArrayList;
@@ -44,9 +44,7 @@ final class StoreTable {
     }
     return new PageTable(
         "store",
-        faults.stream()
-            .map(it -> "if " + FaultWords.of(it).title())
-            .toList(),
+        faults.stream().map(it -> "if " + FaultWords.of(it).title()).toList(),
         alike.values().stream().limit(rowsMax).map(group -> row(group, faults)).toList());
   }
 

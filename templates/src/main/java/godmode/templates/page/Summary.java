@@ -82,7 +82,11 @@ final class Summary {
   private static boolean stops(FunctionBehavior function, String component) {
     return function
         .need(component)
-        .filter(it -> it.certain() && it.extent() == ComponentNeed.Extent.ALL && it.effect() == ComponentNeed.Effect.STOPS)
+        .filter(
+            it ->
+                it.certain()
+                    && it.extent() == ComponentNeed.Extent.ALL
+                    && it.effect() == ComponentNeed.Effect.STOPS)
         .isPresent();
   }
 
