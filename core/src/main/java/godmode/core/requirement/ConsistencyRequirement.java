@@ -9,6 +9,7 @@ import godmode.core.fact.Attributes;
 import godmode.core.requirement.Requirement.Status;
 import godmode.core.review.RequirementEnvironments;
 import godmode.core.review.Review;
+import godmode.core.vocabulary.SharedPhrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,9 +22,16 @@ import java.util.stream.Collectors;
  *
  * @param needed the level of the operations, or else of the data classes; {@code mixed} for several
  * @param status the worst result among the stores behind those levels
+ * @param onlyWithin the stores to which the result is limited, because the system has several and
+ *     no level is checked across them; empty if it has one
  */
-public record ConsistencyRequirement(String needed, Status status) {
+public record ConsistencyRequirement(String needed, Status status, List<String> onlyWithin) {
   private static final String EVENTUAL = "eventual";
+  private static final int STORES_NAMED = 2;
+
+  public ConsistencyRequirement {
+    onlyWithin = List.copyOf(onlyWithin);
+  }
 
   private record Need(String data, String level) {}
 
@@ -39,13 +47,35 @@ public record ConsistencyRequirement(String needed, Status status) {
       needs = ofData(review);
     }
     Set<String> levels = needs.stream().map(Need::level).collect(Collectors.toSet());
+    List<String> onlyWithin = onlyWithin(needs, review.designs());
     return needs.stream()
         .map(need -> status(need, review.designs()))
         .min(Comparator.naturalOrder())
         .map(
             status ->
                 new ConsistencyRequirement(
-                    levels.size() == 1 ? levels.iterator().next() : "mixed", status));
+                    levels.size() == 1 ? levels.iterator().next() : "mixed", status, onlyWithin));
+  }
+
+  /** Work that spans stores, such as a saga, shows states in between, whatever each store does. */
+  private static List<String> onlyWithin(List<Need> needs, List<Design> designs) {
+    Set<String> data =
+        needs.stream()
+            .filter(need -> !need.level().equals(EVENTUAL))
+            .map(Need::data)
+            .collect(Collectors.toSet());
+    return ReviewedStore.all(designs).stream()
+        .filter(ReviewedStore::isInScope)
+        .filter(store -> data.contains(store.cluster().dataClass()) && hasPeers(store))
+        .map(ReviewedStore::id)
+        .toList();
+  }
+
+  private static boolean hasPeers(ReviewedStore store) {
+    Design design = store.design();
+    return design.clusters().stream()
+        .filter(other -> other.type().keepsState() && !other.id().equals(store.id()))
+        .anyMatch(other -> design.internalStoreReason(other).isEmpty());
   }
 
   private static List<Need> ofData(Review review) {
@@ -100,7 +130,13 @@ public record ConsistencyRequirement(String needed, Status status) {
   /** The level for the summary; it names both sides where they differ. */
   public String phrase() {
     return switch (status) {
-      case MET -> needed;
+      case MET ->
+          onlyWithin.isEmpty() || needed.equals("mixed")
+              ? needed
+              : needed
+                  + (onlyWithin.size() == 1 ? " within " : " within each of ")
+                  + SharedPhrases.some(onlyWithin, STORES_NAMED)
+                  + ", not verified across stores";
       case BROKEN, AT_RISK ->
           (needed.equals("mixed") ? "up to linearizable" : needed) + " needed, eventual provided";
       case UNKNOWN, NOT_CHECKED ->

@@ -1,7 +1,6 @@
 package godmode.core.wording;
 
 import godmode.core.design.Cluster;
-import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
@@ -49,15 +48,23 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
 
   /** What clients must do for the outcomes of a store to hold; empty for most stores. */
   public static Optional<String> caveat(Cluster store) {
-    boolean storesEverything =
-        store.runs("kafka") || store.runs("redpanda") || store.runs("pulsar");
-    return Optional.of(
-            "Only messages that clients send as persistent, to durable queues or streams, reach its disk.")
-        .filter(
-            unused ->
-                store.type() == ComponentType.BROKER
-                    && !storesEverything
-                    && store.fact(Attributes.MANAGED_SERVICE).isAbsent());
+    return store
+        .technology()
+        .filter(unused -> store.fact(Attributes.MANAGED_SERVICE).isAbsent())
+        .flatMap(product -> storedMessages(product.id()))
+        .map(messages -> "Only " + messages + " reach its disk.");
+  }
+
+  /** The messages that a broker stores, if its clients decide that. */
+  private static Optional<String> storedMessages(String product) {
+    return switch (product) {
+      case "rabbitmq", "lavinmq", "activemq" ->
+          Optional.of("messages that clients send as persistent, to durable queues or streams,");
+      case "nats" -> Optional.of("messages in JetStream streams with file storage");
+      case "mosquitto", "emqx" ->
+          Optional.of("retained messages and those for persistent sessions can");
+      default -> Optional.empty();
+    };
   }
 
   /** Whether writes stop or conflict, or acknowledged ones are lost. */
