@@ -5,11 +5,18 @@ import java.util.List;
 /**
  * One item of {@code covers} in the design record: a service, or an entry such as {@code POST
  * /orders}. In an entry, {@code *} stands for any text, and {@code of SERVICE} after it leaves out
- * the equal entries of other services. Commas do not count, because they separate the items.
+ * the equal entries of other services. {@code requests of SERVICE} and {@code background work of
+ * SERVICE} divide a service. Commas do not count, because they separate the items.
  */
 public record Cover(String text) {
   public static final String OF = " of ";
   public static final String ANY_METHOD = "* ";
+
+  /** Before {@code of SERVICE}: all the work for which a caller waits. */
+  public static final String REQUESTS = "requests";
+
+  /** Before {@code of SERVICE}: all its listeners and schedules. */
+  public static final String BACKGROUND = "background work";
 
   /** The functions that some of the items cover, in their own order. */
   public static List<SystemFunction> members(List<String> items, List<SystemFunction> functions) {
@@ -32,7 +39,9 @@ public record Cover(String text) {
           text.endsWith(OF + service)
               ? text.substring(0, text.length() - OF.length() - service.length())
               : text;
+      String part = start.by() == SystemFunction.Cause.REQUEST ? REQUESTS : BACKGROUND;
       if (text.equals(service)
+          || text.equals(part + OF + service)
           || matches(pattern, entry)
           || (pattern.startsWith(ANY_METHOD + "/")
               && matches(pattern.substring(ANY_METHOD.length()), entry))) {

@@ -9,7 +9,10 @@ import godmode.core.evidence.DetectedWiring;
 import godmode.core.evidence.Wiring;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.naming.RouteMeaning;
+import godmode.core.naming.ServiceName;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +41,7 @@ final class FunctionFinder {
 
   private final Design design;
   private final DependencyGraph graph;
+  private final Map<String, ServiceName> names;
   private final Map<String, Set<SystemFunction.Start>> starts = new LinkedHashMap<>();
   private final Map<String, List<DetectedWiring>> routes = new HashMap<>();
   private final Set<String> entered = new HashSet<>();
@@ -44,6 +49,7 @@ final class FunctionFinder {
   FunctionFinder(Design design, DependencyGraph graph) {
     this.design = design;
     this.graph = graph;
+    this.names = ServiceName.allOf(design);
   }
 
   List<SystemFunction> functions() {
@@ -57,9 +63,15 @@ final class FunctionFinder {
     Stream.concat(entries(Wiring.EntryKind.MESSAGE), entries(Wiring.EntryKind.SCHEDULE))
         .filter(it -> graph.node(entry(it).handler()).isPresent())
         .forEach(this::addBackgroundWork);
+    boolean hasRequests =
+        starts.values().stream()
+            .flatMap(Set::stream)
+            .anyMatch(it -> it.by() == SystemFunction.Cause.REQUEST);
+    // Without any known request, the application that its workers call is the one that users reach.
     Set<String> needed =
         graph.edges().stream()
             .filter(it -> graph.node(it.source()).filter(FunctionFinder::isApplication).isPresent())
+            .filter(it -> !mayActAsUser(it) && (hasRequests || !isBackground(it.source())))
             .map(Edge::target)
             .collect(Collectors.toSet());
     boolean deploysAny =
@@ -67,10 +79,67 @@ final class FunctionFinder {
     design.services().stream()
         .filter(
             it -> isApplication(it) && !needed.contains(it.id()) && (isDeployed(it) || !deploysAny))
-        .forEach(it -> addUnlessEntered(it.id(), List.of()));
+        .sorted(Comparator.comparing(it -> is(it.id(), ServiceName::isTool)))
+        .forEach(this::addUncalled);
     return starts.entrySet().stream()
         .map(it -> new SystemFunction(it.getKey(), List.copyOf(it.getValue())))
         .toList();
+  }
+
+  /** A test runner or a base image is a function only in a deployment that has no other. */
+  private void addUncalled(Service service) {
+    if (starts.isEmpty()
+        || routes.containsKey(service.id())
+        || !is(service.id(), ServiceName::isTool)) {
+      addUnlessEntered(service.id(), List.of());
+    }
+  }
+
+  /** Load generators and bots call a site as its users do. */
+  private boolean mayActAsUser(Edge edge) {
+    return is(edge.source(), ServiceName::isTool)
+        || (is(edge.target(), ServiceName::isSite)
+            && !edge.forwards()
+            && !is(edge.source(), ServiceName::servesRequests));
+  }
+
+  /** Routes that only sign users in, or serve files, cannot be all that an application does. */
+  private boolean showPurpose(List<DetectedWiring> known, String handler) {
+    ServiceName service = names.getOrDefault(handler, ServiceName.of(handler));
+    return known.stream()
+        .map(it -> entry(it).function())
+        .anyMatch(
+            it ->
+                !RouteMeaning.isRoute(it)
+                    || RouteMeaning.of(it, "", service).showsPurposeOf(service));
+  }
+
+  private boolean isBackground(String service) {
+    return is(service, it -> it.isWorker() || it.isScheduler());
+  }
+
+  private boolean is(String service, Predicate<ServiceName> named) {
+    return names.containsKey(service) && named.test(names.get(service));
+  }
+
+  /** What starts the work of an application to which no request is known to come. */
+  private SystemFunction.Cause causeOfUncalled(String service) {
+    if (graph.usesBy(service).stream().anyMatch(it -> it.kind() == ConnectionKind.CONSUME)) {
+      return SystemFunction.Cause.MESSAGE;
+    }
+    if (is(service, ServiceName::isScheduler)) {
+      return SystemFunction.Cause.SCHEDULE;
+    }
+    return is(service, ServiceName::isWorker)
+        ? SystemFunction.Cause.MESSAGE
+        : SystemFunction.Cause.REQUEST;
+  }
+
+  /** A route for all other paths that needs nothing only answers that they do not exist. */
+  private boolean isFallback(Wiring.Entry route) {
+    return route.function().equals("/*")
+        && routes.getOrDefault(route.handler(), List.of()).size() > 1
+        && graph.edgesFrom(route.handler()).stream().noneMatch(it -> it.route().equals("/*"));
   }
 
   private static boolean isDeployed(Service service) {
@@ -165,7 +234,10 @@ final class FunctionFinder {
             visited);
       }
     }
-    List<DetectedWiring> own = routes.getOrDefault(handler, List.of());
+    List<DetectedWiring> own =
+        routes.getOrDefault(handler, List.of()).stream()
+            .filter(it -> !isFallback(entry(it)))
+            .toList();
     for (DetectedWiring route : own) {
       add(
           entry(route).function(),
@@ -176,18 +248,15 @@ final class FunctionFinder {
               SystemFunction.Cause.REQUEST,
               route.at().stream().toList()));
     }
-    if (forwarded.isEmpty() && own.isEmpty()) {
-      boolean isConsumer =
-          name.equals(handler)
-              && evidence.isEmpty()
-              && graph.usesBy(handler).stream().anyMatch(it -> it.kind() == ConnectionKind.CONSUME);
+    if (forwarded.isEmpty() && !showPurpose(own, handler)) {
+      boolean isUncalled = name.equals(handler) && evidence.isEmpty();
       add(
           name,
           new SystemFunction.Start(
               through,
               handler,
               "",
-              isConsumer ? SystemFunction.Cause.MESSAGE : SystemFunction.Cause.REQUEST,
+              isUncalled ? causeOfUncalled(handler) : SystemFunction.Cause.REQUEST,
               evidence));
     }
   }

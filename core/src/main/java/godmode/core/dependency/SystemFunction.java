@@ -20,9 +20,9 @@ public record SystemFunction(String name, List<Start> starts) {
     return starts.stream().anyMatch(it -> it.by() != Cause.SCHEDULE && !it.evidence().isEmpty());
   }
 
-  /** Whether one of these names is its own, or that of a service that handles it. */
+  /** Whether it belongs to one of these items of a design record, as {@link Cover} reads them. */
   public boolean isCoveredBy(List<String> names) {
-    return names.contains(name) || starts.stream().anyMatch(it -> names.contains(it.handler()));
+    return !Cover.members(names, List.of(this)).isEmpty();
   }
 
   /** What starts the work. */

@@ -1,22 +1,44 @@
 package godmode.core.function;
 
 import godmode.core.dependency.SystemFunction;
+import godmode.core.naming.Phrase;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A named group of entries that could be proposed as a function. */
-record Candidate(Phrase name, Kind kind, List<SystemFunction> members) {
+/**
+ * A named group of entries that could be proposed as a function.
+ *
+ * @param isOneAction whether its name fits these entries, but not others under the same path
+ */
+record Candidate(Phrase name, Kind kind, boolean isOneAction, List<SystemFunction> members) {
   /** What kind of work it is, from the least to the most important. */
   enum Kind {
     /** It is there for operators or developers. */
     TOOL,
-    /** Background work that has no name of its own, in a service that also answers requests. */
+    /** Background work without a name of its own, in a service that also answers requests. */
     SIDE_WORK,
-    READING,
     BACKGROUND,
+    READING,
     /** Requests that may read or change. */
     USE,
     CHANGING
+  }
+
+  Candidate(Phrase name, Kind kind, List<SystemFunction> members) {
+    this(name, kind, false, members);
+  }
+
+  /** The services in which its work begins. */
+  List<String> handlers() {
+    return members.stream().map(it -> it.starts().get(0).handler()).distinct().toList();
+  }
+
+  boolean isAskedFor() {
+    return members.stream().anyMatch(SystemFunction::isAskedFor);
+  }
+
+  boolean isBackground() {
+    return kind == Kind.BACKGROUND || kind == Kind.SIDE_WORK;
   }
 
   /** One function for two groups that have the same name. */
@@ -24,6 +46,7 @@ record Candidate(Phrase name, Kind kind, List<SystemFunction> members) {
     return new Candidate(
         name.weight() < other.name.weight() ? other.name : name,
         kind.compareTo(other.kind) < 0 ? other.kind : kind,
+        isOneAction && other.isOneAction,
         Stream.concat(members.stream(), other.members.stream()).distinct().toList());
   }
 }

@@ -1,43 +1,73 @@
 package godmode.core.function;
 
+import godmode.core.dependency.DependencyGraph;
+import godmode.core.dependency.Edge;
 import godmode.core.dependency.SystemFunction;
 import godmode.core.design.Design;
+import godmode.core.design.Service;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.DetectedWiring;
 import godmode.core.evidence.Handler;
 import godmode.core.evidence.HandlerOption;
+import godmode.core.fact.Attributes;
+import godmode.core.naming.Phrase;
+import godmode.core.naming.RouteMeaning;
+import godmode.core.naming.ServiceName;
+import godmode.core.vocabulary.EdgeType;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Divides the entries of a deployment into named groups, service by service. */
 final class Candidates {
   private static final Phrase JOBS = new Phrase("run background jobs", Phrase.ORDINARY);
   private static final Phrase SCHEDULES = new Phrase("run scheduled jobs", Phrase.MINOR);
 
-  private final Design design;
-  private final Function<List<SystemFunction>, Object> needs;
-  private final Map<List<String>, Handler> handlers = new HashMap<>();
+  /** What users can ask for. Registries, consoles and the like also have addresses. */
+  private static final Set<ComponentType> FOR_USERS =
+      EnumSet.of(
+          ComponentType.SERVICE,
+          ComponentType.WEB_APP,
+          ComponentType.WEB_SERVER,
+          ComponentType.GATEWAY,
+          ComponentType.AUTH_SERVER,
+          ComponentType.JOB);
 
-  Candidates(Design design, Function<List<SystemFunction>, Object> needs) {
+  private final Design design;
+  private final FunctionNeeds needs;
+  private final Map<String, ServiceName> names;
+  private final Map<List<String>, List<Handler>> handlers = new HashMap<>();
+
+  Candidates(Design design, FunctionNeeds needs) {
     this.design = design;
     this.needs = needs;
+    this.names = ServiceName.allOf(design);
     for (DetectedWiring it : design.wiring()) {
       if (it.wiring() instanceof Handler handler) {
-        handlers.putIfAbsent(List.of(handler.owner(), handler.trigger().function()), handler);
+        handlers
+            .computeIfAbsent(
+                List.of(handler.owner(), handler.trigger().function()), unused -> new ArrayList<>())
+            .add(handler);
       }
     }
   }
 
   /** Their names differ. Tools are among them only if there is nothing else. */
   List<Candidate> of(List<SystemFunction> functions) {
+    Set<String> asked =
+        functions.stream()
+            .map(Candidates::start)
+            .filter(it -> it.by() == SystemFunction.Cause.REQUEST)
+            .map(SystemFunction.Start::handler)
+            .collect(Collectors.toSet());
     List<Candidate> all =
-        RouteGroups.grouped(functions, it -> it.starts().get(0).handler()).stream()
-            .flatMap(it -> ofService(it.get(0).starts().get(0).handler(), it).stream())
+        RouteGroups.grouped(functions, it -> start(it).handler()).stream()
+            .flatMap(it -> ofService(start(it.get(0)).handler(), it, asked).stream())
             .toList();
     boolean hasOnlyTools = all.stream().allMatch(it -> it.kind() == Candidate.Kind.TOOL);
     Map<String, Candidate> byName = new LinkedHashMap<>();
@@ -47,91 +77,125 @@ final class Candidates {
     return List.copyOf(byName.values());
   }
 
-  private List<Candidate> ofService(String id, List<SystemFunction> work) {
-    ServiceName name = ServiceName.of(id);
-    if (isTool(id, name)) {
-      return List.of(new Candidate(name.use(), Candidate.Kind.TOOL, work));
-    }
+  /** {@code asked} has the services in which some request is known to begin. */
+  private List<Candidate> ofService(String id, List<SystemFunction> work, Set<String> asked) {
+    // A part, such as a virtual machine, says nothing about what runs on it.
+    ServiceName name = names.getOrDefault(id, ServiceName.of(""));
     Map<SystemFunction, RouteMeaning> routes = new LinkedHashMap<>();
     List<SystemFunction> background = new ArrayList<>();
-    List<SystemFunction> whole = new ArrayList<>();
     for (SystemFunction it : work) {
-      SystemFunction.Start start = it.starts().get(0);
-      if (start.by() != SystemFunction.Cause.REQUEST) {
+      if (start(it).by() != SystemFunction.Cause.REQUEST) {
         background.add(it);
-      } else if (RouteMeaning.isRoute(start.route())) {
-        routes.put(it, RouteMeaning.of(start.route(), handler(it).map(Handler::name).orElse("")));
-      } else {
-        whole.add(it);
+      } else if (RouteMeaning.isRoute(start(it).route())) {
+        routes.put(it, meaning(it, name));
       }
     }
     boolean hasRoutes = routes.values().stream().anyMatch(it -> !it.isForOperators());
-    if (!hasRoutes && (name.isWorker() || whole.isEmpty()) && routes.size() < work.size()) {
-      return List.of(backgroundWork(name, work, false));
+    if (isTool(id, name) || (!hasRoutes && name.isGateway() && leadsOnlyTo(asked, id))) {
+      return List.of(new Candidate(name.use(), Candidate.Kind.TOOL, work));
     }
+    boolean hasRequests = routes.size() + background.size() < work.size();
     if (!hasRoutes) {
-      return List.of(new Candidate(name.use(), Candidate.Kind.USE, work));
+      boolean isWorker =
+          name.isWorker() || (!background.isEmpty() && !(hasRequests && name.servesRequests()));
+      return List.of(
+          isWorker
+              ? backgroundWork(name, work)
+              : new Candidate(name.use(), Candidate.Kind.USE, work));
     }
     List<Candidate> candidates = new ArrayList<>(new RouteGroups(name, routes, needs).candidates());
+    if (hasRequests) {
+      List<SystemFunction> requests = work.stream().filter(it -> !background.contains(it)).toList();
+      candidates.add(new Candidate(name.use(), Candidate.Kind.USE, requests));
+    }
     if (!background.isEmpty()) {
-      candidates.add(backgroundWork(name, background, true));
+      candidates.add(besideRoutes(name, background, candidates));
     }
     return candidates;
   }
 
+  /** A start page that only greets, or a page without data, is no function of its own. */
+  private RouteMeaning meaning(SystemFunction function, ServiceName service) {
+    String route = start(function).route();
+    RouteMeaning meaning = RouteMeaning.of(route, handlerName(function), service);
+    boolean isPage =
+        RouteMeaning.pathOf(route).equals("/") || (service.isSite() && meaning.phrase().isEmpty());
+    boolean doesNothing =
+        !handlers(function).isEmpty()
+            && handlers(function).stream().allMatch(it -> it.effects().isEmpty());
+    return meaning.reads() && isPage && doesNothing ? meaning.forOperators() : meaning;
+  }
+
+  /** A gateway whose routes are unknown adds nothing to the functions of the services behind it. */
+  private boolean leadsOnlyTo(Set<String> services, String gateway) {
+    return DependencyGraph.of(design).edgesFrom(gateway).stream()
+        .filter(it -> it.type().compareTo(EdgeType.OPTIONAL) > 0)
+        .map(Edge::target)
+        .filter(it -> design.service(it).isPresent())
+        .allMatch(services::contains);
+  }
+
+  /** Such as Debezium, which moves data for the system and has no users of its own. */
+  private static boolean isKnownProduct(Service service) {
+    return service.type() == ComponentType.SERVICE
+        && service.technology().isPresent()
+        && service.fact(Attributes.THIRD_PARTY_IMAGE).value().orElse(false);
+  }
+
   private boolean isTool(String id, ServiceName name) {
-    return Vocabulary.TOOL.hasAny(name.words())
+    return name.isTool()
+        || design.cluster(id).isPresent()
         || design
             .service(id)
-            .filter(it -> it.type().observes() || it.type() == ComponentType.ADMIN)
+            .filter(it -> !FOR_USERS.contains(it.type()) || isKnownProduct(it))
             .isPresent();
   }
 
-  private Candidate backgroundWork(
-      ServiceName service, List<SystemFunction> work, boolean hasRoutes) {
-    List<String> channel = onlyChannel(work);
-    Optional<Phrase> known =
-        Vocabulary.TO_WORK
-            .phraseOfLast(service.subject())
-            .or(
-                () ->
-                    Vocabulary.TO_WORK
-                        .phraseOfLast(channel)
-                        .filter(unused -> service.subject().isEmpty()));
-    Candidate.Kind kind = hasRoutes ? Candidate.Kind.SIDE_WORK : Candidate.Kind.BACKGROUND;
-    if (known.isPresent()) {
-      return new Candidate(known.get(), kind, work);
-    }
-    if (work.stream().allMatch(it -> it.starts().get(0).by() == SystemFunction.Cause.SCHEDULE)) {
-      return new Candidate(SCHEDULES, Candidate.Kind.SIDE_WORK, work);
-    }
-    if (!hasRoutes && !service.isWorker() && !service.subject().isEmpty()) {
-      return new Candidate(Phrase.subject(service.subject()).after("run"), kind, work);
-    }
-    boolean namesThings = channel.size() == 1 && channel.get(0).endsWith("s");
-    return new Candidate(namesThings ? Phrase.subject(channel).after("process") : JOBS, kind, work);
+  /**
+   * Listeners do what their service is named after if its routes only show the results, or do the
+   * same. Otherwise they may as well keep copies of the data of others.
+   */
+  private Candidate besideRoutes(
+      ServiceName service, List<SystemFunction> work, List<Candidate> routes) {
+    Candidate named = backgroundWork(service, work);
+    boolean isItsPurpose =
+        service.namesWork()
+            && routes.stream()
+                .filter(it -> it.kind() == Candidate.Kind.CHANGING)
+                .allMatch(it -> it.name().equals(named.name()));
+    return isItsPurpose ? named : new Candidate(plainName(work), Candidate.Kind.SIDE_WORK, work);
   }
 
-  /** The words of the one channel from which all this work comes; empty if there is none. */
-  private List<String> onlyChannel(List<SystemFunction> work) {
+  private Candidate backgroundWork(ServiceName service, List<SystemFunction> work) {
     List<String> channels =
         work.stream()
-            .flatMap(
-                it ->
-                    handler(it)
-                        .map(found -> found.trigger().options().names(HandlerOption.CHANNEL))
-                        .orElse(List.of(""))
-                        .stream())
+            .flatMap(it -> handlers(it).stream())
+            .flatMap(it -> it.trigger().options().names(HandlerOption.CHANNEL).stream())
             .distinct()
             .toList();
-    return channels.size() == 1
-        ? Vocabulary.without(
-            Vocabulary.wordsOf(channels.get(0)), Vocabulary.FILLER, Vocabulary.MESSAGING)
-        : List.of();
+    Phrase name =
+        service.work(channels.size() == 1 ? channels.get(0) : "").orElseGet(() -> plainName(work));
+    return new Candidate(name, Candidate.Kind.BACKGROUND, work);
   }
 
-  private Optional<Handler> handler(SystemFunction function) {
-    SystemFunction.Start start = function.starts().get(0);
-    return Optional.ofNullable(handlers.get(List.of(start.handler(), start.route())));
+  private static Phrase plainName(List<SystemFunction> work) {
+    return work.stream().allMatch(it -> start(it).by() == SystemFunction.Cause.SCHEDULE)
+        ? SCHEDULES
+        : JOBS;
+  }
+
+  /** Empty unless exactly one function in the code is known to handle it. */
+  private String handlerName(SystemFunction route) {
+    List<String> found = handlers(route).stream().map(Handler::name).distinct().toList();
+    return found.size() == 1 ? found.get(0) : "";
+  }
+
+  private List<Handler> handlers(SystemFunction function) {
+    SystemFunction.Start start = start(function);
+    return handlers.getOrDefault(List.of(start.handler(), start.route()), List.of());
+  }
+
+  private static SystemFunction.Start start(SystemFunction function) {
+    return function.starts().get(0);
   }
 }

@@ -2,23 +2,23 @@ package godmode.core.function;
 
 import godmode.core.dependency.Cover;
 import godmode.core.dependency.DependencyGraph;
-import godmode.core.dependency.Reach;
-import godmode.core.dependency.Step;
 import godmode.core.dependency.SystemFunction;
 import godmode.core.design.Design;
 import godmode.core.design.FunctionPromise;
+import godmode.core.naming.Phrase;
 import godmode.core.vocabulary.EdgeType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/** Groups and names the entry points of a deployment, for people to confirm. */
+/**
+ * Groups and names the entry points of a deployment, for people to confirm. It takes one function
+ * after the other, each time the one that matters most and adds most to those before it.
+ */
 public final class ProposedFunctions {
   /** More do not fit on one screen, or in the columns of one table. */
   public static final int MAX = 5;
@@ -27,36 +27,35 @@ public final class ProposedFunctions {
   private static final int ENOUGH = 3;
 
   /** New components count only up to this number, so that a wide function does not always win. */
-  private static final int MAX_GAIN = 4;
+  private static final int MAX_GAIN = 3;
 
-  private final Reach reach;
-  private final Map<List<SystemFunction>, Map<String, EdgeType>> needs = new HashMap<>();
+  private final FunctionNeeds needs;
   private final List<Candidate> chosen = new ArrayList<>();
 
-  private ProposedFunctions(Design design) {
-    this.reach = new Reach(design);
+  private ProposedFunctions(FunctionNeeds needs) {
+    this.needs = needs;
   }
 
-  /** The most important first. */
+  /** The most important first, and requests before background work. */
   public static List<UserFunction> of(Design design) {
     List<SystemFunction> all = DependencyGraph.of(design).functions();
-    ProposedFunctions proposal = new ProposedFunctions(design);
-    return proposal.choose(new Candidates(design, proposal::needs).of(all)).stream()
-        .map(
-            it -> {
-              List<String> covers = ShortestCovers.of(it.members(), all);
-              return new UserFunction(
-                  it.name().text(), covers, Cover.members(covers, all), FunctionPromise.NONE);
-            })
-        .toList();
+    FunctionNeeds needs = new FunctionNeeds(design);
+    return new ProposedFunctions(needs)
+        .choose(new Candidates(design, needs).of(all)).stream()
+            .sorted(Comparator.comparing(Candidate::isBackground))
+            .map(
+                it -> {
+                  List<String> covers = ShortestCovers.of(it, all);
+                  return new UserFunction(
+                      it.name().text(), covers, Cover.members(covers, all), FunctionPromise.NONE);
+                })
+            .toList();
   }
 
   private List<Candidate> choose(List<Candidate> candidates) {
     while (chosen.size() < MAX) {
       Optional<Candidate> best =
-          candidates.stream()
-              .filter(it -> !chosen.contains(it) && isWorthAColumn(it))
-              .max(Comparator.comparing(this::score));
+          candidates.stream().filter(this::isWorthAColumn).max(Comparator.comparing(this::score));
       if (best.isEmpty()) {
         break;
       }
@@ -66,63 +65,107 @@ public final class ProposedFunctions {
   }
 
   private boolean isWorthAColumn(Candidate candidate) {
-    if (chosen.isEmpty()) {
-      return true;
+    if (chosen.isEmpty() || chosen.contains(candidate)) {
+      return chosen.isEmpty();
     }
-    Map<String, EdgeType> own = needs(candidate.members());
-    if (own.size() == 1 && candidate.members().stream().noneMatch(SystemFunction::isAskedFor)) {
+    boolean hasRoom = chosen.size() < ENOUGH;
+    int weight = candidate.name().weight();
+    if (candidate.kind() == Candidate.Kind.TOOL || isStray(candidate)) {
       return false;
     }
-    boolean isWeighty = candidate.name().weight() > Phrase.ORDINARY;
-    if (chosen.stream().anyMatch(it -> needs(it.members()).equals(own))) {
-      return chosen.size() < ENOUGH && isWeighty && candidate.kind() != Candidate.Kind.SIDE_WORK;
+    Map<String, EdgeType> own = needs.of(candidate.members());
+    List<Candidate> twins =
+        chosen.stream().filter(it -> needs.of(it.members()).equals(own)).toList();
+    if (!twins.isEmpty()) {
+      return differsFrom(twins, candidate);
     }
-    return chosen.size() < ENOUGH || gain(candidate) > 0 || isWeighty;
+    if (weight == Phrase.MINOR) {
+      return gain(candidate) > (hasRoom ? 0 : 1)
+          || (hasRoom && candidate.isBackground() && !isCalledByChosen(candidate));
+    }
+    return gain(candidate) > 0
+        || weight >= Phrase.MAJOR
+        || (hasRoom && !isCalledByChosen(candidate));
+  }
+
+  /** A service of unknown purpose that nothing leads to, beside others that users do reach. */
+  private boolean isStray(Candidate candidate) {
+    return candidate.name().weight() == Phrase.MINOR
+        && !candidate.isBackground()
+        && !candidate.isAskedFor()
+        && chosen.stream().anyMatch(it -> !it.isBackground() && it.isAskedFor());
+  }
+
+  /** Whether people would tell it apart from chosen functions that have the same needs. */
+  private boolean differsFrom(List<Candidate> twins, Candidate candidate) {
+    int weight = candidate.name().weight();
+    // Without the larger group, most routes of a single application would be in no function.
+    boolean isRest =
+        candidate.members().size() > twins.stream().mapToInt(it -> it.members().size()).sum()
+            && twins.stream().allMatch(Candidate::isOneAction);
+    if (chosen.size() < ENOUGH) {
+      return isRest || weight > (candidate.isOneAction() ? Phrase.MINOR : Phrase.ORDINARY);
+    }
+    return candidate.kind() == Candidate.Kind.USE
+        ? isRest
+        : weight > Phrase.ORDINARY
+            && twins.stream().allMatch(it -> it.kind() == Candidate.Kind.USE);
+  }
+
+  /** Whether it starts in a service that the chosen functions only call. */
+  private boolean isCalledByChosen(Candidate candidate) {
+    return startsElsewhere(candidate)
+        && chosen.stream()
+            .anyMatch(
+                it ->
+                    candidate.handlers().stream()
+                        .anyMatch(own -> needs.of(it.members()).get(own) == EdgeType.WAITS));
+  }
+
+  private boolean startsElsewhere(Candidate candidate) {
+    return chosen.stream()
+        .allMatch(it -> Collections.disjoint(it.handlers(), candidate.handlers()));
   }
 
   private int score(Candidate candidate) {
-    Map<String, EdgeType> own = needs(candidate.members());
+    Map<String, EdgeType> own = needs.of(candidate.members());
     boolean queuesWork =
         candidate.kind() == Candidate.Kind.CHANGING && own.containsValue(EdgeType.QUEUED);
     int ofKind =
         switch (candidate.kind()) {
           case TOOL, SIDE_WORK -> -4;
-          case READING, BACKGROUND -> 0;
+          case READING -> 0;
+          case BACKGROUND -> 1 - 2 * (int) chosen.stream().filter(Candidate::isBackground).count();
           case USE -> 1;
           case CHANGING -> 2;
         };
-    return 2 * candidate.name().weight()
+    return 2 * (candidate.name().weight() + Math.min(MAX_GAIN, gain(candidate)))
         + ofKind
         + (queuesWork ? 2 : 0)
-        + (own.size() == 1 ? -3 : 0)
-        + Math.min(MAX_GAIN, gain(candidate)) * 2;
+        + (candidate.members().size() > MAX && !candidate.isBackground() ? 2 : 0)
+        + (own.size() == 1 ? -4 : 0);
   }
 
-  /** The components that only this one reaches, and the services in which only this one starts. */
+  /**
+   * The components that no chosen function needs as much. A service with a business step of its own
+   * counts even if other functions reach it.
+   */
   private int gain(Candidate candidate) {
-    Set<String> components = new HashSet<>(needs(candidate.members()).keySet());
-    Set<String> handlers = handlers(candidate);
+    Map<String, EdgeType> added = new HashMap<>(needs.of(candidate.members()));
     for (Candidate other : chosen) {
-      components.removeAll(needs(other.members()).keySet());
-      handlers.removeAll(handlers(other));
+      needs
+          .of(other.members())
+          .forEach(
+              (component, type) ->
+                  added.computeIfPresent(
+                      component, (unused, own) -> own.compareTo(type) > 0 ? own : null));
     }
-    components.addAll(handlers);
-    return components.size();
-  }
-
-  private static Set<String> handlers(Candidate candidate) {
-    return candidate.members().stream()
-        .flatMap(it -> it.starts().stream())
-        .map(SystemFunction.Start::handler)
-        .collect(Collectors.toCollection(HashSet::new));
-  }
-
-  private Map<String, EdgeType> needs(List<SystemFunction> members) {
-    return needs.computeIfAbsent(
-        members,
-        unused ->
-            reach.from(members).values().stream()
-                .filter(it -> it.type() != EdgeType.OPTIONAL)
-                .collect(Collectors.toMap(Step::component, Step::type)));
+    boolean isOwnStep =
+        (candidate.kind() == Candidate.Kind.BACKGROUND
+                || candidate.kind() == Candidate.Kind.CHANGING
+                || candidate.name().weight() >= Phrase.MAJOR)
+            && candidate.name().weight() > Phrase.MINOR
+            && startsElsewhere(candidate);
+    return Math.max(added.size(), isOwnStep ? 1 : 0);
   }
 }

@@ -1,6 +1,9 @@
 package godmode.core.function;
 
 import godmode.core.dependency.SystemFunction;
+import godmode.core.naming.Phrase;
+import godmode.core.naming.RouteMeaning;
+import godmode.core.naming.ServiceName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,28 +11,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Groups and names the routes of one service. */
 final class RouteGroups {
-  /** With more subjects than these, a group is no longer a part of the service that has a name. */
-  private static final int MAX_SUBJECTS = 4;
-
   private final ServiceName service;
   private final Map<SystemFunction, RouteMeaning> meanings;
-  private final Function<List<SystemFunction>, Object> needs;
+  private final FunctionNeeds needs;
 
-  /**
-   * Takes the routes of a service.
-   *
-   * @param needs gives equal values for routes that need the same components in the same way
-   */
   RouteGroups(
-      ServiceName service,
-      Map<SystemFunction, RouteMeaning> meanings,
-      Function<List<SystemFunction>, Object> needs) {
+      ServiceName service, Map<SystemFunction, RouteMeaning> meanings, FunctionNeeds needs) {
     this.service = service;
     this.meanings = meanings;
     this.needs = needs;
@@ -37,66 +29,80 @@ final class RouteGroups {
 
   /**
    * Routes with a known phrase stay by themselves. The others are grouped by their subject and by
-   * whether they read, and groups with equal needs are then joined.
+   * whether they read, and groups with equal needs are then joined. Where no name fits such a
+   * group, the function is the use of the whole service.
    */
   List<Candidate> candidates() {
     List<Candidate> candidates = new ArrayList<>();
     List<SystemFunction> others = new ArrayList<>();
     meanings.forEach(
         (route, meaning) -> {
+          List<SystemFunction> alone = List.of(route);
           if (meaning.isForOperators()) {
-            candidates.add(new Candidate(service.use(), Candidate.Kind.TOOL, List.of(route)));
+            candidates.add(new Candidate(service.use(), Candidate.Kind.TOOL, alone));
           } else if (meaning.phrase().isPresent()) {
             candidates.add(
-                new Candidate(meaning.phrase().get(), kind(List.of(route)), List.of(route)));
+                new Candidate(meaning.phrase().get(), kind(alone), !meaning.reads(), alone));
           } else {
             others.add(route);
           }
         });
     Collection<List<SystemFunction>> groups =
-        grouped(others, it -> List.of(key(subject(it)), meaning(it).reads()));
-    for (List<List<SystemFunction>> equal : grouped(groups, needs)) {
-      candidates.add(named(equal.stream().flatMap(List::stream).toList()));
+        grouped(others, it -> List.of(subject(it).stem(), meaning(it).reads()));
+    for (List<List<SystemFunction>> equal : grouped(groups, needs::of)) {
+      List<SystemFunction> routes = equal.stream().flatMap(List::stream).toList();
+      List<Candidate> named = named(routes, routes.size() == others.size());
+      if (!named.isEmpty()) {
+        candidates.addAll(named);
+      } else if (needs.of(routes).size() > 1 || 2 * routes.size() >= others.size()) {
+        candidates.add(
+            new Candidate(service.use(), Candidate.Kind.USE, List.copyOf(meanings.keySet())));
+      }
     }
     return candidates;
   }
 
-  private Candidate named(List<SystemFunction> routes) {
-    List<List<String>> subjects =
-        grouped(routes, it -> key(subject(it))).stream()
+  /** After the subject of the service, of most routes, or both subjects; empty if none fits. */
+  private List<Candidate> named(List<SystemFunction> routes, boolean isAllOthers) {
+    List<List<SystemFunction>> bySubject =
+        grouped(routes, it -> subject(it).stem()).stream()
+            .filter(it -> !meaning(it.get(0)).subject().isEmpty())
             .sorted(Comparator.comparing(it -> -it.size()))
-            .map(it -> subject(it.get(0)))
-            .filter(it -> !it.isEmpty())
             .toList();
-    Candidate.Kind kind = kind(routes);
-    String verb = verb(routes);
-    if (subjects.size() == 1 && !verb.isEmpty()) {
-      return new Candidate(Phrase.subject(subjects.get(0)).after(verb), kind, routes);
+    if (bySubject.isEmpty()) {
+      return List.of();
     }
-    Optional<List<String>> own =
-        subjects.stream().filter(it -> key(it).equals(key(service.subject()))).findFirst();
-    if (own.isPresent() && !verb.isEmpty()) {
-      return new Candidate(Phrase.subject(own.get()).after(verb), kind, routes);
-    }
-    if (subjects.size() == 2 && !verb.isEmpty()) {
-      Phrase first = Phrase.subject(subjects.get(0));
-      String both = verb + " " + first.text() + " and " + Phrase.subject(subjects.get(1)).text();
-      if (both.length() <= Phrase.MAX_LENGTH) {
-        return new Candidate(new Phrase(both, first.weight()), kind, routes);
+    String own = Phrase.subject(service.subject()).stem();
+    for (List<SystemFunction> it : bySubject) {
+      if (subject(it.get(0)).stem().equals(own)) {
+        return List.of(candidate(subject(it.get(0)), routes));
       }
     }
-    return subjects.size() > MAX_SUBJECTS
-        ? new Candidate(service.use(), Candidate.Kind.USE, List.copyOf(meanings.keySet()))
-        : new Candidate(service.use(), kind, routes);
+    List<SystemFunction> most = bySubject.get(0);
+    Phrase first = subject(most.get(0));
+    if (4 * most.size() >= 3 * routes.size()) {
+      return List.of(candidate(first, most));
+    }
+    if (bySubject.size() == 2 && most.size() + bySubject.get(1).size() == routes.size()) {
+      String both = first.text() + " and " + subject(bySubject.get(1).get(0)).text();
+      return isAllOthers && (verb(routes) + " " + both).length() <= Phrase.MAX_LENGTH
+          ? List.of(candidate(new Phrase(both, first.weight()), routes))
+          : bySubject.stream().map(it -> candidate(subject(it.get(0)), it)).toList();
+    }
+    return List.of();
   }
 
-  /** One that is true of all the routes; empty if none says what it does. */
+  private Candidate candidate(Phrase subject, List<SystemFunction> routes) {
+    return new Candidate(subject.after(verb(routes)), kind(routes), routes);
+  }
+
+  /** One that is true of all the routes. */
   private String verb(List<SystemFunction> routes) {
     List<String> verbs = routes.stream().map(it -> meaning(it).verb()).distinct().toList();
-    if (verbs.size() == 1) {
-      return verbs.get(0);
+    if (kind(routes) == Candidate.Kind.USE) {
+      return "work with";
     }
-    return routes.stream().allMatch(it -> meaning(it).changes()) ? RouteMeaning.CHANGE : "manage";
+    return verbs.size() == 1 ? verbs.get(0) : RouteMeaning.MANAGE;
   }
 
   private Candidate.Kind kind(List<SystemFunction> routes) {
@@ -112,12 +118,8 @@ final class RouteGroups {
     return Objects.requireNonNull(meanings.get(route));
   }
 
-  private List<String> subject(SystemFunction route) {
-    return meaning(route).subject();
-  }
-
-  private static String key(List<String> subject) {
-    return Vocabulary.stem(Phrase.subject(subject).text());
+  private Phrase subject(SystemFunction route) {
+    return Phrase.subject(meaning(route).subject());
   }
 
   static <T> Collection<List<T>> grouped(Collection<T> items, Function<T, Object> key) {

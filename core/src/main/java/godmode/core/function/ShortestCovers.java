@@ -2,83 +2,93 @@ package godmode.core.function;
 
 import godmode.core.dependency.Cover;
 import godmode.core.dependency.SystemFunction;
+import godmode.core.naming.RouteMeaning;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/** Describes some functions of a deployment with few items, which also take in later routes. */
+/** Describes a group of entries with few items, which also take in later routes that belong. */
 final class ShortestCovers {
   private ShortestCovers() {}
 
   /** An item covers others than the members only where no item can tell them apart. */
-  static List<String> of(List<SystemFunction> members, List<SystemFunction> all) {
-    Set<SystemFunction> wanted = new HashSet<>(members);
-    Set<SystemFunction> open = new LinkedHashSet<>(members);
-    List<String> items = new ArrayList<>();
+  static List<String> of(Candidate candidate, List<SystemFunction> all) {
+    Set<SystemFunction> wanted = new HashSet<>(candidate.members());
+    Set<SystemFunction> open = new LinkedHashSet<>(candidate.members());
+    Map<String, Set<SystemFunction>> items = new LinkedHashMap<>();
     while (!open.isEmpty()) {
-      List<String> choices = choices(open.iterator().next());
-      String best = choices.get(choices.size() - 1);
+      SystemFunction next = open.iterator().next();
+      String best = ownItem(next);
       long most = 0;
-      for (String choice : choices) {
+      for (String choice : choices(next, candidate)) {
         List<SystemFunction> covered = Cover.members(List.of(choice), all);
         long count = covered.stream().filter(open::contains).count();
-        if (count > most && wanted.containsAll(covered)) {
+        if (count > most && covered.contains(next) && wanted.containsAll(covered)) {
           best = choice;
           most = count;
         }
       }
-      items.add(best);
-      open.removeAll(new HashSet<>(Cover.members(List.of(best), all)));
+      Set<SystemFunction> covered = new HashSet<>(Cover.members(List.of(best), all));
+      items.values().removeIf(covered::containsAll);
+      items.put(best, covered);
+      open.removeAll(covered);
+      open.remove(next);
     }
-    return items;
+    return List.copyOf(items.keySet());
   }
 
-  /** Items that cover a function. Of two that cover equally many, the earlier is taken. */
-  private static List<String> choices(SystemFunction function) {
+  /** Of two items that cover equally many, the earlier is taken. */
+  private static List<String> choices(SystemFunction function, Candidate candidate) {
     String service = function.starts().get(0).handler();
     String entry = Cover.entryOf(function);
-    List<String> patterns = new ArrayList<>();
+    boolean isAboutService =
+        candidate.isBackground()
+            || candidate.kind() == Candidate.Kind.USE
+            || !RouteMeaning.isRoute(entry);
+    List<String> choices = new ArrayList<>();
+    if (isAboutService) {
+      choices.add(service);
+      boolean isRequest = function.starts().get(0).by() == SystemFunction.Cause.REQUEST;
+      choices.add((isRequest ? Cover.REQUESTS : Cover.BACKGROUND) + Cover.OF + service);
+    }
+    if (candidate.isOneAction()) {
+      choices.addAll(List.of(entry, ownItem(function)));
+    }
     if (RouteMeaning.isRoute(entry)) {
       String method = RouteMeaning.methodOf(entry);
       for (String path : paths(RouteMeaning.pathOf(entry))) {
-        patterns.add(method.isEmpty() ? path : method + " " + path);
-        patterns.add(Cover.ANY_METHOD + path);
+        for (String route : List.of((method + " " + path).strip(), Cover.ANY_METHOD + path)) {
+          // "GET /*" would also take in the routes of a service that is added later.
+          if (!path.equals("/*")) {
+            choices.add(route);
+          }
+          choices.add(route + Cover.OF + service);
+        }
       }
-    } else if (entry.contains(" ")) {
-      patterns.add(entry.substring(0, entry.indexOf(' ')) + " *");
+    } else {
+      choices.add(entry);
     }
-    patterns.add(entry);
-    Stream<String> entries =
-        patterns.stream()
-            .flatMap(
-                it ->
-                    it.endsWith(" *") || it.endsWith(" /*") || it.equals("/*")
-                        ? Stream.of(it + Cover.OF + service)
-                        : Stream.of(it, it + Cover.OF + service));
-    // A later route of the service need not belong to this function, so its name comes last.
-    return (RouteMeaning.isRoute(entry)
-            ? Stream.concat(entries, Stream.of(service, entry + Cover.OF + service))
-            : Stream.concat(Stream.of(service), entries))
-        .map(it -> it.replace(",", ""))
-        .toList();
+    return choices.stream().map(it -> it.replace(",", "")).toList();
   }
 
-  /** Patterns for a path: its prefixes from the longest, and then the path itself. */
+  private static String ownItem(SystemFunction function) {
+    return (Cover.entryOf(function) + Cover.OF + function.starts().get(0).handler())
+        .replace(",", "");
+  }
+
+  /** Patterns for a path: its prefixes from the longest, the path itself, and any path. */
   private static List<String> paths(String path) {
     List<String> paths = new ArrayList<>();
     String prefix = path.replaceFirst("/?[{<*].*", "");
     while (prefix.length() > 1) {
-      paths.add(prefix + "*");
-      paths.add(prefix + "/*");
+      paths.addAll(List.of(prefix + "*", prefix + "/*"));
       prefix = prefix.substring(0, prefix.lastIndexOf('/'));
     }
-    paths.add(path);
-    paths.add("/*");
-    return paths.stream()
-        .filter(it -> !it.endsWith("/*") || path.startsWith(it.substring(0, it.length() - 1)))
-        .toList();
+    paths.addAll(List.of(path, "/*"));
+    return paths;
   }
 }

@@ -1,4 +1,4 @@
-package godmode.core.function;
+package godmode.core.naming;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,15 +8,17 @@ import java.util.Optional;
  *
  * @param weight how much it matters to the business, from 1 to 5
  */
-record Phrase(String text, int weight) {
-  static final int MINOR = 1;
-  static final int ORDINARY = 2;
+public record Phrase(String text, int weight) {
+  public static final int MINOR = 1;
+  public static final int ORDINARY = 2;
+  public static final int MAJOR = 4;
+  public static final int MONEY = 5;
 
   /** A longer name does not fit above a column. */
-  static final int MAX_LENGTH = 26;
+  public static final int MAX_LENGTH = 26;
 
   /** Words as the object of a verb. */
-  static Phrase subject(List<String> words) {
+  public static Phrase subject(List<String> words) {
     Optional<Phrase> known = Vocabulary.SUBJECT.phraseOfLast(words);
     return known
         .filter(unused -> words.size() == 1)
@@ -25,7 +27,7 @@ record Phrase(String text, int weight) {
   }
 
   /** With a verb before it. If that is too long, the first words of the subject are left out. */
-  Phrase after(String verb) {
+  public Phrase after(String verb) {
     String rest = text;
     while (verb.length() + 1 + rest.length() > MAX_LENGTH && rest.contains(" ")) {
       rest = rest.substring(rest.indexOf(' ') + 1);
@@ -33,7 +35,8 @@ record Phrase(String text, int weight) {
     return new Phrase(verb + " " + rest, weight);
   }
 
-  Phrase weighing(int newWeight) {
-    return new Phrase(text, newWeight);
+  /** The same for a subject and its plural. */
+  public String stem() {
+    return Vocabulary.stem(text);
   }
 }

@@ -1,4 +1,4 @@
-package godmode.core.function;
+package godmode.core.naming;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,19 +20,25 @@ enum Vocabulary {
   ROLE,
   SITE,
   API,
+  GATEWAY,
+  SUFFIX,
+  SCHEDULER,
   WORKER,
   TOOL,
+  TOOL_ALONE,
   TOOL_PATH,
   READING,
   CREATING,
   CHANGING,
   ACTION,
+  PERSON,
   TO_CREATE,
   TO_READ,
   TO_WORK,
   TO_SERVE,
   SUBJECT;
 
+  private static final int SHORTEST_WORD = 3;
   private static final Pattern BETWEEN_WORDS =
       Pattern.compile("[^\\p{L}\\p{N}]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
   private static final Pattern NUMBER = Pattern.compile("v?\\d+((alpha|beta)\\d*)?");
@@ -59,6 +65,17 @@ enum Vocabulary {
 
   boolean has(String word) {
     return phrase(word).isPresent();
+  }
+
+  /** A word without its suffix and that suffix, as for "orderservice"; else the word alone. */
+  List<String> splitOff(String word) {
+    for (int i = SHORTEST_WORD; i <= word.length() - SHORTEST_WORD; i++) {
+      if (has(word.substring(i))) {
+        return Stream.concat(splitOff(word.substring(0, i)).stream(), Stream.of(word.substring(i)))
+            .toList();
+      }
+    }
+    return List.of(word);
   }
 
   boolean hasAny(List<String> words) {

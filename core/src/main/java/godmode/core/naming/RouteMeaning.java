@@ -1,0 +1,188 @@
+package godmode.core.naming;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What the method, the path and the handler's name say about a route.
+ *
+ * @param subject the words for what it is about; empty if nothing says so
+ * @param verb a verb that is true of it; empty if it is unknown whether it changes anything
+ * @param phrase the name of a function that it is known to be, such as "sign in"
+ */
+public record RouteMeaning(
+    List<String> subject, String verb, Optional<Phrase> phrase, boolean isForOperators) {
+  /** The verb for changes of several or unknown kinds. */
+  public static final String MANAGE = "manage";
+
+  private static final String VIEW = "view";
+  private static final String REGISTER = "register";
+  private static final Map<String, String> BY_METHOD =
+      Map.of("POST", "create", "PUT", "update", "PATCH", "update", "DELETE", "delete");
+  private static final Pattern ROUTE = Pattern.compile("([A-Z]+ )?/.*");
+  private static final Pattern PARAMETER = Pattern.compile("[{<:*(\\[$]");
+
+  /** Whether an entry is a path, with or without a method before it. */
+  public static boolean isRoute(String entry) {
+    return ROUTE.matcher(entry).matches();
+  }
+
+  /** Empty for a route that takes all methods. */
+  public static String methodOf(String route) {
+    return route.substring(0, route.indexOf('/')).strip();
+  }
+
+  public static String pathOf(String route) {
+    return route.substring(route.indexOf('/'));
+  }
+
+  /**
+   * Reads a route.
+   *
+   * @param handler its function in the code, such as {@code OrderController.place}; may be empty
+   */
+  public static RouteMeaning of(String route, String handler, ServiceName service) {
+    String method = methodOf(route);
+    String path = pathOf(route);
+    List<List<String>> segments =
+        Stream.of(path.split("/", -1))
+            .filter(it -> !PARAMETER.matcher(it).find())
+            .map(it -> Vocabulary.without(Vocabulary.wordsOf(it), Vocabulary.FILLER))
+            .filter(it -> !it.isEmpty() && !it.equals(service.product()))
+            .toList();
+    List<String> last = segments.isEmpty() ? List.of() : segments.get(segments.size() - 1);
+    List<String> subject = subject(segments, handler, service);
+    boolean isAboutSubject =
+        nouns(last).isEmpty()
+            || Phrase.subject(nouns(last)).stem().equals(Phrase.subject(subject).stem());
+    boolean endsWithParameter = PARAMETER.matcher(path.substring(path.lastIndexOf('/'))).find();
+    String verb = verb(method, segments, handler, isAboutSubject, endsWithParameter);
+    Optional<Phrase> phrase =
+        verb.equals(VIEW)
+            ? phrase(verb, subject, last).or(() -> action(segments, true))
+            : action(segments, false).or(() -> phrase(verb, subject, last));
+    return new RouteMeaning(
+        subject, verb, phrase, !segments.isEmpty() && isForOperators(segments.get(0)));
+  }
+
+  /** The same route, known to show nothing that users come for. */
+  public RouteMeaning forOperators() {
+    return new RouteMeaning(subject, verb, phrase, true);
+  }
+
+  /** False for tools, and for signing in and out unless that is what the service is for. */
+  public boolean showsPurposeOf(ServiceName service) {
+    boolean isAboutSession = phrase.filter(it -> it.weight() <= Phrase.ORDINARY).isPresent();
+    return !isForOperators && (!isAboutSession || Vocabulary.PERSON.hasAny(service.subject()));
+  }
+
+  public boolean reads() {
+    return verb.equals(VIEW);
+  }
+
+  public boolean changes() {
+    return !verb.isEmpty() && !reads();
+  }
+
+  private static boolean isForOperators(List<String> first) {
+    return Vocabulary.TOOL_PATH.has(first.get(0)) && !Vocabulary.SUBJECT.hasAny(first);
+  }
+
+  /**
+   * The first segment with a noun, unless a later one is about money. Without any, the controller
+   * or the service can name it.
+   */
+  private static List<String> subject(
+      List<List<String>> segments, String handler, ServiceName service) {
+    List<List<String>> subjects =
+        segments.stream().map(RouteMeaning::nouns).filter(it -> !it.isEmpty()).toList();
+    if (!subjects.isEmpty()) {
+      return subjects.stream().filter(RouteMeaning::isMoney).findFirst().orElse(subjects.get(0));
+    }
+    List<String> owner = Vocabulary.wordsOf(handler.substring(0, handler.lastIndexOf('.') + 1));
+    return Stream.of(Vocabulary.without(owner, Vocabulary.FILLER), service.subject())
+        .filter(it -> Vocabulary.SUBJECT.phraseOfLast(it).isPresent())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private static boolean isMoney(List<String> subject) {
+    return subject.size() == 1
+        && Vocabulary.TO_CREATE
+            .phraseOfLast(subject)
+            .filter(it -> it.weight() == Phrase.MONEY)
+            .isPresent();
+  }
+
+  private static List<String> nouns(List<String> words) {
+    return !words.isEmpty() && isVerb(words.get(0)) ? words.subList(1, words.size()) : words;
+  }
+
+  /** A plural, such as "imports", is no verb. */
+  private static boolean isVerb(String word) {
+    return Stream.of(Vocabulary.READING, Vocabulary.CREATING, Vocabulary.CHANGING)
+        .anyMatch(kind -> kind.phrase(word).filter(it -> it.text().equals(word)).isPresent());
+  }
+
+  /** One of the last two segments is the action, or begins with it as {@code LoginUser} does. */
+  private static Optional<Phrase> action(List<List<String>> segments, boolean reads) {
+    return segments.stream()
+        .skip(Math.max(0, segments.size() - 2))
+        .flatMap(words -> Stream.of(String.join("", words), reads ? "" : words.get(0)))
+        .filter(it -> !it.endsWith("s"))
+        .flatMap(it -> Vocabulary.ACTION.phrase(it).stream())
+        .reduce((first, last) -> last);
+  }
+
+  private static Optional<Phrase> phrase(String verb, List<String> subject, List<String> last) {
+    if (last.equals(List.of(REGISTER))
+        && (subject.isEmpty() || Vocabulary.PERSON.hasAny(subject))) {
+      return Vocabulary.ACTION.phrase("signup");
+    }
+    if (Vocabulary.CREATING.has(verb)) {
+      return Vocabulary.TO_CREATE.phraseOfLast(subject);
+    }
+    return Vocabulary.TO_READ
+        .phraseOfLast(subject)
+        .filter(unused -> verb.equals(VIEW) && subject.size() == 1);
+  }
+
+  /**
+   * The verb in the path, else that of the handler, else that of the method. One handler of a route
+   * without a method does not speak for the others.
+   *
+   * @param isAboutSubject false if the path goes on to something that belongs to its subject
+   */
+  private static String verb(
+      String method,
+      List<List<String>> segments,
+      String handler,
+      boolean isAboutSubject,
+      boolean endsWithParameter) {
+    Optional<String> written =
+        segments.stream()
+            .map(it -> it.get(0))
+            .filter(RouteMeaning::isVerb)
+            .reduce((first, last) -> last);
+    if (written.isEmpty() && !BY_METHOD.containsKey(method)) {
+      return method.isEmpty() ? "" : VIEW;
+    }
+    Optional<String> verb =
+        written.or(
+            () ->
+                Vocabulary.wordsOf(handler.substring(handler.lastIndexOf('.') + 1)).stream()
+                    .limit(1)
+                    .filter(RouteMeaning::isVerb)
+                    .findFirst());
+    if (verb.filter(Vocabulary.READING::has).isPresent()) {
+      return VIEW;
+    }
+    boolean mayCreate = !method.equals("POST") || !endsWithParameter;
+    return verb.or(() -> Optional.ofNullable(BY_METHOD.get(method)).filter(unused -> mayCreate))
+        .filter(unused -> isAboutSubject)
+        .orElse(MANAGE);
+  }
+}

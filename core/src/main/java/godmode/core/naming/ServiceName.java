@@ -1,0 +1,165 @@
+package godmode.core.naming;
+
+import godmode.core.design.Design;
+import godmode.core.design.Service;
+import godmode.core.evidence.ComponentType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the name of a service says about its work.
+ *
+ * @param product those of its words that name the whole system, as "shop" in {@code shop-worker}
+ */
+public record ServiceName(List<String> words, List<String> product) {
+  /** The names of all services of a deployment, by their ids. */
+  public static Map<String, ServiceName> allOf(Design design) {
+    List<ServiceName> own =
+        design.services().stream()
+            .filter(it -> it.type() == ComponentType.SERVICE || it.type() == ComponentType.WEB_APP)
+            .map(it -> of(it.id()))
+            .toList();
+    Map<String, Long> counts =
+        own.stream()
+            .flatMap(it -> it.subject().stream())
+            .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
+    List<String> system = Vocabulary.wordsOf(design.id());
+    Predicate<String> namesProduct =
+        word ->
+            word.length() > 2
+                && Stream.of(
+                        Vocabulary.SUBJECT,
+                        Vocabulary.TO_WORK,
+                        Vocabulary.TO_SERVE,
+                        Vocabulary.TOOL_ALONE)
+                    .noneMatch(it -> it.has(word))
+                && (system.contains(word) || 2 * counts.getOrDefault(word, 0L) > own.size());
+    Map<String, ServiceName> names = new HashMap<>();
+    for (Service service : design.services()) {
+      ServiceName name = of(service.id());
+      names.put(
+          service.id(),
+          new ServiceName(name.words, name.subject().stream().filter(namesProduct).toList()));
+    }
+    return names;
+  }
+
+  /** A name by itself. */
+  public static ServiceName of(String id) {
+    return new ServiceName(
+        Vocabulary.wordsOf(id).stream()
+            .flatMap(
+                it ->
+                    Vocabulary.ROLE.has(it)
+                        ? Stream.of(it)
+                        : Vocabulary.SUFFIX.splitOff(it).stream())
+            .toList(),
+        List.of());
+  }
+
+  /** What remains without the product and words such as "service" and "web"; often nothing. */
+  public List<String> subject() {
+    return Vocabulary.without(
+            words,
+            Vocabulary.ROLE,
+            Vocabulary.SITE,
+            Vocabulary.API,
+            Vocabulary.GATEWAY,
+            Vocabulary.WORKER,
+            Vocabulary.SCHEDULER)
+        .stream()
+        .filter(it -> !product.contains(it))
+        .distinct()
+        .toList();
+  }
+
+  /** Whether it is there for developers or operators, as tests, builds and consoles are. */
+  public boolean isTool() {
+    List<String> rest = subject().isEmpty() ? words : subject();
+    return Vocabulary.TOOL.hasAny(words.stream().filter(it -> !product.contains(it)).toList())
+        || (!rest.isEmpty() && rest.stream().allMatch(Vocabulary.TOOL_ALONE::has));
+  }
+
+  public boolean isWorker() {
+    return Vocabulary.WORKER.hasAny(words) && !servesRequests();
+  }
+
+  public boolean isScheduler() {
+    return Vocabulary.SCHEDULER.hasAny(words) && !servesRequests();
+  }
+
+  public boolean isSite() {
+    return Vocabulary.SITE.hasAny(words) && !Vocabulary.API.hasAny(words);
+  }
+
+  public boolean isGateway() {
+    return Vocabulary.GATEWAY.hasAny(words);
+  }
+
+  /** Whether it is called a site, an API or a gateway. */
+  public boolean servesRequests() {
+    return isSite() || isGateway() || Vocabulary.API.hasAny(words);
+  }
+
+  /** For requests of which nothing is known but the service that answers them. */
+  public Phrase use() {
+    Optional<Phrase> known = Vocabulary.TO_SERVE.phraseOfLast(subject());
+    if (known.isPresent() && !isSite()) {
+      return known.get();
+    }
+    if (!subject().isEmpty() && !isSite() && !isGateway()) {
+      return service("use");
+    }
+    boolean isApi = Vocabulary.API.hasAny(words);
+    if (!product.isEmpty() && subject().isEmpty() && !isApi) {
+      return new Phrase(String.join(" ", product), Phrase.ORDINARY).after("use");
+    }
+    String what = isApi ? "api" : isSite() ? "website" : "application";
+    return new Phrase("use the " + what, Phrase.ORDINARY);
+  }
+
+  /**
+   * For its background work; empty if neither its name nor its channel says what that is.
+   *
+   * @param channel the only one from which it receives, or else empty
+   */
+  public Optional<Phrase> work(String channel) {
+    if (!subject().isEmpty()) {
+      return Vocabulary.TO_WORK
+          .phraseOfLast(subject())
+          .or(
+              () ->
+                  Optional.of(new Phrase(service("run").text(), Phrase.MINOR))
+                      .filter(unused -> !isWorker() && !isScheduler()));
+    }
+    List<String> carried =
+        Vocabulary.without(Vocabulary.wordsOf(channel), Vocabulary.FILLER, Vocabulary.MESSAGING);
+    return carried.size() != 1
+        ? Optional.empty()
+        : Vocabulary.TO_WORK
+            .phraseOfLast(carried)
+            .or(() -> Vocabulary.SUBJECT.phraseOfLast(carried).map(it -> it.after("process")));
+  }
+
+  /** Whether its name is that of a known business step, such as notifications. */
+  public boolean namesWork() {
+    return Vocabulary.TO_WORK.phraseOfLast(subject()).isPresent();
+  }
+
+  private Phrase service(String verb) {
+    int weight =
+        Vocabulary.SUBJECT.phraseOfLast(subject()).map(Phrase::weight).orElse(Phrase.MINOR);
+    Phrase subject = new Phrase(String.join(" ", subject()), weight);
+    return Stream.of("%s the %s service", "%s %s service")
+        .map(it -> it.formatted(verb, subject.text()))
+        .filter(it -> it.length() <= Phrase.MAX_LENGTH)
+        .findFirst()
+        .map(it -> new Phrase(it, subject.weight()))
+        .orElseGet(() -> subject.after(verb));
+  }
+}
