@@ -63,7 +63,7 @@ final class InteractiveSession {
         out.flush();
       }
       try {
-        ask(interview, draft::keep, resumed == 0);
+        ask(interview, draft::keep, !interview.isPastMap());
       } catch (TerminalAnswers.Interrupted stopped) {
         boolean kept = !session.answers().answeredPaths().isEmpty();
         String how =
@@ -82,7 +82,7 @@ final class InteractiveSession {
   }
 
   /**
-   * @param withMap whether the map comes first; a resumed session has been past it
+   * @param withMap whether the map comes first; a resumed session may have been past it
    */
   private void ask(Interview interview, Runnable kept, boolean withMap) throws IOException {
     try (TerminalAnswers people =
@@ -91,7 +91,7 @@ final class InteractiveSession {
         people.offer(new TopologyCorrectionEditor(session, kept));
       }
       if (withMap) {
-        people.confirmMap();
+        interview.confirmMap(people, answers.isRestarted());
       }
       interview.run(people);
       if (parts.isEmpty()) {

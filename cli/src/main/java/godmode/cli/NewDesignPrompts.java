@@ -1,6 +1,7 @@
 package godmode.cli;
 
 import godmode.core.catalog.Technology;
+import godmode.core.design.DeclaredFunction;
 import godmode.core.design.DesignRecordKey;
 import godmode.engine.ExplainableNameIndex;
 import godmode.engine.StoreProductNames;
@@ -21,19 +22,23 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jline.terminal.Terminal;
 
-/** Asks what is planned where no file exists yet: services, stores, replication and placement. */
+/**
+ * Asks what is planned where no file exists yet: services, functions, stores, replication and
+ * placement.
+ */
 final class NewDesignPrompts {
   /** What the record takes as the name of a service or store. */
   static final String NAME = "[\\p{L}\\p{N}][\\p{L}\\p{N}._-]*";
 
   private static final String SERVICES = "services";
   private static final String STORES = "stores";
+  private static final String FUNCTIONS = "functions";
   private static final String REGIONS = "system.regions";
 
   /**
    * One question.
    *
-   * @param key the path in the design record, except for the two lists of names
+   * @param key the path in the design record, except for the lists of names
    * @param parse gives the value for what was typed, or throws {@link UserError}
    */
   private record Step(String key, String question, String proposal, UnaryOperator<String> parse) {}
@@ -134,19 +139,16 @@ final class NewDesignPrompts {
             "",
             NewDesignPrompts::products));
     if (stores.size() > 1) {
-      String numbered =
-          IntStream.range(0, stores.size())
-              .mapToObj(i -> (i + 1) + " " + stores.get(i))
-              .collect(Collectors.joining(", "));
       for (String service : listed(SERVICES)) {
         steps.add(
             new Step(
                 DesignRecordKey.of("services.*.uses", service),
-                "Which of them does " + service + " use? " + numbered + ", or none",
+                "Which of them does " + service + " use? " + numbered(stores) + ", or none",
                 "",
                 text -> used(text, stores)));
       }
     }
+    steps.addAll(functions());
     stores.forEach(
         store ->
             steps.add(count(path(store, "nodes"), "How many members will " + store + " have?")));
@@ -155,6 +157,54 @@ final class NewDesignPrompts {
         .filter(store -> number(path(store, "nodes")) > 1)
         .forEach(store -> steps.addAll(replication(store)));
     return steps;
+  }
+
+  /** With one service, all functions are its work. */
+  private List<Step> functions() {
+    List<String> services = listed(SERVICES);
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            FUNCTIONS,
+            "What will users do with it? For example: place an order, browse the catalog",
+            String.join(", ", services),
+            NewDesignPrompts::functionNames));
+    for (String function : phrases(answers.getOrDefault(FUNCTIONS, ""))) {
+      if (services.size() > 1 && !services.contains(function)) {
+        steps.add(
+            new Step(
+                covers(function),
+                "Which service receives the requests for '" + function + "'? " + numbered(services),
+                "",
+                text -> among(text, services)));
+      }
+    }
+    return steps;
+  }
+
+  private static String covers(String function) {
+    return DesignRecordKey.of(DeclaredFunction.COVERS, function);
+  }
+
+  private static List<String> phrases(String text) {
+    return Stream.of(text.split(",", -1))
+        .map(String::strip)
+        .filter(it -> !it.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  private static String functionNames(String text) {
+    if (phrases(text).isEmpty() || text.chars().anyMatch(Character::isISOControl)) {
+      throw new UserError("Type at least one function, with commas between several.");
+    }
+    return text;
+  }
+
+  private static String numbered(List<String> items) {
+    return IntStream.range(0, items.size())
+        .mapToObj(i -> (i + 1) + " " + items.get(i))
+        .collect(Collectors.joining(", "));
   }
 
   private List<Step> replication(String store) {
@@ -195,8 +245,11 @@ final class NewDesignPrompts {
         it -> plan.put(path(it, "technology"), StoreProductNames.find(it).orElseThrow().id()));
     listed(SERVICES)
         .forEach(it -> plan.put(DesignRecordKey.of("services.*.uses", it), stores.get(0)));
+    List<String> services = listed(SERVICES);
+    phrases(answers.getOrDefault(FUNCTIONS, ""))
+        .forEach(it -> plan.put(covers(it), services.contains(it) ? it : services.get(0)));
     steps().stream()
-        .skip(2)
+        .filter(step -> !List.of(SERVICES, STORES, FUNCTIONS).contains(step.key()))
         .forEach(step -> plan.put(step.key(), answers.getOrDefault(step.key(), "")));
     plan.put("system.topology", number(REGIONS) == 1 ? "single-region" : "multi-region");
     return plan;
@@ -244,7 +297,7 @@ final class NewDesignPrompts {
     int index =
         word.matches("[1-9]\\d?")
             ? Integer.parseInt(word) - 1
-            : items.indexOf(word.toLowerCase(Locale.ROOT));
+            : items.indexOf(items.contains(word) ? word : word.toLowerCase(Locale.ROOT));
     if (index < 0 || index >= items.size()) {
       throw new UserError("'" + word + "' is not in the list; type a number or a name from it.");
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A question that one option answers as a whole, followed by an optional reason. */
+/** A question that one option answers as a whole, with an optional reason for a change. */
 final class SingleChoiceScreen {
   private final Question question;
   private final Progress progress;
@@ -93,7 +93,9 @@ final class SingleChoiceScreen {
       int number = Integer.parseInt(text);
       return number <= names.size() ? number - 1 : -1;
     }
-    return names.indexOf(text.equalsIgnoreCase("y") ? "yes" : text.toLowerCase(Locale.ROOT));
+    String word = text.equalsIgnoreCase("y") ? "yes" : text.toLowerCase(Locale.ROOT);
+    return names.indexOf(
+        word.equals("yes") && !names.contains(word) ? AnswerConsequences.KEEP : word);
   }
 
   private Optional<Reply> refuse(String why) {
@@ -112,7 +114,7 @@ final class SingleChoiceScreen {
     Optional<String> path =
         question.fields().stream()
             .map(QuestionField::path)
-            .filter(it -> it.endsWith(".because"))
+            .filter(it -> it.endsWith(".because") && !option.name().equals(AnswerConsequences.KEEP))
             .findFirst();
     while (path.isPresent()) {
       Prompt.Input heard = prompt.line("    Why? One line, or Enter to skip > ", "");

@@ -60,7 +60,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
               ? "Choose with arrow keys or digits, then Enter."
               : "Type a number or text.";
       print(
-          "\n"
+          (progress.number() == 0 ? "" : "\n")
               + QuestionText.plain(how, page)
               + QuestionText.plain(
                   "? details, < back, q finish now, Ctrl-D skip, Ctrl-C quit", page));
@@ -73,16 +73,23 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
       reply = screen.reply();
       isFinished = screen.isLast();
     }
-    return reply.orElseGet(
-        () -> new QuestionScreen(question, progress, prompt, page, this::print).reply());
+    Reply given =
+        reply.orElseGet(
+            () -> new QuestionScreen(question, progress, prompt, page, this::print).reply());
+    isFinished |= given.equals(Reply.ENOUGH);
+    return given;
   }
 
   @Override
-  public void confirmMap() {
-    map.ifPresent(
-        editor ->
-            isFinished =
-                !new TopologyCorrectionPrompts(editor, prompt, page, this::print).confirm());
+  public boolean confirmMap(boolean hasPrevious) {
+    if (map.isEmpty() || isFinished) {
+      return true;
+    }
+    print(hasPrevious ? "\n" : "");
+    TopologyCorrectionPrompts.Exit exit =
+        new TopologyCorrectionPrompts(map.get(), prompt, page, this::print).confirm(hasPrevious);
+    isFinished = exit == TopologyCorrectionPrompts.Exit.FINISH;
+    return exit != TopologyCorrectionPrompts.Exit.BACK;
   }
 
   @Override

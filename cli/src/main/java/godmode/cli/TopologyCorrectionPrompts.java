@@ -1,6 +1,8 @@
 package godmode.cli;
 
+import godmode.cli.CorrectionDialog.Canceled;
 import godmode.core.catalog.Technology;
+import godmode.core.function.UserFunction;
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.ReviewedStore;
 import godmode.engine.StoreProductNames;
@@ -16,15 +18,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shows the detected stores, and lets the user add, remove, merge and correct them. */
+/** Shows the functions and the stores of a deployment, and lets the user correct them. */
 final class TopologyCorrectionPrompts {
   private static final String HELP =
-      "Is this map right? Enter accepts it. To change it, type add, remove, merge or correct.";
+      "Is this right? Enter accepts it. To change it, type rename, drop, merge or add for a function, or role, correct, remove, merge or add for a store.";
 
   private final TopologyCorrectionEditor map;
   private final Prompt prompt;
   private final ReportRequest page;
   private final Consumer<String> out;
+  private final CorrectionDialog dialog;
+  private final FunctionPrompts functions;
 
   TopologyCorrectionPrompts(
       TopologyCorrectionEditor map, Prompt prompt, ReportRequest page, Consumer<String> out) {
@@ -32,35 +36,48 @@ final class TopologyCorrectionPrompts {
     this.prompt = prompt;
     this.page = page;
     this.out = out;
+    this.dialog = new CorrectionDialog(prompt, page, out);
+    this.functions = new FunctionPrompts(map.functions(), dialog);
   }
 
-  /** A command in the middle of a correction, which drops that correction. */
-  private static final class Canceled extends Exception {
-    private static final long serialVersionUID = 1L;
+  /** How the user leaves the map. */
+  enum Exit {
+    ONWARD,
+    BACK,
+    FINISH
   }
 
-  /** Returns whether the interview goes on. */
-  boolean confirm() {
+  /** Only Enter confirms the functions; skipping the map records nothing. */
+  Exit confirm(boolean hasPrevious) {
     show();
     while (true) {
       Prompt.Input heard = prompt.line("  > ", "");
       if (heard.command().isPresent()) {
         switch (heard.command().get()) {
           case ENOUGH -> {
-            return false;
+            return Exit.FINISH;
           }
           case LEAVE, NOT_KNOWN -> {
-            return true;
+            return Exit.ONWARD;
           }
-          case BACK -> say("This is the first screen.");
+          case BACK -> {
+            if (hasPrevious) {
+              return Exit.BACK;
+            }
+            say("This is the first screen.");
+          }
           case EXPLAIN ->
               say(
-                  "Questions and documents are based on this map. Corrections are stored under 'map' in the design record and apply to every later review.");
+                  "Questions and documents are based on this map, and corrections apply to every later review. A function is something that users do."
+                      + " A store keeps records, is a queue, or is a cache whose data can be made again; a question mark stands for a guess, which Enter does not record."
+                      + " Examples: 'rename 1 place an order', 'merge 3 into 2', 'drop 4', 'role redis queue'.");
         }
       } else if (heard.text().matches("(?i)|y|yes|ok")) {
-        return true;
+        map.functions().confirm();
+        return Exit.ONWARD;
       } else {
-        change(new ArrayDeque<>(List.of(heard.text().replace(" into ", " ").split("\\s+", -1))));
+        String[] words = heard.text().split("\\s+", 2);
+        change(words[0].toLowerCase(Locale.ROOT), words.length > 1 ? words[1] : "");
       }
     }
   }
@@ -75,16 +92,17 @@ final class TopologyCorrectionPrompts {
   }
 
   /**
-   * @param words the command, and the names that were typed behind it
+   * @param typed what stands behind the command
    */
-  private void change(Deque<String> words) {
+  private void change(String command, String typed) {
     try {
-      switch (words.remove().toLowerCase(Locale.ROOT)) {
-        case "add", "a" -> add(words.isEmpty() ? name() : words.remove());
-        case "remove", "r" ->
-            record(store(words, "Remove which store?").id(), Map.of("ignore", "true"));
-        case "merge", "m" -> merge(words);
-        case "correct", "c" -> describe(store(words, "Correct which store?"));
+      switch (command) {
+        case "add", "a" -> addEither(typed);
+        case "rename" -> functions.rename(typed);
+        case "drop", "remove", "r" -> remove(command, typed);
+        case "merge", "m" -> merge(typed);
+        case "role" -> role(words(typed));
+        case "correct", "c" -> describe(store(words(typed), "Correct which store?"));
         default -> {
           say(HELP);
           return;
@@ -97,33 +115,51 @@ final class TopologyCorrectionPrompts {
     show();
   }
 
-  private String line(String question) throws Canceled {
-    say(question);
-    Prompt.Input heard = prompt.line("  > ", "");
-    if (heard.command().isPresent()) {
-      throw new Canceled();
-    }
-    if (prompt.marks()) {
-      say("> " + heard.text());
-    }
-    return heard.text();
+  private static Deque<String> words(String typed) {
+    return new ArrayDeque<>(typed.isEmpty() ? List.of() : List.of(typed.split("\\s+", -1)));
   }
 
-  private String name() throws Canceled {
-    return required("What is the store called?");
+  /** A store and a function can have the same name; the command then tells which is meant. */
+  private void remove(String command, String typed) throws Canceled {
+    boolean isStore = map.store(typed).isPresent();
+    boolean isFunction = functions.find(typed).isPresent();
+    if (isStore == isFunction ? command.equals("drop") : isFunction) {
+      functions.drop(typed);
+    } else {
+      record(store(words(typed), "Remove which store?").id(), Map.of("ignore", "true"));
+    }
   }
 
-  private String required(String question) throws Canceled {
-    String text = line(question);
-    if (text.isEmpty()) {
-      throw new Canceled();
+  /** {@code add NAME} adds a store if that is one word, and else a function. */
+  private void addEither(String typed) throws Canceled {
+    String[] parts = typed.split("\\s+", 2);
+    String rest = parts.length > 1 ? parts[1] : "";
+    String kind = typed.isEmpty() ? dialog.required("Add a function or a store?") : parts[0];
+    if (kind.matches("(?i)(a )?function")) {
+      functions.add(rest);
+    } else if (kind.matches("(?i)(a )?store")) {
+      add(rest.isEmpty() ? dialog.required("What is the store called?") : rest);
+    } else if (rest.isEmpty()) {
+      add(kind);
+    } else {
+      functions.add(typed);
     }
-    return text;
+  }
+
+  private void role(Deque<String> words) throws Canceled {
+    String name = store(words, "Change the role of which store?").id();
+    String question = "Is " + name + " a record, a queue or a cache?";
+    String role = words.isEmpty() ? dialog.required(question) : words.removeLast();
+    while (map.problem(name, "role", role).isPresent()) {
+      say("Type record, queue or cache. Enter cancels.");
+      role = dialog.required(question);
+    }
+    map.record(name, Map.of("role", role));
   }
 
   private ReviewedStore store(Deque<String> words, String question) throws Canceled {
     while (true) {
-      String name = words.isEmpty() ? required(question) : words.remove();
+      String name = words.isEmpty() ? dialog.required(question) : words.remove();
       Optional<ReviewedStore> store = map.store(name);
       if (store.isPresent()) {
         return store.get();
@@ -133,7 +169,18 @@ final class TopologyCorrectionPrompts {
     }
   }
 
-  private void merge(Deque<String> words) throws Canceled {
+  private void merge(String typed) throws Canceled {
+    String text = typed.isEmpty() ? dialog.required("Merge which function or store?") : typed;
+    String[] parts =
+        text.split(
+            text.contains(" into ") || functions.find(text).isPresent() ? " into " : "\\s+", 2);
+    Optional<UserFunction> function =
+        functions.find(parts[0]).filter(unused -> map.store(parts[0]).isEmpty());
+    if (function.isPresent()) {
+      functions.merge(function.get(), parts.length > 1 ? parts[1].strip() : "");
+      return;
+    }
+    Deque<String> words = words(String.join(" ", parts));
     String name = store(words, "Which entry is only another name of a store?").id();
     String kept = store(words, "Merge " + name + " into which store?").id();
     if (kept.equals(name)) {
@@ -205,7 +252,7 @@ final class TopologyCorrectionPrompts {
       String name, String field, String question, String current, Map<String, String> fields)
       throws Canceled {
     while (true) {
-      String text = line(question + (current.isEmpty() ? "" : " [" + current + "]"));
+      String text = dialog.line(question + (current.isEmpty() ? "" : " [" + current + "]"));
       String value = field.equals("technology") && !text.isEmpty() ? product(text) : text;
       if (value.isEmpty() || value.equals(current)) {
         return;

@@ -1,14 +1,17 @@
 package godmode.engine;
 
 import godmode.core.consistency.ConflictingAnswers;
-import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
+import godmode.core.fact.Attributes;
 import godmode.core.promise.Requirements;
 import godmode.core.report.ReviewSection;
+import godmode.core.review.ChosenDeployment;
 import godmode.core.review.Finding;
 import godmode.core.review.OpenDecision;
+import godmode.interview.AnswerChoice;
 import godmode.interview.AnswerSource;
 import godmode.interview.AnswerSource.Progress;
+import godmode.interview.MapQuestions;
 import godmode.interview.Question;
 import godmode.interview.QuestionField;
 import godmode.interview.QuestionTopic;
@@ -29,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Asks for what is open, one screen at a time, and reviews after each answer. Answers that exclude
@@ -41,7 +43,7 @@ public final class Interview {
   /** A need that the files do not meet is a result of the interview, not a mistake in it. */
   private static final Pattern NEED =
       Pattern.compile(
-          "survives\\..*|operations\\..*\\.duplicates|data\\..*\\.(rpo|rto|survives|reads|partition)");
+          "survives\\..*|(functions|needs)\\..*|operations\\..*\\.duplicates|data\\..*\\.(rpo|rto|survives|reads|partition|no-backup)");
 
   private final Session session;
   private final List<ReviewSection> parts;
@@ -49,6 +51,7 @@ public final class Interview {
   private final Runnable kept;
   private final InterviewAgenda agenda;
   private final RejectedAnswers refusals;
+  private boolean isPastMap;
   private int discards;
   private int rounds;
   private String remark = "";
@@ -84,8 +87,8 @@ public final class Interview {
   }
 
   /**
-   * Those that a person who was asked has to make still. What may stay empty is not among them,
-   * such as the operations of a repository that shows none.
+   * Those that a person who was asked has to make still. What may stay empty is not among them, nor
+   * are operations, which functions replace.
    */
   public List<OpenDecision> openAfterAsking() {
     List<OpenDecision> open = agenda.open();
@@ -98,7 +101,10 @@ public final class Interview {
             .filter(QuestionField::mayStayEmpty)
             .flatMap(field -> field.paths().stream())
             .collect(Collectors.toSet());
-    return open.stream().filter(it -> !optional.contains(it.path())).toList();
+    return open.stream()
+        .filter(
+            it -> !optional.contains(it.path()) && !it.attribute().equals(Attributes.OPERATIONS))
+        .toList();
   }
 
   /**
@@ -134,10 +140,68 @@ public final class Interview {
 
   /** Takes over a session that was stopped: what it had answered counts as put. */
   public int resume(SessionDraft draft) throws IOException {
+    int answers = draft.resume(MapQuestions::isAbout);
     List<Question> before = agenda.questions();
-    int answers = draft.resume();
+    int toQuestions = draft.resume(path -> !MapQuestions.isAbout(path));
     agenda.resumed(before);
-    return answers;
+    isPastMap = toQuestions > 0;
+    return answers + toQuestions;
+  }
+
+  /** Whether a resumed session had answered a question behind the map. */
+  public boolean isPastMap() {
+    return isPastMap;
+  }
+
+  /**
+   * Lets a person choose the deployment, if there are several, and confirm its map.
+   *
+   * @param again whether a deployment that is chosen already is asked for, too
+   */
+  public void confirmMap(AnswerSource people, boolean again) {
+    boolean hasChoice = ChosenDeployment.candidates(session.review().designs()).size() > 1;
+    if (again || MapQuestions.isDeploymentOpen(session.review())) {
+      chooseDeployment(people, hasChoice);
+    }
+    while (!people.confirmMap(hasChoice)) {
+      chooseDeployment(people, true);
+    }
+  }
+
+  /** Where the configuration leaves no choice, the record follows it. */
+  private void chooseDeployment(AnswerSource people, boolean isAsked) {
+    Optional<Question> question = MapQuestions.deployment(session.review());
+    if (question.isEmpty()) {
+      return;
+    }
+    QuestionField field = question.get().fields().get(0);
+    List<String> names = field.choices().stream().map(AnswerChoice::value).toList();
+    AnswerSource.Check isKnown =
+        (path, text) ->
+            Optional.of("There is no deployment '" + text + "'. Choose one from the list.")
+                .filter(unused -> !names.contains(text));
+    Reply reply =
+        new Reply.Answered(
+            Map.of(field.path(), new FieldValue(names.get(0), Reply.Provenance.IMPLIED, "")));
+    if (isAsked) {
+      do {
+        reply = people.ask(question.get(), new Progress(0, 0, "", isKnown));
+      } while (reply.equals(Reply.BACK));
+    }
+    if (reply instanceof Reply.Answered given && given.said().containsKey(field.path())) {
+      Map<String, String> said = new LinkedHashMap<>();
+      Map<String, Note> notes = new LinkedHashMap<>();
+      given
+          .said()
+          .forEach(
+              (path, value) ->
+                  RepliesToRecordValues.expand(question.get(), path, value, said, notes));
+      if (!said.containsValue(session.review().shownDesign().environment().name())) {
+        session.answers().withdraw(path -> path.startsWith("functions."));
+      }
+      session.answers().answer(said, notes);
+      kept.run();
+    }
   }
 
   private DecisionContext situation() {
@@ -166,7 +230,7 @@ public final class Interview {
       take(question, RepliesToRecordValues.safe(question), people);
     } else if (reply.equals(Reply.BACK)) {
       if (agenda.isAtStart(question)) {
-        people.confirmMap();
+        confirmMap(people, false);
         agenda.restart();
       } else {
         agenda.back(question);
@@ -235,11 +299,11 @@ public final class Interview {
     Map<String, Note> notes = new LinkedHashMap<>();
     given.forEach(
         (path, value) -> RepliesToRecordValues.expand(question, path, value, said, notes));
+    withdraw(question, said.keySet());
     if (said.isEmpty()) {
       agenda.leave(question);
     } else {
       agenda.settle(question);
-      withdraw(question, said.keySet());
       session.answers().answer(said, notes);
       accepted(said.keySet());
       refusals.answered(said.keySet(), found);
@@ -262,20 +326,9 @@ public final class Interview {
 
   /** A new option replaces the one chosen before, including the values that only that one set. */
   private void withdraw(Question question, Set<String> kept) {
-    Set<String> stale =
-        question.consequences().options().stream()
-            .flatMap(option -> option.values().keySet().stream())
-            .filter(path -> session.answers().answered().containsKey(path) && !kept.contains(path))
-            .collect(Collectors.toSet());
-    SessionAnswers.State state = session.answers().state();
-    Map<String, DeclaredValues.Declared> declared = new LinkedHashMap<>(state.declared().all());
-    Stream.of(declared, state.answered(), state.notes())
-        .forEach(it -> it.keySet().removeAll(stale));
-    session
-        .answers()
-        .restore(
-            new SessionAnswers.State(
-                DeclaredValues.of(declared), state.review(), state.answered(), state.notes()));
+    if (!question.consequences().options().isEmpty()) {
+      session.answers().withdraw(path -> question.field(path).isPresent() && !kept.contains(path));
+    }
   }
 
   /** Drafts that were accepted bring what belongs to them. */
@@ -369,12 +422,6 @@ public final class Interview {
                   : Reply.ENOUGH;
             });
     session.answers().restore(state);
-    // Example names of operations would open questions that the file does not have.
-    found.computeIfPresent(
-        "context",
-        (id, it) ->
-            it.with(
-                it.fields().stream().filter(field -> !field.path().equals("operations")).toList()));
     return AnswersTemplate.of(session.system(), List.copyOf(found.values()));
   }
 }

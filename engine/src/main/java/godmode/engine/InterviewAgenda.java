@@ -38,7 +38,10 @@ final class InterviewAgenda {
           QuestionTopic.CAP,
           QuestionTopic.STORES,
           QuestionTopic.SURVIVAL,
-          QuestionTopic.OPERATIONS,
+          QuestionTopic.FUNCTIONS,
+          QuestionTopic.BACKUPS,
+          QuestionTopic.UNKNOWN_EDGE,
+          QuestionTopic.DURABILITY,
           QuestionTopic.CONSISTENCY,
           QuestionTopic.LOCKS,
           QuestionTopic.LEADERS,
@@ -91,7 +94,6 @@ final class InterviewAgenda {
         boolean waits =
             field.isNeeded()
                 && !LAST.contains(question.topic())
-                && (question.topic() != QuestionTopic.SURVIVAL || needsSurvival())
                 && question.applies(field, given)
                 && field.paths().stream().noneMatch(decisions::contains);
         if (waits) {
@@ -100,13 +102,6 @@ final class InterviewAgenda {
       }
     }
     return fields;
-  }
-
-  /** The CAP analysis asks a person for the failure domain, but can do without it. */
-  private boolean needsSurvival() {
-    return parts.isEmpty()
-        || parts.contains(ReviewSection.PARTITION)
-        || parts.contains(ReviewSection.CONSENSUS);
   }
 
   /** The questions that are still to be put, in their order. */
@@ -126,6 +121,9 @@ final class InterviewAgenda {
 
   /** Of a part, what its rules wait for, and what its recommendations need. */
   private boolean isAsked(Question question) {
+    if (question.topic().isAboutMap()) {
+      return each;
+    }
     if (parts.isEmpty() || question.gate()) {
       return true;
     }
@@ -141,19 +139,25 @@ final class InterviewAgenda {
       return returning.map(this::answered);
     }
     List<Question> open = questions();
-    boolean spent = asked.size() >= Questionnaire.QUESTIONS_MAX - 1;
-    Optional<Question> alone =
-        open.stream()
-            .filter(question -> each || isAlone(question))
-            .filter(question -> !spent || each || asked.contains(question.id()))
-            .findFirst();
-    return alone
+    int room = Questionnaire.QUESTIONS_MAX - asked.size();
+    List<Question> alone = open.stream().filter(question -> each || isAlone(question)).toList();
+    return alone.stream()
+        .filter(question -> each || room > 1 || asked.contains(question.id()))
+        .findFirst()
+        .map(question -> each ? question : new HarmlessProposals(session).of(question))
         .or(
             () ->
                 each
                     ? Optional.empty()
                     : ProposedAnswersFile.of(session, this::questions, asked.isEmpty()))
         .filter(question -> !left.contains(question.id()))
+        .or(
+            () ->
+                alone.stream()
+                    .filter(unused -> room > 0)
+                    .findFirst()
+                    .map(new HarmlessProposals(session)::of))
+        .filter(question -> each || room > 0 || asked.contains(question.id()))
         .map(this::answered);
   }
 
@@ -205,23 +209,21 @@ final class InterviewAgenda {
                 offer.today(), isContradicted ? List.of() : offer.options(), chosen));
   }
 
-  /** How many questions are ahead, as far as can be told: some open others. */
+  /** How many questions are ahead, as far as can be told. */
   int ahead(Question current) {
     Set<String> ids = new LinkedHashSet<>();
     ids.add(current.id());
-    boolean opens = current.topic() == QuestionTopic.OPERATIONS;
+
     boolean more = false;
     for (Question question : questions()) {
       if (each || isAlone(question)) {
         ids.add(question.id());
-        opens |= question.topic() == QuestionTopic.OPERATIONS;
+
       } else {
         more = true;
       }
     }
-    return ids.size()
-        + (opens ? 1 : 0)
-        + (more && current.topic() != QuestionTopic.PROPOSALS ? 1 : 0);
+    return ids.size() + (more && current.topic() != QuestionTopic.PROPOSALS ? 1 : 0);
   }
 
   /** How many different questions were put. */
@@ -256,6 +258,7 @@ final class InterviewAgenda {
   /** Starts counting again, because a corrected map can bring other questions. */
   void restart() {
     asked.clear();
+    left.clear();
     returning = Optional.empty();
   }
 
@@ -277,7 +280,10 @@ final class InterviewAgenda {
       boolean isAnswered =
           question.fields().stream()
               .anyMatch(it -> session.answers().answered().containsKey(it.path()));
-      if (isAnswered && isAlone(question) && !open.contains(question.id())) {
+      boolean isClosed =
+          !open.contains(question.id())
+              || question.fields().stream().allMatch(QuestionField::mayStayEmpty);
+      if (isAnswered && isAlone(question) && isClosed) {
         put(question);
         answeredNow(question);
       }

@@ -8,10 +8,12 @@ import godmode.interview.QuestionTopic;
 import godmode.interview.Reply.FieldValue;
 import godmode.interview.Reply.Provenance;
 import godmode.record.DesignRecordWriter.Note;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -23,14 +25,22 @@ final class ProposedAnswersFile {
   private static final int ROUNDS = 6;
 
   private final Session session;
+  private final HarmlessProposals harmless;
+
+  /** Whether each question is tried in a review of its own, which takes longer. */
+  private final boolean isCareful;
+
+  private final Set<String> tried = new HashSet<>();
   private final SessionAnswers.State before;
   private final Supplier<List<Question>> open;
   private final Map<String, QuestionField> fields = new LinkedHashMap<>();
   private final Map<String, String> texts = new LinkedHashMap<>();
   private final Map<String, Question> from = new LinkedHashMap<>();
 
-  private ProposedAnswersFile(Session session, Supplier<List<Question>> open) {
+  private ProposedAnswersFile(Session session, Supplier<List<Question>> open, boolean isCareful) {
     this.session = session;
+    this.isCareful = isCareful;
+    this.harmless = new HarmlessProposals(session);
     this.before = session.answers().state();
     this.open = open;
   }
@@ -42,19 +52,31 @@ final class ProposedAnswersFile {
    * @param first whether nothing was asked before
    */
   static Optional<Question> of(Session session, Supplier<List<Question>> open, boolean first) {
-    ProposedAnswersFile proposed = new ProposedAnswersFile(session, open);
+    ProposedAnswersFile proposed = new ProposedAnswersFile(session, open, false);
+    if (!proposed.collect()) {
+      proposed = new ProposedAnswersFile(session, open, true);
+      proposed.collect();
+    }
+    return proposed.fields.isEmpty() ? Optional.empty() : Optional.of(proposed.question(first));
+  }
+
+  /** Collects the proposals; says whether all of them together cause no finding. */
+  private boolean collect() {
     int rounds = 0;
-    while (rounds < ROUNDS && proposed.round()) {
+    while (rounds < ROUNDS && round()) {
       rounds++;
     }
-    session.answers().restore(proposed.before);
-    return proposed.fields.isEmpty() ? Optional.empty() : Optional.of(proposed.question(first));
+    boolean isUnharmed = harmless.isUnharmed();
+    session.answers().restore(before);
+    return isUnharmed;
   }
 
   private Question question(boolean first) {
     if (from.size() == 1) {
       Question only = from.values().iterator().next();
-      return only.with(List.copyOf(fields.values()));
+      return only.consequences().options().isEmpty()
+          ? only.with(List.copyOf(fields.values()))
+          : harmless.of(only);
     }
     return new Question(
         "proposals",
@@ -71,14 +93,25 @@ final class ProposedAnswersFile {
 
   /** Adds what is open now and says it; whether there was anything. */
   private boolean round() {
-    Map<String, String> given = new LinkedHashMap<>();
-    Map<String, Note> notes = new LinkedHashMap<>();
+    int known = fields.size();
+    Map<String, String> all = new LinkedHashMap<>();
     for (Question question : open.get()) {
-      for (QuestionField field : question.fields()) {
-        Optional<Proposal> proposal = proposal(field);
-        boolean wanted = field.role() != Role.CHOICE;
-        if (wanted
-            && proposal.isPresent()
+      if (!tried.add(
+          question.id() + question.fields().stream().map(QuestionField::path).toList())) {
+        continue;
+      }
+      Map<String, String> given = new LinkedHashMap<>();
+      Map<String, Note> notes = new LinkedHashMap<>();
+      Question proposing =
+          question.with(
+              question.fields().stream()
+                  .map(
+                      it ->
+                          it.proposing(it.role() == Role.CHOICE ? Optional.empty() : proposal(it)))
+                  .toList());
+      for (QuestionField field : (isCareful ? harmless.of(proposing) : proposing).fields()) {
+        Optional<Proposal> proposal = field.proposal();
+        if (proposal.isPresent()
             && !fields.containsKey(field.path())
             && !isAnswered(field)
             && question.applies(field, texts)) {
@@ -93,11 +126,15 @@ final class ProposedAnswersFile {
               notes);
         }
       }
+      if (isCareful && !given.isEmpty()) {
+        session.answers().answer(given, notes);
+      }
+      all.putAll(given);
     }
-    if (!given.isEmpty()) {
-      session.answers().answer(given, notes);
+    if (!isCareful && !all.isEmpty()) {
+      session.answers().answer(all, Map.of());
     }
-    return !given.isEmpty();
+    return fields.size() > known;
   }
 
   /** What this session has answered is not proposed again, even if a rule still asks for it. */

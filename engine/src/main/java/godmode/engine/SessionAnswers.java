@@ -1,12 +1,15 @@
 package godmode.engine;
 
+import godmode.core.design.DeclaredFunction;
 import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.fact.FactOrigin;
+import godmode.core.review.ChosenDeployment;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
 import godmode.core.review.RunNotice;
 import godmode.interview.ImpliedAnswers;
+import godmode.interview.MapQuestions;
 import godmode.interview.Questionnaire;
 import godmode.interview.Reply;
 import godmode.interview.Reply.Provenance;
@@ -21,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What is declared and answered in a session, and the review that follows from it. */
 public final class SessionAnswers {
@@ -33,6 +38,7 @@ public final class SessionAnswers {
   private final List<RunNotice> remarks = new ArrayList<>();
   private final Map<String, String> answered = new LinkedHashMap<>();
   private final Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>();
+  private final DeclaredValues beforeQuestions;
   private DeclaredValues declared;
   private Review review;
 
@@ -46,6 +52,7 @@ public final class SessionAnswers {
     answered.putAll(answers.settings());
     DeclaredValues given = supplied(answers);
     this.declared = record.overriddenBy(given).overriddenBy(stores(record, given));
+    this.beforeQuestions = declared;
     this.review = reviewed(declared);
     complete(record, given);
   }
@@ -59,6 +66,9 @@ public final class SessionAnswers {
 
   /** Adds the answers that the supplied ones imply, and safe values for those marked as unknown. */
   private void complete(DeclaredValues record, DeclaredValues given) {
+    if (lacksCovers()) {
+      confirmFunctions();
+    }
     Map<String, String> further = new LinkedHashMap<>();
     given.all().forEach((path, value) -> further.putAll(ImpliedAnswers.of(path, value.text())));
     further.keySet().removeIf(path -> declared.text(path).isPresent());
@@ -151,6 +161,67 @@ public final class SessionAnswers {
         });
     notes.putAll(how);
     declared = declared.overriddenBy(DeclaredValues.of(scalars));
+    if (!lacksCovers() || !confirmFunctions()) {
+      review = reviewed(declared);
+    }
+  }
+
+  /** Whether an answer of this session is about a function that covers nothing yet. */
+  private boolean lacksCovers() {
+    return declared.keys("functions").stream()
+        .filter(name -> !declared.has(DesignRecordKey.of(DeclaredFunction.COVERS, name)))
+        .map(name -> DesignRecordKey.of("functions.*.", name))
+        .anyMatch(
+            prefix ->
+                Stream.of(answered, answers.fromFile().all())
+                    .flatMap(it -> it.keySet().stream())
+                    .anyMatch(path -> path.startsWith(prefix)));
+  }
+
+  /** Records the proposed functions unless the record names some; says whether it did. */
+  boolean confirmFunctions() {
+    Map<String, DeclaredValues.Declared> scalars = new LinkedHashMap<>();
+    MapQuestions.proposedFunctions(review)
+        .forEach(
+            (path, covers) -> {
+              if (!declared.has(path) && DesignRecordSchema.check(path, covers).isEmpty()) {
+                scalars.putAll(answer(path, covers));
+              }
+            });
+    if (scalars.isEmpty()) {
+      return false;
+    }
+    declared = declared.overriddenBy(DeclaredValues.of(scalars));
+    review = reviewed(declared);
+    return true;
+  }
+
+  /**
+   * Takes back the answers that a person gave at these paths. What the record says there counts
+   * again.
+   */
+  void withdraw(Predicate<String> paths) {
+    List<String> taken = answered.keySet().stream().filter(paths).toList();
+    if (taken.isEmpty()) {
+      return;
+    }
+    Predicate<String> isBelow =
+        known ->
+            taken.stream().anyMatch(path -> known.equals(path) || known.startsWith(path + "."));
+    Map<String, DeclaredValues.Declared> rest = new LinkedHashMap<>(declared.all());
+    rest.keySet().removeIf(isBelow);
+    beforeQuestions
+        .all()
+        .forEach(
+            (path, value) -> {
+              if (isBelow.test(path)) {
+                rest.put(path, value);
+              }
+            });
+    taken.forEach(answered::remove);
+    taken.forEach(notes::remove);
+    answers.settings().forEach(answered::putIfAbsent);
+    declared = DeclaredValues.of(rest);
     review = reviewed(declared);
   }
 
@@ -176,7 +247,7 @@ public final class SessionAnswers {
   }
 
   private List<String> storesOf(String dataClass) {
-    return new DecisionContext(review.designs(), review.declared())
+    return new DecisionContext(ChosenDeployment.orAll(review.designs()), review.declared())
         .storesOf(dataClass).stream().map(store -> store.id()).toList();
   }
 

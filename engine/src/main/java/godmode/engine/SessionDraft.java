@@ -22,6 +22,7 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -107,9 +108,10 @@ public final class SessionDraft implements AutoCloseable {
   /**
    * Loads the answers of an interrupted session.
    *
+   * @param wanted which of them, by path
    * @return how many there are
    */
-  int resume() throws IOException {
+  int resume(Predicate<String> wanted) throws IOException {
     Optional<DeclaredValues> kept = kept();
     if (kept.isEmpty()) {
       return 0;
@@ -138,6 +140,8 @@ public final class SessionDraft implements AutoCloseable {
       given.put("operations", operations(kept.get()));
     }
     given.entrySet().removeIf(e -> DesignRecordSchema.check(e.getKey(), e.getValue()).isPresent());
+    given.keySet().removeIf(wanted.negate());
+    notes.keySet().removeIf(wanted.negate());
     if (!given.isEmpty()) {
       session.answers().answer(given, notes);
     }

@@ -6,6 +6,7 @@ import godmode.core.review.Review;
 import godmode.record.DesignRecordSchema;
 import godmode.record.DesignRecordWriter;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,6 +23,11 @@ public final class TopologyCorrectionEditor {
     this.kept = kept;
   }
 
+  /** Changes the functions on the map. */
+  public FunctionEditor functions() {
+    return new FunctionEditor(session, kept);
+  }
+
   /** The review with all corrections so far. */
   public Review review() {
     return session.review();
@@ -29,7 +35,7 @@ public final class TopologyCorrectionEditor {
 
   /** The store that has this name on the map. */
   public Optional<ReviewedStore> store(String name) {
-    return ReviewedStore.all(review().designs()).stream()
+    return ReviewedStore.all(List.of(review().shownDesign())).stream()
         .filter(it -> it.id().equalsIgnoreCase(name))
         .findFirst();
   }

@@ -18,6 +18,7 @@ import godmode.core.fact.Attributes;
 import godmode.core.fact.Facts;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
+import godmode.core.role.StoreRole;
 import godmode.core.vocabulary.Storage;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -206,6 +207,16 @@ final class TopologyCorrections {
               corrected.add(Attributes.STORAGE, storage, given.origin());
               Persistence.of(storage)
                   .ifPresent(kept -> corrected.add(Attributes.PERSISTENT, kept, given.origin()));
+            });
+    declared
+        .at(path(name, "role"))
+        .ifPresent(
+            given -> {
+              corrected.add(Attributes.STORE_ROLE, given.text(), given.origin());
+              corrected.add(
+                  Attributes.CACHE_ONLY,
+                  given.text().equals(StoreRole.CACHE.toString()),
+                  given.origin());
             });
     SortedMap<Environment, Facts> facts = new TreeMap<>(it.facts());
     facts.replaceAll((environment, detected) -> corrected.facts().over(detected));

@@ -46,6 +46,18 @@ public final class AnswerChoices {
           new AnswerChoice("true", "doing its work twice does no harm"),
           new AnswerChoice("false", "its work must take effect only once"));
 
+  /** What the data of a store is to the application. */
+  public static final List<AnswerChoice> ROLE =
+      List.of(
+          new AnswerChoice("record", "data that cannot be made again"),
+          new AnswerChoice("queue", "work that waits to be done"),
+          new AnswerChoice("cache", "data that can be computed or fetched again"));
+
+  public static final List<AnswerChoice> NO_BACKUP =
+      List.of(
+          new AnswerChoice("missing", "there is no backup, and one is needed"),
+          new AnswerChoice("not-needed", "there is no backup, and none is needed"));
+
   /** What happens when an operation runs twice. */
   public static final List<AnswerChoice> REPEATED =
       List.of(

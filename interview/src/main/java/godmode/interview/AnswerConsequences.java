@@ -1,8 +1,10 @@
 package godmode.interview;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Describes today's behavior, and the options that answer a whole question.
@@ -12,6 +14,9 @@ import java.util.Map;
  * @param proposed the index of the option that Enter takes
  */
 public record AnswerConsequences(List<String> today, List<Option> options, int proposed) {
+  /** The name of the option that records today's behavior. */
+  public static final String KEEP = "keep";
+
   public static final AnswerConsequences NONE = new AnswerConsequences(List.of(), List.of(), 0);
 
   public AnswerConsequences {
@@ -29,7 +34,15 @@ public record AnswerConsequences(List<String> today, List<Option> options, int p
    */
   public record Option(String name, String label, String terms, Map<String, String> values) {
     public Option {
-      values = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(values));
+      values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    }
+
+    Option without(Set<String> paths) {
+      Map<String, String> rest = new LinkedHashMap<>(values);
+      rest.keySet().removeAll(paths);
+      List<String> omitted =
+          paths.stream().map(it -> it.substring(it.lastIndexOf('.') + 1)).toList();
+      return new Option(name, label, terms + "; leaves open: " + String.join(", ", omitted), rest);
     }
   }
 }

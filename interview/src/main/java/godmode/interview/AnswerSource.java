@@ -14,8 +14,15 @@ public interface AnswerSource {
   /** Asks a question. */
   Reply ask(Question question, Progress progress);
 
-  /** Shows the map of the system for correction; going back from the first question leads here. */
-  default void confirmMap() {}
+  /**
+   * Shows the map of the system for correction; going back from the first question leads here.
+   *
+   * @param hasPrevious whether the choice of a deployment comes before it
+   * @return false to go back to that choice
+   */
+  default boolean confirmMap(boolean hasPrevious) {
+    return true;
+  }
 
   /** Says which needs of the last answer the files do not meet. */
   default void gaps(List<Requirement> unmet) {}
@@ -43,7 +50,7 @@ public interface AnswerSource {
   /**
    * Where the interview stands.
    *
-   * @param number of this question, from 1
+   * @param number of this question, from 1; 0 for the choice of a deployment
    * @param about how many there will be, as far as is known now
    * @param remark why it is put again; empty at first
    */

@@ -79,10 +79,6 @@ final class DataClassFailureRisk {
     return !scenarios.isEmpty() && !any(it -> it.fault() == Fault.MEMBER && !it.survives());
   }
 
-  boolean isAsynchronous() {
-    return stores.stream().anyMatch(it -> it.analysis().replication().synchronous().is(false));
-  }
-
   boolean isLeaderless() {
     return stores.stream()
         .allMatch(it -> it.analysis().replication().family().is(ReplicationFamily.LEADERLESS));

@@ -2,10 +2,12 @@ package godmode.interview;
 
 import godmode.core.design.Cluster;
 import godmode.core.design.DesignRecordKey;
+import godmode.core.design.FunctionPromise;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
+import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
-import godmode.core.failure.SpreadStrictness;
+import godmode.core.failure.Loss;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.wording.FaultDescription;
 import godmode.interview.Question.Proposal;
@@ -43,7 +45,12 @@ final class FaultToleranceQuestions {
                   "failures to survive",
                   "How many failures at once must the stores survive?")
               .like("1")
-              .propose("1", "replicas exist to survive a failure")
+              .propose(
+                  context.context().classes().stream()
+                          .map(context::risk)
+                          .allMatch(it -> it.isCache() || it.provided().failures() > 0)
+                      ? new Proposal("1", "they survive one today")
+                      : new Proposal("0", "not all of them survive one today"))
               .safe("1")
               .make());
     }
@@ -53,7 +60,7 @@ final class FaultToleranceQuestions {
           context
               .field(DOMAIN, "failure domain", sentence)
               .of(AnswerChoices.FAILURE_DOMAIN)
-              .propose(domain(replicated))
+              .propose(domain(context, replicated))
               .safe("node")
               .make());
       if (context.isMissing("survives.round-trip")) {
@@ -101,21 +108,38 @@ final class FaultToleranceQuestions {
         .toList();
   }
 
-  /** The largest unit over which the members are spread on purpose. */
-  private static Proposal domain(List<ReviewedStore> stores) {
-    if (stores.stream()
-        .anyMatch(it -> it.cluster().fact(Attributes.REGIONS).value().orElse(1) > 1)) {
-      return new Proposal("region", "members are spread over regions");
-    }
-    return stores.stream()
-            .anyMatch(
-                it ->
-                    it.analysis()
-                        .margins()
-                        .zoneSpread()
-                        .matches(spread -> spread != SpreadStrictness.NONE))
-        ? new Proposal("zone", "members are spread over zones")
-        : new Proposal("node", "machines fail and get replaced");
+  /**
+   * The largest unit whose loss the stores survive today. A larger unit would also tighten what
+   * functions promise.
+   */
+  private static Proposal domain(QuestionContext context, List<ReviewedStore> stores) {
+    boolean hasPromises =
+        context.behaviors().stream()
+            .flatMap(it -> it.function().promise().onFailure().stream())
+            .anyMatch(it -> it != FunctionPromise.OnFailure.MAY_STOP);
+    return Stream.of(Fault.ZONE, Fault.NODE)
+        .filter(fault -> !hasPromises && stores.stream().allMatch(it -> survives(it, fault)))
+        .map(
+            fault ->
+                new Proposal(fault.toString(), "they survive the loss of a " + fault + " today"))
+        .findFirst()
+        .orElse(new Proposal("member", "it requires nothing new"));
+  }
+
+  private static boolean survives(ReviewedStore store, Fault fault) {
+    return store
+        .analysis()
+        .outcome(fault)
+        .filter(
+            it ->
+                it.survives()
+                    && it.loss()
+                        == store
+                            .analysis()
+                            .outcome(Fault.MEMBER)
+                            .map(FailureOutcome::loss)
+                            .orElse(Loss.NONE))
+        .isPresent();
   }
 
   static List<Question> objectives(QuestionContext context) {
@@ -166,7 +190,10 @@ final class FaultToleranceQuestions {
                     name + " RPO",
                     "How much recent data may " + name + " lose, as a time span?")
                 .like("0s, 5m, 1d")
-                .propose("0s", "clients rely on acknowledged writes")
+                .propose(
+                    today.loss() == Loss.RECENT
+                        ? new Proposal(today.recent(), "the latest writes can be lost today")
+                        : new Proposal("0s", "clients rely on acknowledged writes"))
                 .safe("0s"),
             context
                 .field(
@@ -180,6 +207,13 @@ final class FaultToleranceQuestions {
                         : new Proposal("1h", "a person may have to act"))
                 .safe(context.context().isReplicated(data) ? "1m" : "1h"))
         .filter(draft -> context.isMissing(draft.path()))
+        // Who has kept a store that can lose all its data has left its objectives open.
+        .map(
+            draft ->
+                today.loss() == Loss.ALL
+                        && !context.isMissing(DesignRecordKey.of("data.*.survives", data))
+                    ? draft.role(QuestionField.Role.OPTIONAL)
+                    : draft)
         .map(QuestionContext.Draft::make)
         .toList();
   }

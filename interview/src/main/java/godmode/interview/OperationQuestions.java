@@ -4,83 +4,16 @@ import godmode.core.design.BusinessOperation;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.requirement.ConsistencyRequirement;
 import godmode.core.vocabulary.SharedPhrases;
-import godmode.interview.OperationsFoundInCode.Found;
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which operations matter, and what each of them needs. */
+/** What the operations need that a design record or an answers file names. */
 final class OperationQuestions {
-  private static final int LISTED_MAX = 40;
-
-  /** Each marked operation costs the person one more answer. */
-  private static final int PROPOSED_MAX = 3;
-
-  private static final String WHY = "cost money or risk safety if they run twice or concurrently";
-
   private OperationQuestions() {}
-
-  /** The operations of the code to choose from. */
-  static List<Question> operations(QuestionContext context) {
-    if (!context.isWanted("operations")) {
-      return List.of();
-    }
-    List<Found> found =
-        OperationsFoundInCode.of(context.context()).stream().limit(LISTED_MAX).toList();
-    QuestionField field = found.isEmpty() ? freeText(context) : checklist(context, found);
-    return List.of(
-        context.question(
-            "operations",
-            QuestionTopic.OPERATIONS,
-            field.sentence(),
-            List.of("invariant"),
-            found.stream().map(Found::ground).distinct().toList(),
-            List.of(field)));
-  }
-
-  static QuestionField freeText(QuestionContext context) {
-    return context
-        .field("operations", "operations", "Which operations " + WHY + "?")
-        .like("reserve-stock on orders, charge-card")
-        .role(Role.OPTIONAL)
-        .make();
-  }
-
-  private static QuestionField checklist(QuestionContext context, List<Found> found) {
-    String costly =
-        found.stream()
-            .filter(Found::isCostly)
-            .limit(PROPOSED_MAX)
-            .map(Found::item)
-            .collect(Collectors.joining(", "));
-    return context
-        .field("operations", "operations", "Which of these " + WHY + "?")
-        .like("reserve-stock on orders, charge-card")
-        .of(found.stream().map(it -> new AnswerChoice(it.item(), it.label())).toList())
-        .propose(
-            Optional.of(costly)
-                .filter(it -> !it.isEmpty())
-                .map(it -> new Proposal(it, "their names suggest it")))
-        .safe(costly)
-        .role(Role.SEVERAL)
-        .make();
-  }
-
-  /** Whether the record takes it as the name of an operation. */
-  static boolean isName(String text) {
-    return text.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._/-]*");
-  }
-
-  /** What a service is about, by its name. */
-  static String noun(String service) {
-    String noun = service.replaceAll("(?i)[-_.]?(micro)?(service|svc|api|server|app)$", "");
-    noun = noun.replaceAll("(?i)^(ts|svc|app|ms)[-_.]", "");
-    return noun.isBlank() ? service : noun;
-  }
 
   /** What a retry does, and which consistency each needs where its data has replicas. */
   static List<Question> levels(QuestionContext context) {
@@ -112,10 +45,7 @@ final class OperationQuestions {
                     + SharedPhrases.some(names, 3)
                     + " need?",
             List.of("invariant"),
-            OperationsFoundInCode.of(context.context()).stream()
-                .filter(it -> names.contains(it.name()))
-                .map(Found::ground)
-                .toList(),
+            List.of(),
             fields));
   }
 

@@ -3,9 +3,11 @@ package godmode.interview;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.review.SupportingFact;
 import godmode.interview.advice.Recommendation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A screen of the interview: one decision, for a group of subjects.
@@ -58,6 +60,18 @@ public record Question(
   /** The same question with other fields. */
   public Question with(List<QuestionField> others) {
     return new Question(id, topic, sentence, rules, rows, detected, others, advice, consequences);
+  }
+
+  /**
+   * The same question without a proposal at these paths, where Enter now leaves the answer open.
+   */
+  public Question withoutProposals(Set<String> paths) {
+    List<AnswerConsequences.Option> options = new ArrayList<>(consequences.options());
+    if (!options.isEmpty()) {
+      options.set(consequences.proposed(), options.get(consequences.proposed()).without(paths));
+    }
+    return with(fields.stream().map(it -> paths.contains(it.path()) ? it.leftOpen() : it).toList())
+        .with(new AnswerConsequences(consequences.today(), options, consequences.proposed()));
   }
 
   /**

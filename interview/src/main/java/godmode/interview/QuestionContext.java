@@ -3,6 +3,7 @@ package godmode.interview;
 import godmode.core.catalog.Technology;
 import godmode.core.design.CitedLocationChooser;
 import godmode.core.design.Cluster;
+import godmode.core.design.Design;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
@@ -10,7 +11,9 @@ import godmode.core.evidence.DetectionSite;
 import godmode.core.fact.Fact;
 import godmode.core.fact.FactOrigin;
 import godmode.core.fact.InferenceLevel;
+import godmode.core.function.FunctionBehavior;
 import godmode.core.requirement.ReviewedStore;
+import godmode.core.review.ChosenDeployment;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
 import godmode.core.review.SupportingFact;
@@ -37,6 +40,7 @@ final class QuestionContext {
   private static final String SOURCES = "modules";
 
   private final Review review;
+  private final Design design;
   private final DecisionContext situation;
   private final Predicate<String> again;
   private final List<ReviewedStore> stores;
@@ -44,9 +48,25 @@ final class QuestionContext {
 
   QuestionContext(Review review, Predicate<String> again) {
     this.review = review;
-    this.situation = new DecisionContext(review.designs(), review.declared());
+    List<Design> designs = ChosenDeployment.orAll(review.designs());
+    this.situation = new DecisionContext(designs, review.declared());
     this.again = again;
-    this.stores = ReviewedStore.all(review.designs());
+    this.stores = ReviewedStore.all(designs);
+    this.design = review.shownDesign();
+  }
+
+  /** The deployment whose functions are asked about. */
+  Design design() {
+    return design;
+  }
+
+  List<FunctionBehavior> behaviors() {
+    return FunctionBehavior.allOf(design);
+  }
+
+  /** Whether the question about some function covers what a failure of this store does. */
+  boolean isReached(String store) {
+    return behaviors().stream().anyMatch(it -> it.need(store).isPresent());
   }
 
   List<ReviewedStore> stores() {
@@ -166,7 +186,14 @@ final class QuestionContext {
 
   /** The main place that shows a component. */
   Optional<SupportingFact> component(String id, String what) {
-    return review.topology().component(id).map(Component::detectionSites).orElse(List.of()).stream()
+    return review
+        .topology()
+        .of(design.environment())
+        .component(id)
+        .or(() -> review.topology().component(id))
+        .map(Component::detectionSites)
+        .orElse(List.of())
+        .stream()
         .min(Comparator.comparing(DetectionSite::at, CitedLocationChooser.FIRST))
         .map(
             at ->

@@ -75,4 +75,10 @@ public record QuestionField(
     return new QuestionField(
         paths, label, sentence, choices, example, other, safe, condition, role);
   }
+
+  /** The same without a proposal, so that Enter skips it. */
+  QuestionField leftOpen() {
+    return new QuestionField(
+        paths, label, sentence, choices, example, Optional.empty(), safe, condition, Role.OPTIONAL);
+  }
 }

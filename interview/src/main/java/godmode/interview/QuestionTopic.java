@@ -3,10 +3,33 @@ package godmode.interview;
 import godmode.core.report.ReviewSection;
 import java.util.List;
 
-/** What questions are about, in the order in which they are asked. */
+/** What questions are about. */
 public enum QuestionTopic {
-  CONTEXT(
-      "Regions and availability decide how much replication is worth its cost.", ReviewSection.CAP),
+  DEPLOYMENT(
+      "The map, the questions and the documents are about this deployment, and your answers bind no"
+          + " other. All deployments are still reviewed.",
+      ReviewSection.CAP),
+  MAP(
+      "A function is something that users do, such as placing an order. It has a name, and covers routes, listeners or services.",
+      ReviewSection.CAP),
+  FUNCTIONS(
+      "Your answer becomes a requirement, which every later review compares with the files. When"
+          + " something that a function needs is unreachable, it either refuses (CP) or goes on and"
+          + " catches up later (AP). Keeping it as it is causes no finding.",
+      ReviewSection.CAP,
+      ReviewSection.PARTITION,
+      ReviewSection.CONSISTENCY),
+  BACKUPS(
+      "Replicas do not protect against a mistaken delete. Backups are often made outside the"
+          + " repository, so finding none does not show that there is none.",
+      ReviewSection.CAP,
+      ReviewSection.PARTITION),
+  UNKNOWN_EDGE(
+      "The files show this connection, but not what happens without it. Until you say so, reports"
+          + " say that the functions behind it may stop.",
+      ReviewSection.CAP,
+      ReviewSection.PARTITION),
+  CONTEXT("Regions and availability decide how much replication is worth its cost."),
   CAP(
       "CAP: during a network partition, a store with replicas either stays consistent (CP) or keeps"
           + " accepting writes on both sides (AP). PACELC adds the choice in normal operation:"
@@ -19,11 +42,10 @@ public enum QuestionTopic {
       ReviewSection.CAP,
       ReviewSection.PARTITION),
 
-  OPERATIONS(
-      "Consistency is needed per operation, not per database. Operations that are not listed "
-          + "get the guarantees of their store.",
-      ReviewSection.CAP,
-      ReviewSection.CONSISTENCY),
+  DURABILITY(
+      "Your answer becomes a requirement, which every later review compares with the files. RPO is"
+          + " how much recent data may be lost.",
+      ReviewSection.PARTITION),
   CONSISTENCY(
       "Choose the weakest level that is sufficient. Clients and brokers do retry, so "
           + "duplicates will occur.",
@@ -49,7 +71,6 @@ public enum QuestionTopic {
   SURVIVAL(
       "To survive f failures, a cluster that votes needs 2f + 1 members, with at most f in "
           + "one failure domain.",
-      ReviewSection.CAP,
       ReviewSection.CONSENSUS,
       ReviewSection.PARTITION),
   OBJECTIVES(
@@ -121,6 +142,11 @@ public enum QuestionTopic {
   /** Whether it settles how data behaves in a partition, on which everything else rests. */
   public boolean isGate() {
     return this == CAP;
+  }
+
+  /** Whether a person answers it on the screens before the first question. */
+  public boolean isAboutMap() {
+    return this == DEPLOYMENT || this == MAP;
   }
 
   /** Whether one of these parts of a design needs it; the gate and no part at all need all. */

@@ -1,5 +1,6 @@
 package godmode.interview;
 
+import godmode.core.fact.Attributes;
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
 import java.util.ArrayList;
@@ -16,12 +17,19 @@ public final class Questionnaire {
   /** A person is asked no more questions than this; the last one proposes all other answers. */
   public static final int QUESTIONS_MAX = 8;
 
-  private static final List<Function<QuestionContext, List<Question>>> TOPICS =
+  private static final List<Function<QuestionContext, List<Question>>> FOR_EVERY_SYSTEM =
       List.of(
-          StoreQuestions::open,
+          MapQuestions::open,
+          FunctionQuestions::open,
+          BackupQuestions::open,
+          StoreQuestions::replicated,
+          UnknownEdgeQuestions::open,
+          StoreQuestions::others);
+
+  private static final List<Function<QuestionContext, List<Question>>> FOR_DISTRIBUTED_SYSTEMS =
+      List.of(
           FaultToleranceQuestions::survival,
           CapQuestions::conflicts,
-          OperationQuestions::operations,
           OperationQuestions::levels,
           LockQuestions::locks,
           LockQuestions::leaders,
@@ -46,11 +54,12 @@ public final class Questionnaire {
    */
   public static List<Question> open(Review review, Predicate<String> again) {
     QuestionContext sheet = new QuestionContext(review, again);
-    if (!sheet.context().isDistributed()) {
-      return StoreQuestions.open(sheet);
-    }
     List<Question> questions = new ArrayList<>();
-    TOPICS.forEach(topic -> questions.addAll(topic.apply(sheet)));
+    FOR_EVERY_SYSTEM.forEach(topic -> questions.addAll(topic.apply(sheet)));
+    if (!sheet.context().isDistributed()) {
+      return questions;
+    }
+    FOR_DISTRIBUTED_SYSTEMS.forEach(topic -> questions.addAll(topic.apply(sheet)));
     for (OpenDecision decision : review.open()) {
       if (questions.stream().noneMatch(asked -> asked.field(decision.path()).isPresent())
           && !isAnotherTopics(decision)) {
@@ -71,8 +80,9 @@ public final class Questionnaire {
         : Map.of();
   }
 
-  /** The plan waits until the answers are there from which it is drafted. */
+  /** The plan waits for the answers from which it is drafted, and functions replace operations. */
   private static boolean isAnotherTopics(OpenDecision decision) {
-    return PartitionPlanQuestions.covers(decision.path());
+    return PartitionPlanQuestions.covers(decision.path())
+        || decision.attribute().equals(Attributes.OPERATIONS);
   }
 }

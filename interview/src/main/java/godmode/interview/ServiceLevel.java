@@ -12,7 +12,7 @@ import java.util.Map;
  * What a class of data needs, or what its stores provide, in the values of the design record.
  *
  * @param failures how many members may fail while writes continue
- * @param loss which acknowledged writes may be lost
+ * @param loss which acknowledged writes may be lost; unknown leaves that open
  * @param serves whether both sides of a partition accept writes
  * @param staleReads whether a read may miss the latest write
  * @param recent the RPO that stands for the loss of the latest writes
@@ -33,7 +33,7 @@ record ServiceLevel(int failures, Loss loss, boolean serves, boolean staleReads,
     values.put("survives", Integer.toString(failures));
     if (loss == Loss.ALL) {
       values.put("disposable", "true");
-    } else {
+    } else if (loss != Loss.UNKNOWN) {
       values.put("rpo", loss == Loss.NONE ? "0s" : recent);
     }
     if (replicated) {
@@ -44,16 +44,25 @@ record ServiceLevel(int failures, Loss loss, boolean serves, boolean staleReads,
     return values;
   }
 
-  /** The same values in the terms that people look up. */
-  String terms(boolean replicated) {
+  /** Such values in the terms that people look up. */
+  static String terms(Map<String, String> values) {
     List<String> terms = new ArrayList<>();
-    terms.add("tolerates " + SharedPhrases.count(failures, "failure"));
-    terms.add(loss == Loss.ALL ? "no RPO" : "RPO " + (loss == Loss.NONE ? "0s" : recent));
-    if (replicated) {
-      terms.add(staleReads ? "stale reads" : "latest reads");
-      terms.add(serves ? "AP" : "CP");
-      terms.add(Pacelc.of(!serves, !staleReads).word());
-    }
+    values.forEach(
+        (field, value) ->
+            terms.add(
+                switch (field) {
+                  case "survives" ->
+                      "tolerates " + SharedPhrases.count(Integer.parseInt(value), "failure");
+                  case "rpo" -> "RPO " + value;
+                  case "disposable" -> "may lose all";
+                  case "reads" -> value.equals("any") ? "stale reads" : "latest reads";
+                  case "partition" -> value.equals("serve") ? "AP" : "CP";
+                  default ->
+                      values.containsKey("partition")
+                          ? Pacelc.of(values.containsValue("refuse"), value.equals("consistency"))
+                              .word()
+                          : "prefers " + value;
+                }));
     return String.join(", ", terms);
   }
 }

@@ -4,6 +4,7 @@ import godmode.core.design.Cluster;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.failure.Loss;
 import godmode.core.requirement.ReviewedStore;
+import godmode.core.role.StoreRole;
 import godmode.core.vocabulary.SharedPhrases;
 import godmode.interview.AnswerConsequences.Option;
 import godmode.interview.Question.Proposal;
@@ -13,15 +14,18 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One question for each class of data: this is what a failure does today; is that acceptable? The
- * answer sets tolerated failures and RPO, and the CAP choice where there are replicas.
+ * One question for a class of data: this is what a failure does today; is that acceptable? It is
+ * asked where replicas need a CAP choice, where no function reaches the stores, and for the whole
+ * design where they can lose data.
  */
 final class StoreQuestions {
+  private static final List<String> FIELDS =
+      List.of("survives", "rpo", "disposable", "reads", "partition", "else");
+
   private final QuestionContext context;
   private final String data;
   private final DataClassFailureRisk risk;
@@ -36,11 +40,20 @@ final class StoreQuestions {
     this.replicated = isGate || context.review().declared().has(path("partition"));
   }
 
-  /** The open ones, the costliest risk first. */
-  static List<Question> open(QuestionContext context) {
+  /** Those that the CAP gate waits for, the costliest risk first. */
+  static List<Question> replicated(QuestionContext context) {
+    return open(context, true);
+  }
+
+  /** The other open ones, the costliest risk first. */
+  static List<Question> others(QuestionContext context) {
+    return open(context, false);
+  }
+
+  private static List<Question> open(QuestionContext context, boolean ofGate) {
     return context.context().classes().stream()
         .map(data -> new StoreQuestions(context, data))
-        .filter(StoreQuestions::isOpen)
+        .filter(it -> it.isGate == ofGate && it.isOpen())
         .sorted(
             Comparator.comparingInt((StoreQuestions it) -> it.risk.rank())
                 .thenComparingLong(it -> -it.risk.reach()))
@@ -56,126 +69,105 @@ final class StoreQuestions {
   private boolean isOpen() {
     return isGate
         || (risk.isInScope()
+            && !isOnlyCache()
+            && (!isReached() || risk.provided().loss() != Loss.NONE)
             && Stream.of("rpo", "disposable", "survives", "partition")
                 .allMatch(it -> context.isMissing(path(it))));
   }
 
+  /** The map has confirmed the role, and losing a cache needs no decision. */
+  private boolean isOnlyCache() {
+    return risk.stores().stream()
+        .allMatch(
+            it -> StoreRole.of(it.design(), it.cluster()).equals(Optional.of(StoreRole.CACHE)));
+  }
+
+  private boolean isReached() {
+    return risk.stores().stream().allMatch(it -> context.isReached(it.id()));
+  }
+
   private Question question() {
-    Map<String, ServiceLevel> levels = levels();
-    String preferred = preferred(levels);
-    List<Option> options =
-        levels.entrySet().stream()
-            .filter(it -> fitsRecord(it.getValue()))
-            .map(it -> option(it.getKey(), it.getValue()))
-            .toList();
-    int proposed = Math.max(0, options.stream().map(Option::name).toList().indexOf(preferred));
-    Map<String, String> values =
-        options.isEmpty()
-            ? option(preferred, Objects.requireNonNull(levels.get(preferred))).values()
-            : options.get(proposed).values();
+    List<Option> options = options();
     List<Cluster> stores = risk.stores().stream().map(ReviewedStore::cluster).toList();
     String names = SharedPhrases.some(stores.stream().map(Cluster::id).toList(), 3);
     return context
         .question(
             "cap " + data,
-            isGate ? QuestionTopic.CAP : QuestionTopic.STORES,
+            isGate
+                ? QuestionTopic.CAP
+                : isReached() ? QuestionTopic.DURABILITY : QuestionTopic.STORES,
             risk.isUnknown()
                 ? "What do you need from " + names + "?"
                 : "Is that acceptable for " + names + "?",
             List.of("one-copy", "invariant", "latest", "bounded"),
             context.brief(stores),
-            fields(stores.size() == 1 ? names : data, names, values))
-        .with(new AnswerConsequences(risk.sentences(), options, proposed));
+            fields(stores.size() == 1 ? names : data, names, options.get(0).values()))
+        .with(new AnswerConsequences(risk.sentences(), options, 0));
   }
 
-  /** Today's level under the name "yes", then the others that the stores could reach. */
-  private Map<String, ServiceLevel> levels() {
+  /**
+   * Today's level, then the others in a fixed order. A record that has decided a part already is
+   * only completed.
+   */
+  private List<Option> options() {
     ServiceLevel today = risk.provided();
     boolean mayServe = replicated && isPossible("serve");
-    Map<String, ServiceLevel> levels = new LinkedHashMap<>();
-    if (!risk.isUnknown() || risk.isCache()) {
-      levels.put(
-          "yes",
-          new ServiceLevel(
-              today.failures(),
-              today.loss(),
-              today.serves() && mayServe,
-              today.staleReads(),
-              today.recent()));
+    boolean serves = today.serves() && mayServe;
+    List<Option> options = new ArrayList<>();
+    options.add(option(AnswerConsequences.KEEP, "keep it as it is", kept(today, serves)));
+    if (FIELDS.stream().anyMatch(field -> !context.isMissing(path(field)))) {
+      return options;
     }
-    Map<String, ServiceLevel> others = new LinkedHashMap<>();
-    others.put("durable", new ServiceLevel(0, Loss.NONE, false, today.staleReads()));
-    others.put("available", new ServiceLevel(1, Loss.RECENT, false, true));
-    others.put("both", new ServiceLevel(1, Loss.NONE, false, risk.isSearch()));
+    options.add(
+        option(
+            "durable",
+            durable(today.loss()),
+            new ServiceLevel(0, Loss.NONE, false, today.staleReads())));
+    options.add(
+        option(
+            "available",
+            "must stay up, may lose recent writes; needs failover",
+            new ServiceLevel(1, Loss.RECENT, false, true)));
+    options.add(
+        option(
+            "both",
+            "must stay up and lose nothing; writes wait for a replica",
+            new ServiceLevel(1, Loss.NONE, false, risk.isSearch())));
+    options.add(
+        option(
+            "disposable",
+            "may be down and lose everything",
+            new ServiceLevel(0, Loss.ALL, serves, true)));
     if (mayServe && risk.isLeaderless()) {
-      others.put("always-on", new ServiceLevel(1, Loss.RECENT, true, true));
+      options.add(
+          option(
+              "always-on",
+              "both sides of a partition write; needs conflict resolution",
+              new ServiceLevel(1, Loss.RECENT, true, true)));
     }
-    others.put("disposable", new ServiceLevel(0, Loss.ALL, today.serves() && mayServe, true));
-    others.forEach(
-        (name, level) -> {
-          if (levels.values().stream()
-              .noneMatch(it -> it.values(replicated).equals(level.values(replicated)))) {
-            levels.put(name, level);
-          }
-        });
-    return levels;
+    return options;
   }
 
-  /** What the files provide, unless that defeats the purpose of the setup. */
-  private String preferred(Map<String, ServiceLevel> levels) {
-    ServiceLevel today = risk.provided();
-    String name = "yes";
-    if (!risk.isCache()) {
-      boolean redundant = risk.hasSeveralMembers();
-      if (risk.isUnknown() || today.loss() == Loss.ALL) {
-        name = redundant ? redundant(today) : "durable";
-      } else if (redundant && (today.failures() == 0 || (today.serves() && !risk.isLeaderless()))) {
-        name = redundant(today);
-      }
-    }
-    return levels.containsKey(name) ? name : "yes";
+  /** Calling data disposable silences the risk of its loss, so Enter does that only for a cache. */
+  private ServiceLevel kept(ServiceLevel today, boolean serves) {
+    Loss loss = today.loss() == Loss.ALL && !risk.isCache() ? Loss.UNKNOWN : today.loss();
+    return new ServiceLevel(today.failures(), loss, serves, today.staleReads(), today.recent());
   }
 
-  /** Failover without loss, unless the replicas lag today. */
-  private String redundant(ServiceLevel today) {
-    return today.loss() == Loss.RECENT || risk.isAsynchronous() ? "available" : "both";
-  }
-
-  private String label(String name, ServiceLevel level) {
-    return switch (name) {
-      case "yes" ->
-          level.loss() == Loss.ALL ? "the data can be rebuilt or thrown away" : "keep it as it is";
-      case "durable" ->
-          switch (risk.provided().loss()) {
-            case ALL -> "may be down, must keep its data; needs persistent storage";
-            case RECENT -> "may be down, must lose nothing; writes get slower";
-            case NONE, UNKNOWN -> "may be down, must keep its data; one member is enough";
-          };
-      case "available" -> "must stay up, may lose recent writes; needs failover";
-      case "both" -> "must stay up and lose nothing; writes wait for a replica";
-      case "always-on" -> "both sides of a partition write; needs conflict resolution";
-      default -> "may be down and lose everything";
+  private static String durable(Loss today) {
+    return switch (today) {
+      case ALL -> "may be down, must keep its data; needs persistent storage";
+      case RECENT -> "may be down, must lose nothing; writes get slower";
+      case NONE, UNKNOWN -> "may be down, must keep its data; one member is enough";
     };
   }
 
-  /** Whether it agrees with everything that is decided already. */
-  private boolean fitsRecord(ServiceLevel level) {
-    Map<String, String> values = level.values(replicated);
-    return Stream.of("survives", "rpo", "disposable", "reads", "partition", "else")
-        .filter(field -> !context.isMissing(path(field)))
-        .allMatch(
-            field ->
-                context
-                    .context()
-                    .text(path(field))
-                    .equals(Optional.of(values.getOrDefault(field, "false"))));
-  }
-
-  private Option option(String name, ServiceLevel level) {
+  private Option option(String name, String label, ServiceLevel level) {
+    Map<String, String> missing = new LinkedHashMap<>(level.values(replicated));
+    missing.keySet().removeIf(field -> !context.isMissing(path(field)));
     Map<String, String> values = new LinkedHashMap<>();
-    level.values(replicated).forEach((field, value) -> values.put(path(field), value));
-    values.keySet().removeIf(path -> !context.isMissing(path));
-    return new Option(name, label(name, level), level.terms(replicated), values);
+    missing.forEach((field, value) -> values.put(path(field), value));
+    return new Option(name, label, ServiceLevel.terms(missing), values);
   }
 
   /** Whether the stores can do that in a partition, whatever is decided about their reads. */
@@ -242,7 +234,7 @@ final class StoreQuestions {
                 draft
                     .propose(
                         Optional.ofNullable(proposed.get(draft.path()))
-                            .map(it -> new Proposal(it, "it fits this setup")))
+                            .map(it -> new Proposal(it, "it behaves like that today")))
                     .make())
         .toList();
   }

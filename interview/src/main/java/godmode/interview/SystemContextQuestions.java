@@ -2,9 +2,7 @@ package godmode.interview;
 
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField.Role;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the system is for, where it runs and how available it has to be. */
@@ -40,11 +38,7 @@ final class SystemContextQuestions {
                     .of(AnswerChoices.TOLERANCE))
             .filter(draft -> sheet.isMissing(draft.path()))
             .map(draft -> draft.role(Role.OPTIONAL).make())
-            .collect(Collectors.toCollection(ArrayList::new));
-    if (sheet.isMissing("operations") && !sheet.isWanted("operations")) {
-      // The code shows none to choose from, but people may know some.
-      fields.add(OperationQuestions.freeText(sheet));
-    }
+            .toList();
     return List.of(
         sheet.question(
             "context",

@@ -55,7 +55,7 @@ class QuestionnaireTest {
 
     assertThat(context.fields())
         .extracting(QuestionField::role)
-        .hasSize(5)
+        .hasSize(4)
         .containsOnly(QuestionField.Role.OPTIONAL);
     assertThat(context.fields())
         .filteredOn(it -> it.proposal().isPresent())
@@ -159,73 +159,6 @@ class QuestionnaireTest {
     assertThat(question.fields().get(0).proposal())
         .contains(new Proposal("5m", "your earlier answer"));
     assertThat(ids(stale.says("data.orders.rpo", "5m"))).isEmpty();
-  }
-
-  private static Question operations(DesignFixture drawn) {
-    return Questionnaire.open(
-            drawn.waits("operations", Attributes.OPERATIONS, "shop").review(), path -> false)
-        .stream()
-        .filter(question -> question.id().equals("operations"))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  @Test
-  void operations_are_proposed_from_what_the_code_changes_the_costly_ones_first() {
-    Question question =
-        operations(
-            shop()
-                .uses("mail-service", "kafka", ConnectionKind.PUBLISH)
-                .changes("order-service", "NoteController.add", "POST /notes", "writes Note")
-                .changes("order-service", "OrderController.create", "POST /orders", "writes Order")
-                .changes("mail-service", "Mailer.sendMail", "a message", "sends to kafka"));
-
-    assertThat(question.fields().get(0).choices())
-        .containsExactly(
-            new AnswerChoice("create-order on orders", "POST /orders, Code.java:2"),
-            new AnswerChoice("send-mail", "a message, Code.java:3"),
-            new AnswerChoice("add-note on orders", "POST /notes, Code.java:1"));
-    assertThat(question.fields().get(0).proposal())
-        .contains(new Proposal("create-order on orders, send-mail", "their names suggest it"));
-    assertThat(question.detected())
-        .extracting(ground -> ground.text() + " @" + ground.origin().place().orElseThrow())
-        .containsExactly(
-            "order-service: POST /orders, writes Order @Code.java:2",
-            "mail-service: a message, sends to kafka @Code.java:3",
-            "order-service: POST /notes, writes Note @Code.java:1");
-  }
-
-  @Test
-  void no_operation_is_made_up_where_the_code_shows_none() {
-    QuestionField field = operations(shop()).fields().get(0);
-
-    assertThat(field.choices()).isEmpty();
-    assertThat(field.proposal()).isEmpty();
-    assertThat(field.role()).isEqualTo(QuestionField.Role.OPTIONAL);
-  }
-
-  @Test
-  void no_more_operations_are_proposed_than_a_person_reads_and_no_name_twice() {
-    DesignFixture many = shop();
-    for (int i = 0; i < 12; i++) {
-      many.changes("s" + i, "OrderController.create", "POST /o" + i, "writes Order");
-    }
-
-    assertThat(operations(many).fields().get(0).proposal().orElseThrow().value())
-        .isEqualTo("create-order, s1-create-order, s2-create-order");
-  }
-
-  @Test
-  void methods_are_called_as_people_call_them() {
-    assertThat(
-            List.of(
-                OperationsFoundInCode.name("OrderController.placeOrder"),
-                OperationsFoundInCode.name("OrderController.create"),
-                OperationsFoundInCode.name("ConsumerController.create"),
-                OperationsFoundInCode.name("PaidListener.onMessage"),
-                OperationsFoundInCode.name("UserResource.saveOTP")))
-        .containsExactly(
-            "place-order", "create-order", "create-consumer", "on-message-paid", "save-otp");
   }
 
   @Test

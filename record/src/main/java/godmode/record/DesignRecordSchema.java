@@ -71,6 +71,7 @@ public final class DesignRecordSchema {
           List.of(
               required("schema", new Version(VERSION), "version of this format"),
               row("system.name", TEXT, "what the system is called"),
+              row("system.environment", TEXT, "the deployment that the decisions are about"),
               row("system.purpose", TEXT, "what it is for, in a few words"),
               row(
                   "system.topology",
@@ -112,6 +113,10 @@ public final class DesignRecordSchema {
                   "map.*.technology",
                   TEXT,
                   "the product of a store that is missing or was misread"),
+              row(
+                  "map.*.role",
+                  new OneOf(AnswerChoices.ROLE),
+                  "what its data is to the application"),
               row("map.*.members", COUNT, "how many members it really has"),
               row(
                   "map.*.storage",
@@ -154,6 +159,10 @@ public final class DesignRecordSchema {
                   new OneOf(AnswerChoices.DISPOSABLE),
                   "whether all of it may be lost"),
               row("data.*.backup", TEXT, "what backs it up, if the repository does not show that"),
+              row(
+                  "data.*.no-backup",
+                  new OneOf(AnswerChoices.NO_BACKUP),
+                  "that nothing backs it up, and whether that matters"),
               row("data.*.because", TEXT, "why these decisions"),
               row(
                   "survives.failures",

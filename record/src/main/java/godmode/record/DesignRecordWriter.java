@@ -1,5 +1,6 @@
 package godmode.record;
 
+import godmode.core.design.DeclaredFunction;
 import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.evidence.MutualExclusionKind;
@@ -96,6 +97,36 @@ public final class DesignRecordWriter {
                 List.of("decided", writer.key(path), "stale"),
                 new YamlEditor.Value(YamlScalarWriter.text(reason), List.of())));
     return writer.edit.text();
+  }
+
+  /**
+   * The text without the functions that cover {@link DeclaredFunction#DROPPED}, and without their
+   * origins.
+   */
+  public static String withoutDroppedFunctions(String text) {
+    DesignRecordWriter writer = new DesignRecordWriter(text, Optional.empty(), Map.of());
+    DeclaredValues declared = DesignRecord.read("the record", text, Kind.PART).declarations();
+    for (String name : declared.keys("functions")) {
+      if (declared
+          .list(DesignRecordKey.of(DeclaredFunction.COVERS, name))
+          .equals(List.of(DeclaredFunction.DROPPED))) {
+        writer.remove("functions", name);
+        declared.keys("decided").stream()
+            .filter(path -> path.startsWith(DesignRecordKey.of("functions.*.", name)))
+            .forEach(path -> writer.remove("decided", path));
+      }
+    }
+    return writer.edit.text();
+  }
+
+  /** Removes an entry, and its section if that has no other. */
+  private void remove(String section, String name) {
+    boolean isLast =
+        DesignRecord.read("the record", edit.text(), Kind.PART).declarations().keys(section).size()
+            == 1;
+    edit =
+        DesignRecordSchema.shape()
+            .editor(edit.removed(isLast ? List.of(section) : List.of(section, name)));
   }
 
   /**

@@ -80,7 +80,10 @@ final class DeclaredFactLookup {
 
   /** The functions that the record names. */
   List<DeclaredFunction> functions() {
-    return declarations.keys("functions").stream().map(this::function).toList();
+    return declarations.keys("functions").stream()
+        .map(this::function)
+        .filter(it -> !it.covers().equals(List.of(DeclaredFunction.DROPPED)))
+        .toList();
   }
 
   private DeclaredFunction function(String name) {

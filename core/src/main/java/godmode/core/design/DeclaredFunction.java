@@ -14,6 +14,10 @@ import java.util.List;
 public record DeclaredFunction(
     String name, List<String> covers, FunctionPromise promise, Facts facts) implements RuleSubject {
   public static final String COVERS = "functions.*.covers";
+
+  /** As all that a function covers, this word removes it from the design record. */
+  public static final String DROPPED = "none";
+
   public static final String BECAUSE = "functions.*.because";
 
   public static final Attribute<String> FIRST_COVERED = part("covers", String.class, COVERS + ".0");

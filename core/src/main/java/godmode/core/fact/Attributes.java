@@ -236,6 +236,14 @@ public final class Attributes {
   public static final Attribute<String> NAMED_BACKUP =
       Attribute.declarable("named-backup", String.class, "data.*.backup");
 
+  /** That the design record knows of no backup: one is {@code missing}, or {@code not-needed}. */
+  public static final Attribute<String> NO_BACKUP =
+      Attribute.declarable("no-backup", String.class, "data.*.no-backup");
+
+  /** The role that a correction of the map gives a store: record, queue or cache. */
+  public static final Attribute<String> STORE_ROLE =
+      Attribute.observable("store-role", String.class);
+
   /** Whether evidence shows that it holds only data that can be computed or fetched again. */
   public static final Attribute<Boolean> CACHE_ONLY =
       Attribute.declarable("cache-only", Boolean.class, "data.*.disposable");
@@ -651,6 +659,10 @@ public final class Attributes {
   /** How many failures at once the system must survive. */
   public static final Attribute<Integer> SURVIVES_FAILURES =
       Attribute.declarable("survives-failures", Integer.class, "survives.failures");
+
+  /** The name of the deployment that the design record describes. */
+  public static final Attribute<String> CHOSEN_ENVIRONMENT =
+      Attribute.declarable("chosen-environment", String.class, "system.environment");
 
   /** The largest thing whose loss the system must survive. */
   public static final Attribute<FailureDomain> SURVIVES_DOMAIN =

@@ -29,6 +29,10 @@ public final class Recoveries {
     List<StoreRecovery> all = new ArrayList<>();
     for (Cluster store : design.clusters()) {
       List<Precaution.Backup> methods = methods(design, store);
+      if (store.fact(Attributes.NO_BACKUP).value().equals(Optional.of("not-needed"))
+          && methods.stream().noneMatch(Precaution.Backup::isMade)) {
+        continue;
+      }
       if (StoresOfRecord.includes(
           design, store, methods.stream().anyMatch(Precaution.Backup::isMade))) {
         all.add(recovery(design, store, methods));
@@ -110,6 +114,17 @@ public final class Recoveries {
                             Precaution.Backup.of(
                                 Mode.PERIODIC, by, "the design record names a backup", at)))
         .ifPresent(methods::add);
+    Fact<String> none = store.fact(Attributes.NO_BACKUP);
+    if (none.value().isPresent()
+        && methods.stream().noneMatch(it -> it.isMade() || it.mode() == Mode.OFF)) {
+      place(none)
+          .or(() -> definition(store, design.installationsOf(store.component())))
+          .ifPresent(
+              at ->
+                  methods.add(
+                      Precaution.Backup.of(
+                          Mode.OFF, "", "the design record says that there is none", at)));
+    }
     return methods.stream()
         .distinct()
         .sorted(

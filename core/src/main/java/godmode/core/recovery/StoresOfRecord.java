@@ -9,6 +9,7 @@ import godmode.core.evidence.Installation;
 import godmode.core.fact.Attributes;
 import godmode.core.failure.FailureModel;
 import godmode.core.resource.Precaution;
+import godmode.core.role.StoreRole;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -70,10 +71,14 @@ final class StoresOfRecord {
         store.fact(Attributes.ORCHESTRATOR).value().isPresent()
             || design.installationsOf(store.id()).stream().anyMatch(it -> !it.hasOnlyPrecautions());
     boolean isRecord =
-        store.type() == ComponentType.DATABASE
-            || store.type() == ComponentType.OBJECT_STORE
-            || isBackedUp
-            || store.declared().get(Attributes.CACHE_ONLY).value().equals(Optional.of(false));
+        isBackedUp
+            || store.declared().get(Attributes.CACHE_ONLY).value().equals(Optional.of(false))
+            || StoreRole.corrected(store)
+                .map(StoreRole.RECORD::equals)
+                .orElseGet(
+                    () ->
+                        store.type() == ComponentType.DATABASE
+                            || store.type() == ComponentType.OBJECT_STORE);
     return isDeployed
         && isRecord
         && (isBackedUp || !isOnlyVisited(design, store))

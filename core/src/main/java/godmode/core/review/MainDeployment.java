@@ -20,9 +20,12 @@ import java.util.function.Predicate;
  * @param because why it was chosen, as a clause
  */
 public record MainDeployment(Environment environment, String because) {
+  private static final String DECLARED = "the configuration calls it production";
+
   /**
-   * The one that the configuration calls production, else the one that names, GitOps or CI point
-   * to, else the only one that can be real. Empty if nothing tells several apart.
+   * The one that the configuration calls production, else the one that the design record names,
+   * else the one that names, GitOps or CI point to, else the only one that can be real. Empty if
+   * nothing tells several apart.
    */
   static Optional<MainDeployment> of(List<Design> designs, Topology topology) {
     List<Design> deployed = where(designs, it -> !files(it, topology).isEmpty());
@@ -43,8 +46,18 @@ public record MainDeployment(Environment environment, String because) {
                     && (byFile.isEmpty()
                         || byFile.contains(it)
                         || !isProfileForDevelopment(it, candidates, topology)));
-    return largest(where(real, it -> it.environment().declaredProduction()), topology)
-        .map(it -> chosen(it, "the configuration calls it production"))
+    return ChosenDeployment.of(designs)
+        .map(
+            it ->
+                chosen(
+                    it,
+                    it.environment().declaredProduction()
+                        ? DECLARED
+                        : "the design record names it"))
+        .or(
+            () ->
+                largest(where(real, it -> it.environment().declaredProduction()), topology)
+                    .map(it -> chosen(it, DECLARED)))
         .or(
             () ->
                 largest(byName, topology)

@@ -11,9 +11,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The environments in which a store has to keep the promises of the design record: production, or
- * else the default one, or else every one that is not for development. A development setup counts
- * only in a repository that deploys its stores nowhere else.
+ * The environments in which a store has to keep the promises of the design record: the one that it
+ * names, or else production, or else the default one, or else every one that is not for
+ * development. A development setup counts only in a repository that deploys its stores nowhere
+ * else.
  */
 public final class RequirementEnvironments {
   /** The detector name of facts that a plan states. */
@@ -23,9 +24,9 @@ public final class RequirementEnvironments {
   private final boolean deploysOutsideDevelopment;
 
   public RequirementEnvironments(List<Design> designs) {
-    this.designs = List.copyOf(designs);
+    this.designs = designs.stream().filter(it -> ChosenDeployment.describes(designs, it)).toList();
     this.deploysOutsideDevelopment =
-        designs.stream()
+        this.designs.stream()
             .filter(RequirementEnvironments::isReal)
             .anyMatch(
                 design -> design.clusters().stream().anyMatch(RequirementEnvironments::isDeployed));

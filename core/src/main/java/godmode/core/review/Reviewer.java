@@ -78,6 +78,7 @@ public final class Reviewer {
     for (Design design : designs) {
       JudgedDesign outcomes = judge(design);
       all.addAll(outcomes.defects());
+      boolean isDescribed = ChosenDeployment.describes(designs, design);
       Set<String> shared = judgedInDefault(design, topology);
       for (int i = 0; i < rules.size(); i++) {
         Rule rule = rules.get(i);
@@ -86,7 +87,8 @@ public final class Reviewer {
           boolean isRequirement = rule instanceof RequirementRule;
           if (isRequirement
               ? !isPromised.test(design, judged.subject)
-              : shared.contains(judged.subject.component())) {
+              : shared.contains(judged.subject.component())
+                  || (!isDescribed && ChosenDeployment.dependsOnDecision(judged.outcome))) {
             continue;
           }
           RuleResult result =

@@ -3,11 +3,6 @@ package godmode.core.risk;
 import godmode.core.dependency.MessagePath;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
-import godmode.core.evidence.ComponentType;
-import godmode.core.fact.Attributes;
-import godmode.core.fact.Fact;
-import godmode.core.fact.FactOrigin;
-import godmode.core.fact.InferenceLevel;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.FaultWords;
@@ -15,7 +10,8 @@ import godmode.core.failure.OrdinaryLosses;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.recovery.StoreRecovery;
 import godmode.core.remedy.Remedies;
-import godmode.core.vocabulary.Storage;
+import godmode.core.role.JobQueues;
+import godmode.core.role.StoreRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +45,8 @@ final class DataLossRisks {
   private Optional<Risk> of(StoreAnalysis store) {
     Optional<JobQueues.Sign> queue =
         store.isCache() ? Optional.empty() : JobQueues.in(design, store.subject());
-    if (queue.isEmpty() && isDisposable(store)) {
+    if (store.isCache()
+        || (store.subject() instanceof Cluster it && StoreRole.isDisposable(design, it))) {
       return Optional.empty();
     }
     if (queue.isEmpty()) {
@@ -89,37 +86,6 @@ final class DataLossRisks {
         risk.message() + " (" + queue.because() + ")",
         risk.fix().or("Or record pending work in the database, and enqueue it again after a loss."),
         Stream.concat(risk.evidence().stream(), queue.evidence().stream()).distinct().toList());
-  }
-
-  /**
-   * Whether the design record says that its data must not be lost, or the files forbid a provider's
-   * cache to evict it.
-   */
-  static boolean isMeantToKeep(Cluster store) {
-    Fact<String> eviction = store.fact(Attributes.EVICTION);
-    return store.declared().get(Attributes.CACHE_ONLY).value().equals(Optional.of(false))
-        || (store.isManaged()
-            && eviction.value().equals(Optional.of("noeviction"))
-            && eviction.origins().stream()
-                .anyMatch(
-                    it ->
-                        it instanceof FactOrigin.Detected seen
-                            && seen.directness() == InferenceLevel.STATED));
-  }
-
-  /**
-   * Who runs a cache without persistence, or lets it evict any key, has chosen to lose its data.
-   */
-  private static boolean isDisposable(StoreAnalysis store) {
-    return store.isCache()
-        || (store.subject() instanceof Cluster it
-            && it.type() == ComponentType.CACHE
-            && !isMeantToKeep(it)
-            && (store.storage().is(Storage.MEMORY)
-                || it.fact(Attributes.EVICTION)
-                    .value()
-                    .filter(policy -> policy.startsWith("allkeys"))
-                    .isPresent()));
   }
 
   private Optional<Risk> all(StoreAnalysis store) {

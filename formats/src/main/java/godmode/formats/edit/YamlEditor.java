@@ -93,7 +93,7 @@ public final class YamlEditor {
   }
 
   /** The text without the lines of an entry or an item. */
-  String removed(List<String> names) {
+  public String removed(List<String> names) {
     Node parent = at(names.subList(0, names.size() - 1)).orElseThrow();
     Node node = at(names).orElseThrow();
     if (isFlow(parent)) {

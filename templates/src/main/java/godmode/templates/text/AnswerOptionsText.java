@@ -2,8 +2,9 @@ package godmode.templates.text;
 
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.Requirement;
+import godmode.core.review.Fix;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.interview.AnswerConsequences;
-import godmode.templates.RequirementRow;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,7 +12,6 @@ import java.util.List;
 public final class AnswerOptionsText {
   private static final int INDENT = 4;
   private static final int NAME = 11;
-  private static final int GAPS_SHOWN = 2;
 
   private AnswerOptionsText() {}
 
@@ -42,15 +42,30 @@ public final class AnswerOptionsText {
         .toString();
   }
 
-  /** The changes that an answer calls for. */
+  /** The worst gap that an answer opens, and the first step to close it. */
   public static String gaps(List<Requirement> unmet, ReportRequest request) {
     WrappingTextBuilder page = WrappingTextBuilder.of(request);
-    unmet.stream()
-        .flatMap(it -> it.change().stream())
-        .map(RequirementRow::change)
-        .distinct()
-        .limit(GAPS_SHOWN)
-        .forEach(change -> page.paragraph(page.ink()::warn, INDENT, "Not met today. " + change));
+    if (!unmet.isEmpty()) {
+      Requirement worst = unmet.get(0);
+      String more = unmet.size() > 1 ? " (and " + (unmet.size() - 1) + " more)" : "";
+      page.paragraph(
+          page.ink()::warn,
+          INDENT,
+          SharedPhrases.capitalized(worst.status().word())
+              + ": "
+              + worst.label()
+              + " must "
+              + worst.need()
+              + more
+              + ".");
+      worst.change().ifPresent(fix -> page.paragraph(INDENT, "First step: " + firstStep(fix)));
+    }
     return page.toString();
+  }
+
+  /** The first sentence of a fix. */
+  private static String firstStep(Fix fix) {
+    return fix.action().split("(?<=\\.) (?=[A-Z])", 2)[0]
+        + (fix.steps().isEmpty() ? "" : " On a running system, follow the steps in the report.");
   }
 }

@@ -50,12 +50,16 @@ public final class QuestionText {
     page.blank();
     List<String> today = question.consequences().today();
     boolean leads = !today.isEmpty() && question.topic() != QuestionTopic.EXPERIMENTS;
-    page.item(
-        ink::faint,
-        label,
-        label.length() + 1,
-        ink::strong,
-        leads ? "What a failure does today" : question.sentence());
+    if (progress.number() == 0) {
+      page.paragraph(ink::strong, 2, question.sentence());
+    } else {
+      page.item(
+          ink::faint,
+          label,
+          label.length() + 1,
+          ink::strong,
+          leads ? "What a failure does today" : question.sentence());
+    }
     if (!progress.remark().isEmpty()) {
       page.paragraph(ink::warn, INDENT, progress.remark());
     }

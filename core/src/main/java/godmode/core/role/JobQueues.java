@@ -1,4 +1,4 @@
-package godmode.core.risk;
+package godmode.core.role;
 
 import godmode.core.dependency.MessagePath;
 import godmode.core.dependency.StoreUsers;
@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Decides whether Redis or Valkey holds a queue of background jobs. */
-final class JobQueues {
+public final class JobQueues {
   private static final Pattern LIBRARY =
       Pattern.compile(
           "(?i)(?<![a-z])(sidekiq|resque|bullmq|rq|asynq|celery|dramatiq|huey)(worker)?(?![a-z])");
@@ -35,11 +35,24 @@ final class JobQueues {
    * @param because one clause
    * @param library empty if it is not known
    */
-  record Sign(String because, String library, boolean isCertain, List<SourceLocation> evidence) {}
+  public record Sign(
+      String because, String library, boolean isCertain, List<SourceLocation> evidence) {}
 
-  static Optional<Sign> in(Design design, RuleSubject subject) {
+  public static Optional<Sign> in(Design design, RuleSubject subject) {
     if (!(subject instanceof Cluster store) || !isRedis(store)) {
       return Optional.empty();
+    }
+    Optional<StoreRole> corrected = StoreRole.corrected(store);
+    if (corrected.isPresent()) {
+      return corrected
+          .filter(StoreRole.QUEUE::equals)
+          .map(
+              unused ->
+                  new Sign(
+                      "the design record calls it a queue",
+                      "",
+                      true,
+                      places(store.fact(Attributes.STORE_ROLE))));
     }
     List<String> users = StoreUsers.of(design, store.id());
     boolean isOnly = design.clusters().stream().filter(JobQueues::isRedis).count() == 1;

@@ -1,0 +1,39 @@
+package godmode.cli;
+
+import godmode.core.report.ReportRequest;
+import godmode.templates.text.QuestionText;
+import java.util.function.Consumer;
+
+/** The follow-up questions of one correction of the map. */
+record CorrectionDialog(Prompt prompt, ReportRequest page, Consumer<String> out) {
+  /** A command in the middle of a correction, which drops that correction. */
+  static final class Canceled extends Exception {
+    private static final long serialVersionUID = 1L;
+  }
+
+  void say(String text) {
+    out.accept(QuestionText.plain(text, page));
+  }
+
+  /** The answer, which may be empty. */
+  String line(String question) throws Canceled {
+    say(question);
+    Prompt.Input heard = prompt.line("  > ", "");
+    if (heard.command().isPresent()) {
+      throw new Canceled();
+    }
+    if (prompt.marks()) {
+      say("> " + heard.text());
+    }
+    return heard.text();
+  }
+
+  /** The answer; Enter alone cancels. */
+  String required(String question) throws Canceled {
+    String text = line(question);
+    if (text.isEmpty()) {
+      throw new Canceled();
+    }
+    return text;
+  }
+}

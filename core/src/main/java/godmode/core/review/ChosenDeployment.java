@@ -1,0 +1,55 @@
+package godmode.core.review;
+
+import godmode.core.design.Design;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.FactOrigin;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The deployment that the design record describes. Its decisions bind no other, except those that
+ * the configuration calls production.
+ */
+public final class ChosenDeployment {
+  private ChosenDeployment() {}
+
+  /** The one that {@code system.environment} names, if that is among the candidates. */
+  public static Optional<Design> of(List<Design> designs) {
+    return candidates(designs).stream()
+        .filter(
+            it ->
+                it.fact(Attributes.CHOSEN_ENVIRONMENT)
+                    .value()
+                    .equals(Optional.of(it.environment().name())))
+        .findFirst();
+  }
+
+  /** Those that the configuration calls production, or else all. */
+  public static List<Design> candidates(List<Design> designs) {
+    List<Design> production =
+        designs.stream().filter(it -> it.environment().declaredProduction()).toList();
+    return production.isEmpty() ? designs : production;
+  }
+
+  /** The chosen one alone, or all if none is chosen. */
+  public static List<Design> orAll(List<Design> designs) {
+    return of(designs).map(List::of).orElse(designs);
+  }
+
+  /** Whether the decisions of the design record apply to one of the designs. */
+  static boolean describes(List<Design> designs, Design design) {
+    return design.environment().declaredProduction()
+        || orAll(designs).stream().anyMatch(it -> it.environment().equals(design.environment()));
+  }
+
+  /** Whether an outcome waits for a decision, or is a finding that rests on one. */
+  static boolean dependsOnDecision(RuleOutcome outcome) {
+    if (outcome instanceof RuleOutcome.Undecided gaps) {
+      return gaps.missing().stream().anyMatch(it -> it.attribute().isDecision());
+    }
+    return outcome instanceof RuleOutcome.Violated found
+        && found.grounds().stream()
+            .map(SupportingFact::origin)
+            .anyMatch(it -> it instanceof FactOrigin.Declared || it instanceof FactOrigin.Answered);
+  }
+}

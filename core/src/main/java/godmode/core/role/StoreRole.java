@@ -1,0 +1,118 @@
+package godmode.core.role;
+
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.fact.Fact;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.failure.FailureModel;
+import godmode.core.failure.StoreAnalysis;
+import godmode.core.vocabulary.EnumSpelling;
+import godmode.core.vocabulary.Storage;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the data of a store is to the application. The design record can correct it. */
+public enum StoreRole {
+  /** It cannot be made again. */
+  RECORD,
+  /** It is work that waits to be done. */
+  QUEUE,
+  /** It can be computed or fetched again. */
+  CACHE;
+
+  /** Empty for a store that holds no application data, such as a broker's ZooKeeper. */
+  public static Optional<StoreRole> of(Design design, Cluster store) {
+    return corrected(store)
+        .or(
+            () ->
+                design.internalStoreReason(store).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(shown(design, store).orElseGet(() -> presumed(design, store))));
+  }
+
+  /** False if only the usual purpose of the product, or a name, suggests the role. */
+  public static boolean isCertain(Design design, Cluster store) {
+    return corrected(store).or(() -> shown(design, store)).isPresent();
+  }
+
+  /** The role that the design record gives it under {@code map}. */
+  public static Optional<StoreRole> corrected(Cluster store) {
+    return store
+        .fact(Attributes.STORE_ROLE)
+        .value()
+        .flatMap(word -> Stream.of(values()).filter(it -> it.toString().equals(word)).findFirst());
+  }
+
+  private static Optional<StoreRole> shown(Design design, Cluster store) {
+    StoreAnalysis analysis = FailureModel.of(design, store);
+    if (analysis.isCache()) {
+      return Optional.of(CACHE);
+    }
+    if (store.type() == ComponentType.BROKER) {
+      return Optional.of(QUEUE);
+    }
+    Optional<JobQueues.Sign> jobs = JobQueues.in(design, store);
+    if (jobs.isPresent()) {
+      return jobs.filter(JobQueues.Sign::isCertain).map(unused -> QUEUE);
+    }
+    if (store.type() == ComponentType.DATABASE
+        || store.type() == ComponentType.OBJECT_STORE
+        || isMeantToKeep(store)) {
+      return Optional.of(RECORD);
+    }
+    return Optional.of(CACHE).filter(unused -> isMeantToForget(store, analysis));
+  }
+
+  /** A search index is usually derived from other data. */
+  private static StoreRole presumed(Design design, Cluster store) {
+    if (JobQueues.in(design, store).isPresent()) {
+      return QUEUE;
+    }
+    return store.type() == ComponentType.CACHE || store.type() == ComponentType.SEARCH
+        ? CACHE
+        : RECORD;
+  }
+
+  /**
+   * Whether the design record says that its data must not be lost, or the files forbid a provider's
+   * cache to evict it.
+   */
+  public static boolean isMeantToKeep(Cluster store) {
+    Fact<String> eviction = store.fact(Attributes.EVICTION);
+    return corrected(store).filter(it -> it != CACHE).isPresent()
+        || store.declared().get(Attributes.CACHE_ONLY).value().equals(Optional.of(false))
+        || (store.isManaged()
+            && eviction.value().equals(Optional.of("noeviction"))
+            && eviction.origins().stream()
+                .anyMatch(
+                    it ->
+                        it instanceof FactOrigin.Detected seen
+                            && seen.directness() == InferenceLevel.STATED));
+  }
+
+  /**
+   * Who runs a cache without persistence, or lets it evict any key, has chosen to lose its data.
+   */
+  private static boolean isMeantToForget(Cluster store, StoreAnalysis analysis) {
+    return store.type() == ComponentType.CACHE
+        && (analysis.storage().is(Storage.MEMORY)
+            || store
+                .fact(Attributes.EVICTION)
+                .value()
+                .filter(policy -> policy.startsWith("allkeys"))
+                .isPresent());
+  }
+
+  /** Whether evidence or the design record shows that its data can be made again. */
+  public static boolean isDisposable(Design design, Cluster store) {
+    return corrected(store).or(() -> shown(design, store)).equals(Optional.of(CACHE));
+  }
+
+  @Override
+  public String toString() {
+    return EnumSpelling.of(this);
+  }
+}

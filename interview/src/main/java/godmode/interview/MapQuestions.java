@@ -1,0 +1,153 @@
+package godmode.interview;
+
+import godmode.core.design.DeclaredFunction;
+import godmode.core.design.Design;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.fact.Attributes;
+import godmode.core.function.UserFunction;
+import godmode.core.function.UserFunctions;
+import godmode.core.review.ChosenDeployment;
+import godmode.core.review.MainDeployment;
+import godmode.core.review.Review;
+import godmode.core.role.StoreRole;
+import godmode.core.vocabulary.SharedPhrases;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What all other questions rest on: which deployment is meant, and what its users do. */
+public final class MapQuestions {
+  private static final String ENVIRONMENT = Attributes.CHOSEN_ENVIRONMENT.record();
+
+  private MapQuestions() {}
+
+  static List<Question> open(QuestionContext context) {
+    Review review = context.review();
+    return Stream.concat(
+            deployment(review).filter(unused -> isDeploymentOpen(review)).stream(),
+            functions(context).stream())
+        .toList();
+  }
+
+  /** Whether the design record names none of the deployments. */
+  public static boolean isDeploymentOpen(Review review) {
+    return ChosenDeployment.of(review.designs()).isEmpty();
+  }
+
+  /** Whether an answer at this path belongs to the choice of the deployment, or to its map. */
+  public static boolean isAbout(String path) {
+    List<String> names = DesignRecordKey.split(path);
+    return path.equals(ENVIRONMENT)
+        || names.get(0).equals("map")
+        || (names.size() == 3
+            && path.equals(DesignRecordKey.of(DeclaredFunction.COVERS, names.get(1))));
+  }
+
+  /** Empty if there is only one deployment. */
+  public static Optional<Question> deployment(Review review) {
+    if (review.designs().size() < 2) {
+      return Optional.empty();
+    }
+    Design shown = review.shownDesign();
+    String because =
+        review.mainDeployment().map(MainDeployment::because).orElse("it has the most stores");
+    String sentence = "Which deployment of " + review.system() + " do you want to describe?";
+    QuestionField field =
+        new QuestionField(
+            List.of(ENVIRONMENT),
+            "deployment",
+            sentence,
+            ChosenDeployment.candidates(review.designs()).stream()
+                .sorted(Comparator.comparing(it -> !it.environment().equals(shown.environment())))
+                .map(it -> new AnswerChoice(it.environment().name(), contents(it, review)))
+                .toList(),
+            "",
+            Optional.of(new Question.Proposal(shown.environment().name(), because)),
+            "",
+            Optional.empty(),
+            QuestionField.Role.OPTIONAL);
+    return Optional.of(
+        new Question(
+            "deployment",
+            QuestionTopic.DEPLOYMENT,
+            sentence,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(field),
+            List.of()));
+  }
+
+  private static String contents(Design design, Review review) {
+    int services =
+        (int) design.services().stream().filter(it -> it.type().answersRequests()).count();
+    int stores =
+        (int) design.clusters().stream().filter(it -> StoreRole.of(design, it).isPresent()).count();
+    return SharedPhrases.count(services, "service")
+        + ", "
+        + SharedPhrases.count(stores, "store")
+        + review.topology().deployment(design.environment()).stream()
+            .flatMap(it -> it.files().stream())
+            .findFirst()
+            .map(file -> ", " + file)
+            .orElse("");
+  }
+
+  /** The proposed functions as values of the design record; none if it names the functions. */
+  public static Map<String, String> proposedFunctions(Review review) {
+    Design design = review.shownDesign();
+    Map<String, String> values = new LinkedHashMap<>();
+    if (UserFunctions.declared(design).stream().allMatch(it -> it.members().isEmpty())) {
+      for (UserFunction function : UserFunctions.of(design)) {
+        List<String> covers = listable(function);
+        if (!covers.isEmpty()) {
+          values.put(
+              DesignRecordKey.of(DeclaredFunction.COVERS, function.name()),
+              String.join(", ", covers));
+        }
+      }
+    }
+    return values;
+  }
+
+  /** What it covers, without the names that a list of the design record cannot hold. */
+  public static List<String> listable(UserFunction function) {
+    return function.covers().stream()
+        .filter(it -> !it.isBlank() && !it.contains(",") && !it.startsWith("["))
+        .filter(it -> it.chars().noneMatch(Character::isISOControl))
+        .distinct()
+        .toList();
+  }
+
+  private static Optional<Question> functions(QuestionContext context) {
+    List<QuestionField> fields = new ArrayList<>();
+    proposedFunctions(context.review())
+        .forEach(
+            (path, covers) -> {
+              String name = DesignRecordKey.split(path).get(1);
+              fields.add(
+                  context
+                      .field(
+                          path,
+                          name,
+                          "Which routes, listeners or services belong to '" + name + "'?")
+                      .propose(covers, "the files show these entry points")
+                      .role(QuestionField.Role.OPTIONAL)
+                      .make());
+            });
+    return fields.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            context.question(
+                "functions",
+                QuestionTopic.MAP,
+                "What do the users of " + context.review().system() + " do?",
+                List.of(),
+                List.of(),
+                fields));
+  }
+}

@@ -1,0 +1,117 @@
+package godmode.interview;
+
+import godmode.core.dependency.DependencyGraph;
+import godmode.core.dependency.Edge;
+import godmode.core.dependency.Step;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.review.SupportingFact;
+import godmode.core.vocabulary.EdgeType;
+import godmode.interview.AnswerConsequences.Option;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One question about the edge of unknown type on which the most outcomes for users depend. */
+final class UnknownEdgeQuestions {
+  private final QuestionContext context;
+  private final Edge edge;
+
+  private UnknownEdgeQuestions(QuestionContext context, Edge edge) {
+    this.context = context;
+    this.edge = edge;
+  }
+
+  static List<Question> open(QuestionContext context) {
+    DependencyGraph graph = DependencyGraph.of(context.design());
+    Map<Edge, Integer> outcomes = new LinkedHashMap<>();
+    context.behaviors().stream()
+        .flatMap(it -> it.tradeOff().awaited().stream())
+        .flatMap(need -> firstUnknown(need.step(), graph).stream())
+        .forEach(edge -> outcomes.merge(edge, 1, Integer::sum));
+    return outcomes.entrySet().stream()
+        .filter(it -> !it.getKey().target().contains(","))
+        .max(Map.Entry.comparingByValue())
+        .map(it -> new UnknownEdgeQuestions(context, it.getKey()).question())
+        .stream()
+        .toList();
+  }
+
+  /** The unknown edge that is nearest to the user on the way to a step. */
+  private static Optional<Edge> firstUnknown(Step step, DependencyGraph graph) {
+    Step before = step.previous();
+    if (before == null || step.certain()) {
+      return Optional.empty();
+    }
+    return firstUnknown(before, graph)
+        .or(
+            () ->
+                graph.edgesFrom(before.component()).stream()
+                    .filter(
+                        it -> it.type() == EdgeType.UNKNOWN && it.target().equals(step.component()))
+                    .findFirst());
+  }
+
+  private Question question() {
+    String source = edge.source();
+    List<Option> options =
+        List.of(
+            new Option("unknown", "leave it open", "records nothing", Map.of()),
+            option(EdgeType.WAITS, "its work fails"),
+            option(EdgeType.OPTIONAL, "its work succeeds without it"),
+            option(EdgeType.QUEUED, "its work is done later"),
+            option(EdgeType.STARTUP, "running instances go on, but new ones cannot start"));
+    return context
+        .question(
+            "unknown edge",
+            QuestionTopic.UNKNOWN_EDGE,
+            "What happens to " + source + " while " + edge.target() + " is unreachable?",
+            List.of(),
+            edge.evidence().stream()
+                .limit(1)
+                .map(
+                    at ->
+                        new SupportingFact(
+                            source + " uses " + edge.target(),
+                            new FactOrigin.Detected(at, "wiring", InferenceLevel.STATED)))
+                .toList(),
+            List.of(
+                field(EdgeType.WAITS, "Without which components does the work of %s fail?"),
+                field(EdgeType.OPTIONAL, "Without which components does the work of %s succeed?"),
+                field(EdgeType.QUEUED, "Without which components is the work of %s done later?"),
+                field(EdgeType.STARTUP, "Which components does %s need only to start?")))
+        .with(new AnswerConsequences(List.of(), options, 0));
+  }
+
+  private String path(EdgeType type) {
+    return DesignRecordKey.of("needs.*." + type, edge.source());
+  }
+
+  /** A list is replaced as a whole, so it repeats what the record says already. */
+  private String withTarget(EdgeType type) {
+    return Stream.concat(
+            context.review().declared().list(path(type)).stream(), Stream.of(edge.target()))
+        .distinct()
+        .collect(Collectors.joining(", "));
+  }
+
+  private Option option(EdgeType type, String label) {
+    return new Option(
+        type.toString(),
+        label,
+        edge.source() + " -> " + edge.target() + ": " + type,
+        Map.of(path(type), withTarget(type)));
+  }
+
+  private QuestionField field(EdgeType type, String sentence) {
+    return context
+        .field(path(type), type.toString(), sentence.replace("%s", edge.source()))
+        .like(withTarget(type))
+        .role(QuestionField.Role.OPTIONAL)
+        .make();
+  }
+}
