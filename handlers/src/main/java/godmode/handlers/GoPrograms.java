@@ -11,10 +11,16 @@ import java.util.regex.Pattern;
 
 /** Divides a Go module into its main packages, each with the packages that it imports. */
 final class GoPrograms {
-  private static final Pattern MAIN = Pattern.compile("(?m)^func main\\(\\)");
 
   /** Folders whose name says nothing about their program. */
   private static final Pattern GENERIC = Pattern.compile("cmd|main|src");
+
+  /** Whether a file has the function at which a program starts. */
+  private record Main(boolean isDeclared) {
+    static Main in(String text) {
+      return new Main(text.contains("\nfunc main()"));
+    }
+  }
 
   private GoPrograms() {}
 
@@ -37,7 +43,7 @@ final class GoPrograms {
   /** The folders of the main packages. */
   static List<String> mainFolders(List<SourceFile> files) {
     return files.stream()
-        .filter(it -> it.name().endsWith(".go") && MAIN.matcher(it.text().orElse("")).find())
+        .filter(it -> it.name().endsWith(".go") && it.parse(Main.class, Main::in).isDeclared())
         .map(SourceFile::folder)
         .distinct()
         .toList();

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +25,8 @@ final class SettingsFiles {
   private static final Pattern GO_FILE =
       Pattern.compile("(?i)(?!.*test)(config|settings|app)([._-][\\w.-]+)?\\.(json|ya?ml)");
   private static final Pattern SETTINGS_FOLDER = Pattern.compile("(^|/)(conf|configs?|etc)$");
+
+  private static final Set<String> VIPER_FILES = Set.of("app.env", "config.env");
 
   /** .NET allows comments in JSON. */
   private static final Pattern COMMENT = Pattern.compile("(?m)(^|(?<=[,{\\[\"]) )\\h*//[^\\n]*");
@@ -60,7 +63,7 @@ final class SettingsFiles {
   private static Map<String, Optional<String>> dotenv(
       Application application, ParsedRepository repository) {
     Map<String, Optional<String>> settings = new HashMap<>();
-    repository.snapshot().files().stream()
+    repository.files().ending("env").stream()
         .filter(
             it -> isDotenv(it, application) && it.size() <= SIZE_MAX && belongsTo(application, it))
         .sorted(Comparator.comparingInt(it -> it.path().length()))
@@ -76,7 +79,7 @@ final class SettingsFiles {
   /** Viper also reads files such as {@code app.env}. */
   private static boolean isDotenv(SourceFile file, Application application) {
     return file.name().equals(".env")
-        || (application.language() == Language.GO && file.name().matches("(app|config)\\.env"));
+        || (application.language() == Language.GO && VIPER_FILES.contains(file.name()));
   }
 
   /** The settings in the files beside or above the code. One on which they differ is unknown. */

@@ -22,14 +22,11 @@ import godmode.handlers.trace.Step.Use;
 import godmode.handlers.trace.Value;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Follows a handler from one step that fails, along every branch, to its end. */
 final class FailureWalk {
@@ -39,7 +36,9 @@ final class FailureWalk {
   private final Walks.Budget budget;
 
   /** Without it, each level of nested decisions would multiply the work. */
-  private final IdentityHashMap<Step, Map<State, List<State>>> outcomes = new IdentityHashMap<>();
+  private final IdentityHashMap<Step, List<Outcome>> outcomes = new IdentityHashMap<>();
+
+  private record Outcome(State before, List<State> after) {}
 
   /** Where control is. */
   enum Flow {
@@ -82,7 +81,7 @@ final class FailureWalk {
     }
 
     State with(Flow other) {
-      return new State(other, error, marks, settled, at);
+      return other == flow ? this : new State(other, error, marks, settled, at);
     }
 
     State marked(Mark mark, boolean isSet) {
@@ -194,9 +193,9 @@ final class FailureWalk {
     List<State> caught = new ArrayList<>();
     for (State state : states) {
       Optional<Clause> clause =
-          guard.clauses().stream()
-              .filter(it -> state.flow() == Flow.THROWS && catches(it, state.error()))
-              .findFirst();
+          state.flow() == Flow.THROWS
+              ? guard.clauses().stream().filter(it -> catches(it, state.error())).findFirst()
+              : Optional.empty();
       if (clause.isEmpty()) {
         caught.add(state);
       } else {
@@ -215,13 +214,13 @@ final class FailureWalk {
                 it -> it.flow() == Flow.RUNS ? it.marked(Mark.HANDLING, false) : it));
       }
     }
-    return caught.stream()
-        .flatMap(
-            state ->
-                run(guard.cleanup(), List.of(state.with(Flow.RUNS))).stream()
-                    .map(it -> it.with(state.flow())))
-        .distinct()
-        .toList();
+    List<State> cleaned = new ArrayList<>();
+    for (State state : caught) {
+      for (State after : run(guard.cleanup(), List.of(state.with(Flow.RUNS)))) {
+        addNew(after.with(state.flow()), cleaned);
+      }
+    }
+    return cleaned;
   }
 
   private boolean catchesOnlyUnreachable(Guard guard) {
@@ -276,12 +275,14 @@ final class FailureWalk {
     if (step.blocks().isEmpty()) {
       return run(step, state);
     }
-    Map<State, List<State>> known = outcomes.computeIfAbsent(step, it -> new HashMap<>());
-    List<State> states = known.get(state);
-    if (states == null) {
-      states = run(step, state);
-      known.put(state, states);
+    List<Outcome> known = outcomes.computeIfAbsent(step, it -> new ArrayList<>(1));
+    for (Outcome outcome : known) {
+      if (outcome.before().equals(state)) {
+        return outcome.after();
+      }
     }
+    List<State> states = run(step, state);
+    known.add(new Outcome(state, states));
     return states;
   }
 
@@ -396,7 +397,7 @@ final class FailureWalk {
       // The first decision after a signal is taken to test it.
       Optional<List<Step>> forFailure =
           choice.blocks().stream()
-              .filter(it -> directly(it).anyMatch(FailureWalk::givesUp))
+              .filter(it -> givesUpDirectly(it, false))
               .findFirst()
               .or(
                   () ->
@@ -410,31 +411,35 @@ final class FailureWalk {
       }
     }
     // Once the code goes on as usual, its other reasons to give up are not this failure's doing.
-    List<List<Step>> usual =
-        choice.blocks().stream()
-            .filter(it -> directly(it).noneMatch(FailureWalk::givesUp))
-            .toList();
-    return usual.size() == 1 ? run(usual.get(0), List.of(tested)) : both(choice, tested);
+    boolean thenGivesUp = givesUpDirectly(choice.then(), false);
+    return thenGivesUp == givesUpDirectly(choice.otherwise(), false)
+        ? both(choice, tested)
+        : run(thenGivesUp ? choice.otherwise() : choice.then(), List.of(tested));
   }
 
   private List<State> both(Choice choice, State state) {
-    return choice.blocks().stream()
-        .flatMap(it -> run(it, List.of(state)).stream())
-        .distinct()
-        .toList();
+    List<State> states = new ArrayList<>();
+    for (List<Step> block : choice.blocks()) {
+      run(block, List.of(state)).forEach(it -> addNew(it, states));
+    }
+    return states;
   }
 
-  /** The steps of a block that run without a further decision. */
-  private static Stream<Step> directly(List<Step> block) {
-    return block.stream()
-        .flatMap(
-            it ->
-                it instanceof Invocation || it instanceof Guard
-                    ? directly(it.blocks().get(0))
-                        .filter(
-                            inner ->
-                                !(inner instanceof Exit exit && exit.jump() == Jump.RETURN_NOTHING))
-                    : Stream.of(it));
+  /**
+   * Whether a block gives up without a further decision.
+   *
+   * @param isNested whether it is inside a call or a guard, where a plain return does not count
+   */
+  private static boolean givesUpDirectly(List<Step> block, boolean isNested) {
+    for (Step step : block) {
+      boolean isPlainReturn = step instanceof Exit exit && exit.jump() == Jump.RETURN_NOTHING;
+      if ((step instanceof Invocation || step instanceof Guard)
+          ? givesUpDirectly(step.blocks().get(0), true)
+          : givesUp(step) && !(isNested && isPlainReturn)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean acknowledges(List<Step> block) {
@@ -449,8 +454,17 @@ final class FailureWalk {
   }
 
   private static List<State> map(List<State> states, UnaryOperator<State> change) {
-    return states.size() == 1
-        ? List.of(change.apply(states.get(0)))
-        : states.stream().map(change).distinct().toList();
+    List<State> changed = new ArrayList<>(states.size());
+    for (State state : states) {
+      addNew(change.apply(state), changed);
+    }
+    return changed;
+  }
+
+  /** There are few states, and comparing them is much faster than hashing them. */
+  private static void addNew(State state, List<State> states) {
+    if (!states.contains(state)) {
+      states.add(state);
+    }
   }
 }

@@ -66,6 +66,7 @@ final class Options {
   private final IdentityHashMap<LibraryObject, Arguments> argumentsOfCalls =
       new IdentityHashMap<>();
   private final Setups setups;
+  private final List<Use> allDeclarations;
   private final Map<Lookup, List<Binding>> lookups = new HashMap<>();
   private @Nullable Arguments constants;
 
@@ -76,6 +77,8 @@ final class Options {
     this.trace = trace;
     this.setups = new Setups(trace, texts);
     this.texts = texts;
+    this.allDeclarations =
+        trace.calls().stream().filter(it -> it.action() == Action.DECLARE).toList();
     this.versions = versions;
   }
 
@@ -135,12 +138,8 @@ final class Options {
     List<String> channels = options.names(HandlerOption.CHANNEL);
     boolean isRouted =
         use.action() == Action.SEND && options.get(HandlerOption.EXCHANGE).isPresent();
-    return trace.calls().stream()
-        .filter(
-            it ->
-                !isRouted
-                    && it.action() == Action.DECLARE
-                    && it.call().library() == use.call().library())
+    return allDeclarations.stream()
+        .filter(it -> !isRouted && it.call().library() == use.call().library())
         .filter(it -> !Collections.disjoint(of(it).names(HandlerOption.CHANNEL), channels))
         .filter(it -> !channels.contains(TEMPORARY_QUEUE) || it.at().file().equals(use.at().file()))
         .toList();

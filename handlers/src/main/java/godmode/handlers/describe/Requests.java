@@ -5,6 +5,7 @@ import godmode.handlers.library.Action;
 import godmode.handlers.trace.Step;
 import godmode.handlers.trace.Step.Use;
 import godmode.handlers.trace.Trace;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +44,17 @@ record Requests(List<Use> all, List<Use> awaitedByRoutes, List<Use> plugIns) {
   }
 
   private static Stream<Step> awaited(List<Step> steps) {
-    return steps.stream()
-        .filter(step -> !(step instanceof Step.Background))
-        .flatMap(
-            step ->
-                Stream.concat(Stream.of(step), step.blocks().stream().flatMap(Requests::awaited)));
+    List<Step> all = new ArrayList<>();
+    addAwaited(steps, all);
+    return all.stream();
+  }
+
+  private static void addAwaited(List<Step> steps, List<Step> all) {
+    for (Step step : steps) {
+      if (!(step instanceof Step.Background)) {
+        all.add(step);
+        step.blocks().forEach(block -> addAwaited(block, all));
+      }
+    }
   }
 }

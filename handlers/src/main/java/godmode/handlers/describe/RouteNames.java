@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,6 +30,11 @@ final class RouteNames {
 
   /** Go's standard library writes the method into the path. */
   private static final Pattern METHOD_AND_PATH = Pattern.compile("([A-Z]+) +(/.*)");
+
+  private static final Pattern CONTROLLER_SUFFIX = Pattern.compile("Controller$");
+  private static final Pattern SLASHES = Pattern.compile("/+");
+  private static final Set<String> METHODS =
+      Set.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD");
 
   private final Texts texts;
 
@@ -81,10 +87,10 @@ final class RouteNames {
             + "/"
             + service
             + "/"
-            + path.replaceFirst("^~", "");
+            + path.substring(path.startsWith("~") ? 1 : 0);
     String controller =
         own.find("class")
-            .map(it -> texts.sketch(it.value()).replaceFirst("Controller$", ""))
+            .map(it -> CONTROLLER_SUFFIX.matcher(texts.sketch(it.value())).replaceFirst(""))
             .orElse("");
     String action = own.find("function").map(it -> texts.sketch(it.value())).orElse("");
     String named = normalize(whole.replace("[controller]", controller).replace("[action]", action));
@@ -98,15 +104,22 @@ final class RouteNames {
   }
 
   private static Optional<Binding> first(List<String> names, Arguments own, Arguments others) {
-    return Stream.of(own, others)
-        .flatMap(source -> names.stream().flatMap(name -> source.find(name).stream()))
-        .findFirst();
+    for (Arguments source : List.of(own, others)) {
+      for (String name : names) {
+        Optional<Binding> found = source.find(name);
+        if (found.isPresent()) {
+          return found;
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** {@code POST} for {@code post} or {@code MethodPost}; empty if it is no HTTP method. */
   static String method(String written) {
-    String method = written.toUpperCase(Locale.ROOT).replaceFirst("^METHOD", "");
-    return method.matches("GET|POST|PUT|PATCH|DELETE|HEAD") ? method : "";
+    String name = written.toUpperCase(Locale.ROOT);
+    String method = name.startsWith("METHOD") ? name.substring("METHOD".length()) : name;
+    return METHODS.contains(method) ? method : "";
   }
 
   private String prefix(LibraryObject call, int mountsLeft) {
@@ -149,7 +162,15 @@ final class RouteNames {
                             .findFirst()
                             .orElse("")
                         + "}");
-    return parameters.replaceAll("[\\^$]", "").replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
+    return withoutSpareSlashes(parameters.replace("^", "").replace("$", ""));
+  }
+
+  /** A path without doubled slashes, and without one at its end unless it is the root. */
+  static String withoutSpareSlashes(String path) {
+    String single = path.contains("//") ? SLASHES.matcher(path).replaceAll("/") : path;
+    return single.length() > 1 && single.endsWith("/")
+        ? single.substring(0, single.length() - 1)
+        : single;
   }
 
   /** The path in the name of a route. */

@@ -2,13 +2,13 @@ package godmode.handlers.describe;
 
 import godmode.handlers.library.Action;
 import godmode.handlers.trace.Arguments;
+import godmode.handlers.trace.Binding;
 import godmode.handlers.trace.Step;
 import godmode.handlers.trace.Texts;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Finds what a call of a library talks to. */
 final class Targets {
@@ -18,6 +18,8 @@ final class Targets {
   private static final Pattern ADDRESS =
       Pattern.compile(
           "(?s)(?:[\\w+.\uFFFD-]+:/{2,3})?(?:[^/@]*@)?(?<host>[^/:?,;]*)(?::[^/?]*)?(?<path>/[^?#]*)?.*");
+
+  private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z][\\w.-]*");
 
   private final Texts texts;
   private final Setups setups;
@@ -61,7 +63,9 @@ final class Targets {
         part(whole, "host")
             .filter(
                 it ->
-                    it.matches("[A-Za-z][\\w.-]*") && !it.equals("localhost") && !it.equals("null"))
+                    HOST_NAME.matcher(it).matches()
+                        && !it.equals("localhost")
+                        && !it.equals("null"))
             .orElse("");
     String method = RouteNames.method(text(arguments, "method"));
     String procedure =
@@ -69,10 +73,7 @@ final class Targets {
             .find("path")
             .map(it -> "/" + text(arguments, "service") + "/" + texts.sketch(it.value()))
             .orElse("");
-    String path =
-        (part(whole, "path").orElse("") + procedure)
-            .replaceAll("/+", "/")
-            .replaceFirst("(?<=.)/$", "");
+    String path = RouteNames.withoutSpareSlashes(part(whole, "path").orElse("") + procedure);
     return new Target(
         kind,
         host.isEmpty() ? "" : units.apply(host).orElse(host),
@@ -85,11 +86,13 @@ final class Targets {
   }
 
   private String text(Arguments arguments, String... names) {
-    return Stream.of(names)
-        .flatMap(it -> arguments.find(it).stream())
-        .map(it -> texts.sketch(it.value()))
-        .findFirst()
-        .orElse("");
+    for (String name : names) {
+      Optional<Binding> found = arguments.find(name);
+      if (found.isPresent()) {
+        return texts.sketch(found.get().value());
+      }
+    }
+    return "";
   }
 
   private static Optional<String> part(String address, String group) {

@@ -2,6 +2,7 @@ package godmode.handlers.library;
 
 import godmode.code.libraries.LibraryNames;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,8 @@ final class Entries {
   private Entries() {}
 
   static Optional<String> text(LibraryNames entry, String key) {
-    return entry.any(key).stream().findFirst();
+    List<String> values = entry.sequence(key);
+    return values.isEmpty() ? Optional.empty() : Optional.of(values.get(0));
   }
 
   static boolean isSet(LibraryNames entry, String key) {

@@ -12,11 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The libraries of one language. */
 public final class Libraries {
   private static final List<String> FILES =
       List.of("platform", "http", "stores", "messages", "jobs");
+  private static final LibraryNames WORDS =
+      LibraryNames.of("/godmode/handlers/libraries/words.yaml");
   private static final Map<Language, Libraries> LOADED = new ConcurrentHashMap<>();
 
   /** The namespaces that a .NET project can use without naming them in any file. */
@@ -30,6 +33,7 @@ public final class Libraries {
 
   private final Language language;
   private final List<Library> all;
+  private @Nullable TextSearch rootWords;
 
   private Libraries(Language language) {
     this.language = language;
@@ -52,7 +56,7 @@ public final class Libraries {
 
   /** The words and patterns that the tracer uses in all languages. */
   public static LibraryNames words() {
-    return LibraryNames.of("/godmode/handlers/libraries/words.yaml");
+    return WORDS;
   }
 
   public List<Library> all() {
@@ -80,7 +84,14 @@ public final class Libraries {
   }
 
   /** Finds the text that makes a file matter although it imports no library with handlers. */
-  public TextSearch rootWords() {
+  public synchronized TextSearch rootWords() {
+    if (rootWords == null) {
+      rootWords = findRootWords();
+    }
+    return rootWords;
+  }
+
+  private TextSearch findRootWords() {
     Stream<String> settings =
         all.stream()
             .filter(Library::readsConstants)

@@ -15,6 +15,7 @@ public final class Library {
   private @Nullable List<LimitRule> limits;
   private @Nullable List<CallRule> calls;
   private @Nullable List<OptionRule> options;
+  private @Nullable Boolean startsTracing;
 
   /** Takes its entry, and the one of the same name that adds limits to it. */
   Library(LibraryNames entry, Optional<LibraryNames> addition) {
@@ -90,21 +91,27 @@ public final class Library {
   }
 
   /** Whether it starts handlers or sends messages, so that a file which imports it matters. */
-  public boolean startsTracing() {
-    return calls().stream()
-        .map(CallRule::does)
-        .anyMatch(it -> it.registers() || it.consumes() || it == Action.SEND || it == Action.MOUNT);
+  public synchronized boolean startsTracing() {
+    if (startsTracing == null) {
+      startsTracing =
+          calls().stream()
+              .map(CallRule::does)
+              .anyMatch(
+                  it -> it.registers() || it.consumes() || it == Action.SEND || it == Action.MOUNT);
+    }
+    return startsTracing;
   }
 
   /** The length of its longest import that is this module or contains it; zero if there is none. */
   int fit(String module) {
-    return imports().stream()
-        .filter(
-            it ->
-                module.equals(it)
-                    || (module.startsWith(it) && "./".indexOf(module.charAt(it.length())) >= 0))
-        .mapToInt(String::length)
-        .max()
-        .orElse(0);
+    int longest = 0;
+    for (String name : imports()) {
+      if (module.startsWith(name)
+          && (module.length() == name.length()
+              || "./".indexOf(module.charAt(name.length())) >= 0)) {
+        longest = Math.max(longest, name.length());
+      }
+    }
+    return longest;
   }
 }

@@ -1,7 +1,11 @@
 package godmode.handlers.library;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,8 +25,11 @@ public final class TextSearch {
 
   private final Sought[][] byFirstCharacter = new Sought[ASCII][0];
 
+  /** Whether any expression may start with a pair of characters, which rules out most places. */
+  private final boolean[] startsWithPair = new boolean[ASCII * ASCII];
+
   /** Takes expressions that start with literal text and have no alternatives outside a group. */
-  TextSearch(Collection<String> expressions) {
+  public TextSearch(Collection<String> expressions) {
     for (String expression : expressions) {
       Matcher literal = LITERAL_START.matcher(expression);
       if (!literal.lookingAt()) {
@@ -33,27 +40,45 @@ public final class TextSearch {
       Sought[] all = Arrays.copyOf(earlier, earlier.length + 1);
       all[earlier.length] = new Sought(start, Pattern.compile(expression));
       byFirstCharacter[start.charAt(0)] = all;
+      for (int second = 0; second < ASCII; second++) {
+        startsWithPair[start.charAt(0) * ASCII + second] |=
+            start.length() == 1 || second == start.charAt(1);
+      }
     }
   }
 
   /** Whether any of the expressions matches a part of the text. */
   public boolean occursIn(String text) {
+    return find(text, text.toCharArray(), 0).isPresent();
+  }
+
+  /** The matches that do not overlap, in the order of the text. */
+  public List<MatchResult> matchesIn(String text) {
     char[] characters = text.toCharArray();
-    for (int at = 0; at < characters.length; at++) {
-      if (characters[at] < ASCII) {
-        for (Sought sought : byFirstCharacter[characters[at]]) {
-          if (text.startsWith(sought.start(), at)
-              && sought
-                  .pattern()
-                  .matcher(text)
-                  .region(at, characters.length)
-                  .useTransparentBounds(true)
-                  .lookingAt()) {
-            return true;
+    List<MatchResult> matches = new ArrayList<>();
+    Optional<MatchResult> match = find(text, characters, 0);
+    while (match.isPresent()) {
+      matches.add(match.get());
+      match = find(text, characters, match.get().end());
+    }
+    return matches;
+  }
+
+  private Optional<MatchResult> find(String text, char[] characters, int from) {
+    for (int at = from; at < characters.length; at++) {
+      char first = characters[at];
+      int second = at + 1 < characters.length ? characters[at + 1] % ASCII : 0;
+      if (first < ASCII && startsWithPair[first * ASCII + second]) {
+        for (Sought sought : byFirstCharacter[first]) {
+          if (text.startsWith(sought.start(), at)) {
+            Matcher match = sought.pattern().matcher(text).region(at, characters.length);
+            if (match.useTransparentBounds(true).lookingAt()) {
+              return Optional.of(match);
+            }
           }
         }
       }
     }
-    return false;
+    return Optional.empty();
   }
 }

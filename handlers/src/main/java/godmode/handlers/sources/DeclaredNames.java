@@ -1,12 +1,15 @@
 package godmode.handlers.sources;
 
 import godmode.core.evidence.SourceFile;
+import godmode.handlers.library.TextSearch;
 import godmode.handlers.tree.Language;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The names that a file may declare, from a scan of its lines.
@@ -29,14 +32,17 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
       Pattern.compile("(?:func|type|var|const)\\s+(\\w+)");
   private static final Pattern GO_GROUP = Pattern.compile("(?:type|var|const)\\s*\\(");
   private static final Pattern GO_GROUP_MEMBER = Pattern.compile("\\s+(\\w+)");
-  private static final List<String> CSHARP_TYPE_KEYWORDS =
-      List.of("namespace", "class", "struct", "record", "interface", "enum");
+  private static final TextSearch CSHARP_TYPE_KEYWORDS =
+      new TextSearch(List.of("namespace", "class", "struct", "record", "interface", "enum"));
   private static final Pattern CSHARP_TYPE =
       Pattern.compile(
           "\\b(?:namespace|record\\s+class|record\\s+struct|class|struct|record|interface|enum)"
               + "\\s+([\\w.]+)");
-  private static final Pattern CSHARP_BASES =
-      Pattern.compile("(?:class|record|interface) \\w++[^:;{]{0,1000}+:([^;{]{1,500})");
+  private static final TextSearch CSHARP_BASES =
+      new TextSearch(
+          Stream.of("class", "record", "interface")
+              .map(keyword -> keyword + " \\w++[^:;{]{0,1000}+:([^;{]{1,500})")
+              .toList());
   private static final Pattern CSHARP_METHOD =
       Pattern.compile(
           "\\s*+(?:public|internal|protected|private|static|async)\\s[^=]*?"
@@ -50,14 +56,17 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
     DeclaredNames names = new DeclaredNames(new HashSet<>(), new HashSet<>(), new HashSet<>());
     List<String> lines = text.lines().filter(line -> line.length() < LINE_LENGTH_MAX).toList();
     switch (language) {
-      case PYTHON -> lines.forEach(line -> add(PYTHON_METHOD, line, names.methods));
-      case JAVASCRIPT -> lines.forEach(line -> add(JAVASCRIPT_METHOD, line, names.methods));
+      case PYTHON ->
+          addFromLines(
+              PYTHON_METHOD, lines, line -> startsWithAny(line, "def", "async"), names.methods);
+      case JAVASCRIPT ->
+          addFromLines(
+              JAVASCRIPT_METHOD, lines, DeclaredNames::mayBeJavaScriptMethod, names.methods);
       case GO -> names.addGo(lines);
       case CSHARP -> {
         lines.forEach(names::addCsharp);
         CSHARP_BASES
-            .matcher(text)
-            .results()
+            .matchesIn(text)
             .forEach(
                 it ->
                     names.bases.addAll(
@@ -87,28 +96,64 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
   }
 
   private void addCsharp(String line) {
-    if (!line.stripLeading().startsWith("//")) {
-      if (hasTypeKeyword(line)) {
+    if (!line.startsWith("//", indentation(line))) {
+      if (CSHARP_TYPE_KEYWORDS.occursIn(line)) {
         for (Matcher type = CSHARP_TYPE.matcher(line); type.find(); ) {
           topLevel.add(type.group(1));
         }
       }
-      Matcher method = CSHARP_METHOD.matcher(line);
-      if (line.indexOf('(') >= 0 && method.lookingAt()) {
-        methods.add(method.group(1));
-        methods.add(method.group(1) + "(" + method.group(2));
+      if (startsWithAny(line, "p", "internal", "static", "async") && line.indexOf('(') >= 0) {
+        Matcher method = CSHARP_METHOD.matcher(line);
+        if (method.lookingAt()) {
+          methods.add(method.group(1));
+          methods.add(method.group(1) + "(" + method.group(2));
+        }
       }
     }
   }
 
-  /** Much faster than the pattern, which few lines match. */
-  private static boolean hasTypeKeyword(String line) {
-    for (String keyword : CSHARP_TYPE_KEYWORDS) {
-      if (line.contains(keyword)) {
+  /** Whether a line starts with one of some texts. This is much faster than a pattern. */
+  private static boolean startsWithAny(String line, String... starts) {
+    int indentation = indentation(line);
+    for (String start : starts) {
+      if (line.startsWith(start, indentation)) {
         return true;
       }
     }
     return false;
+  }
+
+  private static int indentation(String line) {
+    int length = 0;
+    while (length < line.length() && line.charAt(length) <= ' ') {
+      length++;
+    }
+    return length;
+  }
+
+  /** After its name or a modifier, a method has a sign that most other lines lack there. */
+  private static boolean mayBeJavaScriptMethod(String line) {
+    int start = indentation(line);
+    int end = start;
+    while (end < line.length() && Character.isJavaIdentifierPart(line.charAt(end))) {
+      end++;
+    }
+    while (end < line.length() && line.charAt(end) <= ' ') {
+      end++;
+    }
+    return start > 0
+        && end < line.length()
+        && ("#<(=:".indexOf(line.charAt(end)) >= 0
+            || startsWithAny(line, "p", "static", "override", "readonly", "async"));
+  }
+
+  private static void addFromLines(
+      Pattern pattern, List<String> lines, Predicate<String> mayMatch, Set<String> names) {
+    for (String line : lines) {
+      if (mayMatch.test(line)) {
+        add(pattern, line, names);
+      }
+    }
   }
 
   private static void add(Pattern pattern, String line, Set<String> names) {

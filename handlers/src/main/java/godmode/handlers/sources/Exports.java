@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 
 /** Knows which functions of its shared packages or projects a Go or C# application names. */
 final class Exports {
+  private static final Pattern EXPORTED = Pattern.compile("[A-Z]\\w*");
   private static final Pattern SELECTOR = Pattern.compile("\\.\\s*+([A-Z]\\w*+)");
 
   /** Libraries call such methods through their interfaces. */
@@ -25,6 +26,20 @@ final class Exports {
   private final Set<String> programFolders = new HashSet<>();
   private boolean isIndexed;
 
+  /** The exported names that follow a dot in a file. */
+  private record Selectors(Set<String> names) {
+    static Selectors in(String text) {
+      Set<String> names = new HashSet<>();
+      Matcher selector = SELECTOR.matcher(text);
+      for (int dot = text.indexOf('.'); dot >= 0; dot = text.indexOf('.', dot + 1)) {
+        if (selector.region(dot, text.length()).lookingAt()) {
+          names.add(selector.group(1));
+        }
+      }
+      return new Selectors(names);
+    }
+  }
+
   /** Takes the application's files, which it reads when it is first asked. */
   Exports(Language language, Collection<SourceFile> files) {
     this.language = language;
@@ -37,7 +52,7 @@ final class Exports {
   boolean mayBeCalled(String path, String function) {
     boolean isGo = language == Language.GO;
     if ((!isGo && language != Language.CSHARP)
-        || !function.matches("[A-Z]\\w*")
+        || !EXPORTED.matcher(function).matches()
         || CALLBACK.matcher(function).matches()) {
       return true;
     }
@@ -63,8 +78,8 @@ final class Exports {
       if (FileOutline.of(language, file).isProgram()) {
         programFolders.add(folder);
       }
-      for (Matcher found = SELECTOR.matcher(file.text().orElse("")); found.find(); ) {
-        foldersByName.computeIfAbsent(found.group(1), name -> new HashSet<>()).add(folder);
+      for (String name : file.parse(Selectors.class, Selectors::in).names()) {
+        foldersByName.computeIfAbsent(name, key -> new HashSet<>()).add(folder);
       }
     }
   }

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.treesitter.TSNode;
 import org.treesitter.TSTree;
 import org.treesitter.TSTreeCursor;
@@ -20,9 +19,20 @@ final class NativeTree implements AutoCloseable {
   NativeTree(Grammar grammar, byte[] source) {
     this.grammar = grammar;
     this.source = source;
-    this.lineEnds = IntStream.range(0, source.length).filter(i -> source[i] == '\n').toArray();
+    this.lineEnds = lineEnds(source);
     this.tree = new BoundedParse(source).run(grammar);
     this.cursor = new TSTreeCursor(tree.getRootNode());
+  }
+
+  private static int[] lineEnds(byte[] source) {
+    int[] ends = new int[source.length];
+    int count = 0;
+    for (int at = 0; at < source.length; at++) {
+      if (source[at] == '\n') {
+        ends[count++] = at;
+      }
+    }
+    return Arrays.copyOf(ends, count);
   }
 
   /** The root of a file without syntax errors. A repaired tree could lack any statement. */
@@ -69,7 +79,7 @@ final class NativeTree implements AutoCloseable {
   }
 
   private Node node(TSNode node, int field, int depth) {
-    int symbol = node.getSymbol();
+    int symbol = NativeCalls.symbol(node);
     return new Node(
         this, node, grammar.type(symbol), grammar.isNamed(symbol), grammar.field(field), depth);
   }

@@ -37,7 +37,7 @@ final class Node {
 
   String text() {
     if (text == null) {
-      text = tree.text(start(), node.getEndByte());
+      text = tree.text(start(), NativeCalls.endByte(node));
     }
     return text;
   }
@@ -78,12 +78,17 @@ final class Node {
 
   /** Whether a keyword or a sign, such as {@code async}, is one of its children. */
   boolean hasToken(String token) {
-    return allChildren().stream().anyMatch(child -> child.type.equals(token));
+    for (Node child : allChildren()) {
+      if (child.type.equals(token)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private int start() {
     if (start < 0) {
-      start = node.getStartByte();
+      start = NativeCalls.startByte(node);
     }
     return start;
   }

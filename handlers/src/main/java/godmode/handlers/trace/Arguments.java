@@ -4,8 +4,10 @@ import godmode.handlers.library.Libraries;
 import godmode.handlers.tree.Expression;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -13,18 +15,13 @@ import java.util.Set;
 public final class Arguments {
   private static final int NESTING_MAX = 5;
   private static final int SIZE_MAX = 600;
-  private static final String SEPARATORS = "._:*-";
 
-  private final List<Entry> entries = new ArrayList<>();
+  /** Each argument and field, under the folded ends of its path. */
+  private final Map<String, Binding> nearestByKey = new HashMap<>();
+
   private final Set<Value> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+  private int size;
   private boolean hasUnknownOptions;
-
-  /**
-   * An argument or a field.
-   *
-   * @param keys the folded ends of its path, from its own name to the whole path
-   */
-  private record Entry(List<String> keys, Binding binding) {}
 
   private Arguments() {}
 
@@ -57,8 +54,10 @@ public final class Arguments {
   public static String fold(String name) {
     StringBuilder folded = new StringBuilder(name.length());
     for (int i = 0; i < name.length(); i++) {
-      if (SEPARATORS.indexOf(name.charAt(i)) < 0) {
-        folded.append(Character.toLowerCase(name.charAt(i)));
+      char character = name.charAt(i);
+      switch (character) {
+        case '.', '_', ':', '*', '-' -> {}
+        default -> folded.append(Character.toLowerCase(character));
       }
     }
     return folded.toString();
@@ -66,8 +65,7 @@ public final class Arguments {
 
   /** The nearest argument of a name. */
   public Optional<Binding> find(String name) {
-    String key = fold(name);
-    return entries.stream().filter(it -> it.keys().contains(key)).map(Entry::binding).findFirst();
+    return Optional.ofNullable(nearestByKey.get(fold(name)));
   }
 
   /** Whether options are given whose names are not known, so that no default can be assumed. */
@@ -79,18 +77,23 @@ public final class Arguments {
     if (visited.add(object)) {
       addAll(object.configured(), path, nesting);
       addAll(object.arguments(), path, nesting);
-      addAll(LibraryCalls.bindings(object.rule().sets(), Binding.NOWHERE), path, nesting);
+      if (!object.rule().sets().isEmpty()) {
+        addAll(LibraryCalls.bindings(object.rule().sets(), Binding.NOWHERE), path, nesting);
+      }
     }
   }
 
   private void addAll(List<Binding> bindings, List<String> path, int nesting) {
-    if (nesting > NESTING_MAX || entries.size() > SIZE_MAX) {
+    if (bindings.isEmpty() || nesting > NESTING_MAX || size > SIZE_MAX) {
       return;
     }
-    List<List<String>> keys = bindings.stream().map(it -> keys(path, it.name())).toList();
-    for (int i = 0; i < bindings.size(); i++) {
-      if (!bindings.get(i).isPositional()) {
-        entries.add(new Entry(keys.get(i), bindings.get(i)));
+    List<List<String>> keys = new ArrayList<>(bindings.size());
+    for (Binding binding : bindings) {
+      List<String> ownKeys = keys(path, binding.name());
+      keys.add(ownKeys);
+      if (!binding.isPositional()) {
+        size++;
+        ownKeys.forEach(key -> nearestByKey.putIfAbsent(key, binding));
       }
     }
     for (int i = 0; i < bindings.size(); i++) {

@@ -2,6 +2,7 @@ package godmode.handlers.trace;
 
 import godmode.core.fact.SourceLocation;
 import godmode.handlers.tree.Expression;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,10 +33,19 @@ record CallSite(
   }
 
   List<Closure> functions() {
-    return arguments.stream().flatMap(it -> Values.functionsIn(it.value()).stream()).toList();
+    List<Closure> functions = new ArrayList<>(0);
+    for (Binding argument : arguments) {
+      functions.addAll(Values.functionsIn(argument.value()));
+    }
+    return functions;
   }
 
   boolean getsMessage() {
-    return arguments.stream().anyMatch(it -> Values.isFromMessage(it.value()));
+    for (Binding argument : arguments) {
+      if (Values.isFromMessage(argument.value())) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -145,9 +145,15 @@ public final class LibraryObject implements Value {
 
   /** The value to which a field was set. */
   Optional<Value> field(String name) {
-    return origin == Origin.MEMBER && parent != null
-        ? parent.field(type + "." + name)
-        : configured.stream().filter(it -> it.name().equals(name)).map(Binding::value).findFirst();
+    if (origin == Origin.MEMBER && parent != null) {
+      return parent.field(type + "." + name);
+    }
+    for (Binding field : configured) {
+      if (field.name().equals(name)) {
+        return Optional.of(field.value());
+      }
+    }
+    return Optional.empty();
   }
 
   void mountWith(LibraryObject call) {

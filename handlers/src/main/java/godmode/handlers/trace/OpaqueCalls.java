@@ -1,5 +1,6 @@
 package godmode.handlers.trace;
 
+import godmode.code.libraries.NamePattern;
 import godmode.handlers.library.Libraries;
 import godmode.handlers.trace.Frame.ResultUse;
 import godmode.handlers.trace.Step.Doubt;
@@ -14,18 +15,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Follows a call on a value of unknown origin, as far as the call's name allows. */
 final class OpaqueCalls {
-  private static final Pattern WAITS = Pattern.compile("(?i)sleep|delay|.*timeout");
+  private static final NamePattern WAITS = NamePattern.of("(?i)sleep|delay|.*timeout");
+  private static final NamePattern DECODES = NamePattern.of("Unmarshal\\w*|Decode");
   private static final int IMPLEMENTATIONS_MAX = 3;
   private static final int SUBTYPES_MAX = 12;
   private static final int WRAPPED_MAX = 4;
 
-  /** Finds the start of a second word in a name. */
-  private static final Pattern WORD_BREAK =
-      Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[a-z0-9])_(?=[a-z])");
+  /** A name with a second word, not counting a final {@code Async}. */
+  private static final NamePattern SEVERAL_WORDS =
+      NamePattern.of("(?s).*[a-z0-9](?:(?!Async$)[A-Z]|_[a-z]).*");
 
   private final Tracer tracer;
   private final Map<String, List<OwnType>> typesByMethod = new HashMap<>();
@@ -86,8 +87,12 @@ final class OpaqueCalls {
         return lowest;
       }
     }
+    List<OwnType> declaring = declaring(site.name());
+    if (declaring.isEmpty()) {
+      return declaring;
+    }
     List<OwnType> candidates =
-        declaring(site.name()).stream()
+        declaring.stream()
             .filter(
                 type ->
                     type.methods(site.name()).stream()
@@ -113,9 +118,7 @@ final class OpaqueCalls {
             .filter(
                 it -> Arguments.fold(it.name).contains(Arguments.fold(hint)) && hint.length() > 1)
             .toList();
-    boolean isNameRare =
-        WORD_BREAK.matcher(site.name().replaceFirst("Async$", "")).find()
-            || receiver instanceof Instance;
+    boolean isNameRare = SEVERAL_WORDS.matches(site.name()) || receiver instanceof Instance;
     return similar.isEmpty() && isNameRare ? candidates : similar;
   }
 
@@ -209,7 +212,7 @@ final class OpaqueCalls {
               site.frame().function,
               site.at());
       tracer.recorder.add(step);
-      if (tracer.language == Language.GO && site.name().matches("Unmarshal\\w*|Decode")) {
+      if (tracer.language == Language.GO && DECODES.matches(site.name())) {
         site.arguments().stream()
             .map(Binding::value)
             .filter(Instance.class::isInstance)
@@ -221,7 +224,7 @@ final class OpaqueCalls {
             && !site.arguments().isEmpty()
             && !Values.isEmpty(site.arguments().get(0).value());
     boolean hasStatus =
-        !WAITS.matcher(site.name()).matches()
+        !WAITS.matches(site.name())
             && site.arguments().stream().anyMatch(it -> isFailureStatus(it.value()));
     if (passesError || hasStatus) {
       tracer.recorder.add(new Refusal());

@@ -3,7 +3,9 @@ package godmode.handlers.trace;
 import godmode.handlers.tree.FunctionTree;
 import godmode.handlers.tree.TypeTree;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A class, a struct or an interface of the application. */
@@ -22,6 +24,11 @@ public final class OwnType implements Value {
   /** What it extends, once that was evaluated. */
   @Nullable List<Value> bases;
 
+  private final Map<String, List<Method>> methodsByName = new HashMap<>();
+  private int indexedParts;
+
+  private record Method(FunctionTree tree, Scope scope) {}
+
   /** A declaration, and the variables that it sees. */
   record Part(TypeTree tree, Scope scope) {}
 
@@ -37,21 +44,27 @@ public final class OwnType implements Value {
 
   /** Its own methods, not yet bound to an object. */
   List<Closure> methods() {
-    return parts.stream()
-        .flatMap(
-            part ->
-                part.tree().methods().stream().map(it -> new Closure(it, part.scope(), this, name)))
-        .toList();
+    List<Closure> all = new ArrayList<>();
+    for (Part part : parts) {
+      for (FunctionTree method : part.tree().methods()) {
+        all.add(new Closure(method, part.scope(), this, name));
+      }
+    }
+    return all;
   }
 
   List<Closure> methods(String methodName) {
-    List<Closure> found = new ArrayList<>(1);
-    for (Part part : parts) {
+    for (; indexedParts < parts.size(); indexedParts++) {
+      Part part = parts.get(indexedParts);
       for (FunctionTree method : part.tree().methods()) {
-        if (method.name().equals(methodName)) {
-          found.add(new Closure(method, part.scope(), this, name));
-        }
+        methodsByName
+            .computeIfAbsent(method.name(), key -> new ArrayList<>(1))
+            .add(new Method(method, part.scope()));
       }
+    }
+    List<Closure> found = new ArrayList<>(1);
+    for (Method method : methodsByName.getOrDefault(methodName, List.of())) {
+      found.add(new Closure(method.tree(), method.scope(), this, name));
     }
     return found;
   }

@@ -2,6 +2,7 @@ package godmode.handlers.trace;
 
 import godmode.core.fact.SourceLocation;
 import godmode.handlers.library.Action;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,9 +15,18 @@ public sealed interface Step {
 
   /** The steps that run when nothing fails, at any depth. */
   static Stream<Step> flatten(List<Step> steps) {
-    return steps.stream()
-        .flatMap(
-            step -> Stream.concat(Stream.of(step), step.blocks().stream().flatMap(Step::flatten)));
+    List<Step> all = new ArrayList<>();
+    addFlattened(steps, all);
+    return all.stream();
+  }
+
+  private static void addFlattened(List<Step> steps, List<Step> all) {
+    for (Step step : steps) {
+      all.add(step);
+      for (List<Step> block : step.blocks()) {
+        addFlattened(block, all);
+      }
+    }
   }
 
   /** The same, with the steps that run only after an error. */

@@ -9,7 +9,6 @@ import godmode.handlers.trace.Value.Variable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Combines values. */
 final class Values {
@@ -19,7 +18,11 @@ final class Values {
   private Values() {}
 
   static Value anyOf(List<Value> values) {
-    return values.stream().reduce(Values::merge).orElse(Value.UNKNOWN);
+    Value any = values.isEmpty() ? Value.UNKNOWN : values.get(0);
+    for (int i = 1; i < values.size(); i++) {
+      any = merge(any, values.get(i));
+    }
+    return any;
   }
 
   /** What a variable holds that gets one value or the other. */
@@ -41,9 +44,13 @@ final class Values {
     if (second instanceof Variable && isWritten(first)) {
       return or(second, first);
     }
-    List<Value> choices =
-        Stream.concat(choices(first).stream(), choices(second).stream()).distinct().toList();
-    return choices.size() > CHOICES_MAX ? Value.UNKNOWN : new Either(choices);
+    List<Value> choices = new ArrayList<>(choices(first));
+    for (Value choice : choices(second)) {
+      if (!choices.contains(choice)) {
+        choices.add(choice);
+      }
+    }
+    return choices.size() > CHOICES_MAX ? Value.UNKNOWN : new Either(List.copyOf(choices));
   }
 
   /** The left value if there is one, else the right. */
@@ -110,7 +117,12 @@ final class Values {
 
   /** An unknown value that was computed from others. */
   static Value unknownFrom(List<Value> sources) {
-    return sources.stream().anyMatch(Values::isFromMessage) ? Value.MESSAGE : Value.UNKNOWN;
+    for (Value source : sources) {
+      if (isFromMessage(source)) {
+        return Value.MESSAGE;
+      }
+    }
+    return Value.UNKNOWN;
   }
 
   static boolean isFromMessage(Value value) {
@@ -133,6 +145,9 @@ final class Values {
 
   /** The functions that a value is, wraps, or has as its fields. */
   static List<Closure> functionsIn(Value value) {
+    if (value instanceof Unknown unknown) {
+      return unknown.wrapped();
+    }
     List<Value> parts = value instanceof Fields fields ? of(fields.entries()) : List.of(value);
     List<Closure> functions = new ArrayList<>(0);
     for (Value part : parts) {
