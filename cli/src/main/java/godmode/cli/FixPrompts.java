@@ -51,13 +51,24 @@ final class FixPrompts {
   static void offer(Session session, Godmode.RunContext around, ReportRequest page, PrintWriter out)
       throws IOException {
     Fixer fixer = new Fixer(session);
-    if (!ask(fixer, FindingFilter.of(session, List.of(), Optional.empty(), false), around, page)
-        .proposals()
-        .isEmpty()) {
+    Predicate<Finding> shown = FindingFilter.of(session, List.of(), Optional.empty(), false);
+    if (fixer.open().stream().filter(shown).anyMatch(fixer::hasEdit)
+        && isWanted(around)
+        && !ask(fixer, shown, around, page).proposals().isEmpty()) {
       fixer.changes().write().forEach(it -> out.print(FixText.wrap("", it, page)));
       String changed = "Changed " + String.join(", ", fixer.changes().paths());
       out.print(
           FixText.wrap("", changed + ". Run the command again to update the documents.", page));
+    }
+  }
+
+  /** The edits would push the result of the session off the screen. */
+  private static boolean isWanted(Godmode.RunContext around) throws IOException {
+    try (Terminal terminal = around.terminals().open()) {
+      terminal.writer().println();
+      Prompt.Input heard =
+          LinePrompt.plain(terminal).line("Show the automatic fixes now? [y/N] ", "");
+      return heard.command().isEmpty() && heard.text().matches("(?i)y|yes");
     }
   }
 

@@ -7,8 +7,11 @@ import godmode.core.promise.Requirements;
 import godmode.core.requirement.Requirement;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
+import godmode.core.review.UncheckedPart;
+import godmode.core.review.Verdict;
 import godmode.core.risk.Risk;
 import godmode.core.risk.SystemAnalysis;
+import godmode.templates.ReviewHeadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -112,6 +115,49 @@ class FunctionPromisesTest {
     assertThat(Requirements.of(shop.session(kept).review()))
         .isNotEmpty()
         .allMatch(it -> it.status() == Requirement.Status.MET);
+  }
+
+  @Test
+  void a_plan_with_functions_is_sound_only_with_a_promise() throws IOException {
+    Shop plan =
+        new Shop(folder)
+            .with(
+                RECORD,
+                """
+        schema: 1
+        system: {name: shop}
+        services: {web: {uses: [db]}}
+        stores: {db: {technology: postgresql, nodes: 1}}
+        functions: {order: {covers: [web]}}
+        """);
+
+    assertThat(plan.session().review().verdict()).isEqualTo(Verdict.OPEN_QUESTIONS);
+    assertThat(plan.session().review().open()).isEmpty();
+    assertThat(plan.session("functions.order.on-failure", "may-stop").review().verdict())
+        .isEqualTo(Verdict.SOUND);
+  }
+
+  @Test
+  void a_part_that_a_person_has_reviewed_counts_as_checked() throws IOException {
+    Shop shop = withMailer("");
+
+    assertThat(shop.session().review().unchecked()).map(UncheckedPart::subject).contains("mailer");
+    assertThat(shop.session("reviewed", "mailer").review().unchecked())
+        .map(UncheckedPart::subject)
+        .doesNotContain("mailer");
+  }
+
+  @Test
+  void without_replicas_the_functions_make_the_cap_choice() throws IOException {
+    Shop shop = shop("functions:\n  order: {covers: [web]}\n");
+
+    assertThat(ReviewHeadline.of(shop.session().review()).cap()).isEqualTo("unknown");
+    assertThat(ReviewHeadline.of(shop.session("needs.web.waits", "db").review()).pacelc())
+        .isEqualTo("PC/EC");
+    assertThat(
+            ReviewHeadline.of(shop.session("functions.order.unreachable", "continue").review())
+                .cap())
+        .isEqualTo("AP");
   }
 
   @Test

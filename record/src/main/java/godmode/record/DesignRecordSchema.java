@@ -133,6 +133,10 @@ public final class DesignRecordSchema {
               row("needs.*.optional", TEXTS, "the components without which its work succeeds"),
               row("needs.*.queued", TEXTS, "the components without which its work is done later"),
               row("needs.*.startup", TEXTS, "the components that only a starting instance needs"),
+              row(
+                  "reviewed",
+                  TEXTS,
+                  "the components and files that a person has checked where godmode could not"),
               row("data.*.stores", TEXTS, "the stores that hold this class of data"),
               row("data.*.reads", new Reads(), "how fresh a read must be"),
               row(

@@ -9,6 +9,7 @@ import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.Replication;
+import godmode.core.promise.SystemTradeOff;
 import godmode.core.quorum.Majority;
 import godmode.core.requirement.ConsistencyRequirement;
 import godmode.core.review.Review;
@@ -54,6 +55,9 @@ public record ReviewHeadline(
   /** For what does not apply or is not known. */
   public static final String NONE = "-";
 
+  /** For a choice that the files do not show. */
+  public static final String UNKNOWN = "unknown";
+
   /** For decisions that exclude each other. */
   public static final String CONTRADICTION = "contradiction";
 
@@ -62,13 +66,14 @@ public record ReviewHeadline(
     Design design = review.design();
     List<DataClass> data = DataClass.of(review);
     SystemConsistency model = SystemConsistency.of(review.designs(), review.declared());
+    Optional<SystemTradeOff> ofFunctions = SystemTradeOff.of(review);
     String sharding = decided(design.fact(Attributes.SHARDING_STRATEGY));
     return new ReviewHeadline(
         review.system(),
         review.declared().text("system.topology").orElse(NOT_DECIDED),
         nodes(design),
-        of(model, model.cap()),
-        of(model, model.pacelc()),
+        ofFunctions.map(it -> said(it, it.cap())).orElseGet(() -> of(model, model.cap())),
+        ofFunctions.map(it -> said(it, it.pacelc())).orElseGet(() -> of(model, model.pacelc())),
         consistency(model, ConsistencyRequirement.of(review).map(ConsistencyRequirement::level)),
         design.operations().size(),
         decided(design.fact(Attributes.CONSENSUS_PROTOCOL)),
@@ -86,6 +91,10 @@ public record ReviewHeadline(
 
   private static String consistency(SystemConsistency model, Optional<String> level) {
     return model.contradictions().isEmpty() ? level.orElse(NOT_DECIDED) : CONTRADICTION;
+  }
+
+  private static String said(SystemTradeOff tradeOff, Optional<String> word) {
+    return word.orElse(tradeOff.usesNetwork() ? UNKNOWN : NONE);
   }
 
   private static String decided(Fact<String> fact) {

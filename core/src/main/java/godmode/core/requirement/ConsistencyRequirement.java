@@ -122,9 +122,14 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
     return worst.isGap() && !need.level().equals("linearizable") ? Status.NOT_CHECKED : worst;
   }
 
-  /** The needed level, or the weaker one that the files are known to provide. */
+  /**
+   * The needed level, the weaker one that the files provide, or {@code mixed} beside other stores.
+   */
   public String level() {
-    return status.isGap() ? EVENTUAL : needed;
+    if (status.isGap()) {
+      return EVENTUAL;
+    }
+    return onlyWithin.isEmpty() ? needed : "mixed";
   }
 
   /** The level for the summary; it names both sides where they differ. */
@@ -133,10 +138,11 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
       case MET ->
           onlyWithin.isEmpty() || needed.equals("mixed")
               ? needed
-              : needed
+              : "mixed ("
+                  + needed
                   + (onlyWithin.size() == 1 ? " within " : " within each of ")
                   + SharedPhrases.some(onlyWithin, STORES_NAMED)
-                  + ", not verified across stores";
+                  + ", not verified across stores)";
       case BROKEN, AT_RISK ->
           (needed.equals("mixed") ? "up to linearizable" : needed) + " needed, eventual provided";
       case UNKNOWN, NOT_CHECKED ->

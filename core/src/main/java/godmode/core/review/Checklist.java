@@ -1,6 +1,10 @@
 package godmode.core.review;
 
+import godmode.core.design.BusinessOperation;
+import godmode.core.design.DeclaredFunction;
 import godmode.core.design.Design;
+import godmode.core.design.FunctionPromise;
+import godmode.core.design.RuleSubject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -77,6 +81,13 @@ final class Checklist {
           "not decided: " + String.join("; ", undecided(waiting)),
           rules(waiting));
     }
+    if (item == ChecklistItem.OPERATION_CONSISTENCY && lacksPromise(judgements)) {
+      return new ChecklistRow(
+          item,
+          ChecklistRow.Status.OPEN,
+          "not decided: what failures may do to any function",
+          List.of());
+    }
     List<RuleResult> holding =
         judgements.stream()
             .filter(j -> j.answers() && j.outcome() instanceof RuleOutcome.Holds)
@@ -85,6 +96,21 @@ final class Checklist {
       return new ChecklistRow(item, ChecklistRow.Status.PASS, reasons(holding), rules(holding));
     }
     return notApplicable(item, judgements, findings);
+  }
+
+  /**
+   * Whether the record names functions, but has neither a promise for one nor an operation. That is
+   * no open decision, because skipping a question about functions must not change the exit code.
+   */
+  private static boolean lacksPromise(List<RuleResult> judgements) {
+    List<RuleSubject> subjects = judgements.stream().map(RuleResult::subject).toList();
+    return subjects.stream().anyMatch(DeclaredFunction.class::isInstance)
+        && subjects.stream()
+            .noneMatch(
+                it ->
+                    it instanceof BusinessOperation
+                        || (it instanceof DeclaredFunction function
+                            && !function.promise().equals(FunctionPromise.NONE)));
   }
 
   private static ChecklistRow notApplicable(

@@ -150,6 +150,11 @@ public record Fix(
     return text.toString();
   }
 
+  /** The first sentence of the action, which is the step to take. */
+  public String firstSentence() {
+    return action.split("(?<=\\.) (?=[A-Z'])", 2)[0];
+  }
+
   /** The action, its safety statement and the alternatives, as one paragraph. */
   public String text() {
     return String.join(

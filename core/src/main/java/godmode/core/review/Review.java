@@ -61,7 +61,7 @@ public record Review(
 
   /** The relevant parts of the system that no rule could judge. */
   public List<UncheckedPart> unchecked() {
-    return ReviewCoverage.gaps(topology, designs, undecided, checklist);
+    return ReviewCoverage.gaps(topology, designs, undecided, checklist, declared);
   }
 
   /** What happens to each store of each environment when something fails. */

@@ -1,6 +1,7 @@
 package godmode.core.review;
 
 import godmode.core.design.Cluster;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.Design;
 import godmode.core.design.Service;
 import godmode.core.evidence.Component;
@@ -67,13 +68,21 @@ final class ReviewCoverage {
     return List.copyOf(coverage.gaps.values());
   }
 
-  /** The same, and one more if there is none but no item of the checklist applies either. */
+  /**
+   * The same without those that a person has reviewed, and one more if there is none but no item of
+   * the checklist applies either.
+   */
   static List<UncheckedPart> gaps(
       Topology topology,
       List<Design> designs,
       List<UndecidedRuleResult> undecided,
-      List<ChecklistRow> checklist) {
-    List<UncheckedPart> gaps = gaps(topology, designs, undecided);
+      List<ChecklistRow> checklist,
+      DeclaredValues declared) {
+    List<String> reviewed = declared.list(UncheckedPart.REVIEWED);
+    List<UncheckedPart> gaps =
+        gaps(topology, designs, undecided).stream()
+            .filter(it -> it.name().filter(reviewed::contains).isEmpty())
+            .toList();
     return gaps.isEmpty()
             && checklist.stream()
                 .allMatch(row -> row.status() == ChecklistRow.Status.NOT_APPLICABLE)

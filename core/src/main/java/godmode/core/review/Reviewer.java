@@ -135,7 +135,8 @@ public final class Reviewer {
             checklist,
             findings.findings(),
             requirements,
-            ReviewCoverage.gaps(topology, designs, List.copyOf(undecided.values()), checklist)),
+            ReviewCoverage.gaps(
+                topology, designs, List.copyOf(undecided.values()), checklist, declared)),
         checklist,
         findings.findings(),
         findings.accepted(),

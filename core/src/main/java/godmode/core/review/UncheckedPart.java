@@ -14,6 +14,14 @@ import java.util.Optional;
  */
 public record UncheckedPart(
     String subject, String what, String why, String action, Optional<SourceLocation> at) {
+  /** The list in the design record of what a person has checked instead. */
+  public static final String REVIEWED = "reviewed";
+
+  /** Its component or file, as {@link #REVIEWED} names it; empty for the system as a whole. */
+  public Optional<String> name() {
+    return subject.isEmpty() ? at.map(SourceLocation::file) : Optional.of(subject);
+  }
+
   /** The part as a phrase: {@code redis, settings}. */
   public String part() {
     return subject.isEmpty() ? what : subject + ", " + what;

@@ -3,12 +3,14 @@ package godmode.rules.decisions;
 import com.google.auto.service.AutoService;
 import godmode.core.design.DeclaredFunction;
 import godmode.core.design.Design;
+import godmode.core.design.FunctionPromise;
 import godmode.core.promise.FunctionRequirements;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.RequirementRule;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
+import java.util.Optional;
 
 /** Reports functions that stop, lose work or repeat it, although the design record rules it out. */
 @AutoService(Rule.class)
@@ -16,7 +18,6 @@ import godmode.core.review.RuleOutcome;
     title = "a function does not keep what the design record promises",
     item = ChecklistItem.OPERATION_CONSISTENCY,
     since = "0.1",
-    answers = false,
     sources = {
       "Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, IEEE Computer 45(2), 2012",
       "Brewer, CAP Twelve Years Later, IEEE Computer 45(2), 2012"
@@ -24,11 +25,16 @@ import godmode.core.review.RuleOutcome;
 public final class UnmetFunctionPromiseRule implements Rule.OfFunction, RequirementRule {
   @Override
   public RuleOutcome judge(DeclaredFunction function, Design design) {
-    return new FunctionRequirements(design, function)
-        .outcome()
-        .orElseGet(
-            () ->
-                RuleOutcome.notApplicable(
-                    "the design record requires nothing of \"%s\"", function.name()));
+    Optional<RuleOutcome> compared =
+        new FunctionRequirements(design, function)
+            .outcome()
+            .filter(it -> !(it instanceof RuleOutcome.NotApplicable));
+    return compared.orElseGet(
+        () ->
+            function.promise().equals(FunctionPromise.NONE)
+                ? RuleOutcome.notApplicable(
+                    "the design record requires nothing of \"%s\"", function.name())
+                : RuleOutcome.holds(
+                    "the design record says what failures may do to \"%s\"", function.name()));
   }
 }

@@ -25,6 +25,7 @@ record FactValues(RuleSubject subject, Design design) {
       case "development" -> Optional.of("" + design.environment().isForDevelopment());
       case "production" -> Optional.of("" + design.environment().isProduction());
       case "distributed" -> Optional.of("" + design.classification().isDistributed());
+      case "has-functions" -> Optional.of("" + !design.functions().isEmpty());
       case "classification" -> Optional.of(design.classification().because());
       case "majority" -> voters().value().filter(n -> n > 0).map(Majority::of).map(String::valueOf);
       case "voting-members" -> voters().value().map(String::valueOf);

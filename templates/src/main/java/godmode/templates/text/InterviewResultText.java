@@ -2,38 +2,24 @@ package godmode.templates.text;
 
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.Requirement;
-import godmode.core.review.Finding;
 import godmode.core.review.Review;
-import godmode.core.review.SectionFindingFilter;
-import godmode.templates.PlannedStoreSettings;
 import godmode.templates.RequirementRow;
+import godmode.templates.failures.ReportedRisks;
+import godmode.templates.failures.ShownSystem;
 import java.util.List;
 
-/** What the terminal shows after an interview: the requirements, other findings, the summary. */
+/**
+ * What the terminal shows after an interview: requirements, risks, the summary, and what is left.
+ */
 final class InterviewResultText {
   private InterviewResultText() {}
 
   static void print(Review review, ReportRequest request, WrappingTextBuilder page) {
     List<RequirementRow> rows = RequirementRow.of(review);
-    RequirementText.print(rows, page);
-    if (!PlannedStoreSettings.of(review).isEmpty()) {
-      RequirementText.failures(review, page);
-    }
-    List<Finding> findings =
-        request
-            .gate()
-            .shown(
-                request.isWhole()
-                    ? review.findings()
-                    : SectionFindingFilter.of(review, request.items()))
-            .stream()
-            .filter(finding -> !RequirementRow.repeats(rows, finding))
-            .toList();
-    if (!findings.isEmpty()) {
-      WorstFindingsText.print(findings, page);
-      page.blank();
-    }
+    RequirementText.brief(rows, page.blank());
+    RisksText.brief(ReportedRisks.of(review, request, () -> ShownSystem.of(review)), page);
     page.append(SessionSummary.of(review, request)).blank();
+    RemainingText.print(review, request, page);
     long broken =
         rows.stream()
             .filter(row -> row.first().status() == Requirement.Status.BROKEN)

@@ -2,6 +2,7 @@ package godmode.templates.text;
 
 import godmode.core.requirement.Requirement;
 import godmode.core.requirement.ReviewedStore;
+import godmode.core.review.Fix;
 import godmode.core.review.Review;
 import godmode.core.vocabulary.SharedPhrases;
 import godmode.templates.RequirementRow;
@@ -9,10 +10,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Need, have and change for each requirement, at a terminal. */
 final class RequirementText {
   private static final int COLUMN = 14;
+  private static final int SHOWN = 3;
   private static final int DETAIL = COLUMN + 8;
 
   private RequirementText() {}
@@ -39,6 +44,48 @@ final class RequirementText {
       }
     }
     page.blank();
+  }
+
+  /** Whether they are met; of the others, the worst with their first step. */
+  static void brief(List<RequirementRow> rows, WrappingTextBuilder page) {
+    int all = count(rows, status -> true);
+    int met = count(rows, Requirement.Status.MET::equals);
+    if (all == met) {
+      page.heading(
+              all == 0
+                  ? "The design record has no requirement that files could miss."
+                  : all == 1 ? "The requirement is met." : "All " + all + " requirements are met.")
+          .blank();
+      return;
+    }
+    page.heading(
+        Stream.of(Requirement.Status.values())
+            .filter(status -> count(rows, status::equals) > 0)
+            .map(status -> count(rows, status::equals) + " " + status.word())
+            .collect(Collectors.joining(", ", "Requirements: ", "")));
+    List<RequirementRow> unmet =
+        rows.stream().filter(it -> it.first().status() != Requirement.Status.MET).toList();
+    for (RequirementRow row : unmet.subList(0, Math.min(SHOWN, unmet.size()))) {
+      Requirement.Status status = row.first().status();
+      page.item(
+          paint(status, page),
+          "  " + status.word(),
+          COLUMN,
+          WrappingTextBuilder.Paint.NONE,
+          row.need());
+      page.paragraph(COLUMN, row.first().change().map(Fix::firstSentence).orElse(row.have()));
+    }
+    if (unmet.size() > SHOWN) {
+      page.paragraph(page.ink()::faint, 2, "'godmode distributed --cap --no-input' lists all.");
+    }
+    page.blank();
+  }
+
+  static int count(List<RequirementRow> rows, Predicate<Requirement.Status> isCounted) {
+    return rows.stream()
+        .filter(it -> isCounted.test(it.first().status()))
+        .mapToInt(it -> it.subjects().size())
+        .sum();
   }
 
   private static WrappingTextBuilder.Paint paint(

@@ -31,6 +31,21 @@ final class RisksText {
     }
   }
 
+  /** The greatest risks without their fixes. */
+  static void brief(ReportedRisks risks, WrappingTextBuilder page) {
+    List<RiskRow> shown = risks.shown(false);
+    if (shown.isEmpty()) {
+      return;
+    }
+    page.item(
+        page.ink()::strong, risks.title(), 0, page.ink()::faint, "(--failures shows the fixes)");
+    for (int i = 0; i < shown.size(); i++) {
+      RiskRow row = shown.get(i);
+      page.item((i + 1) + ".", INDENT, row.text() + row.at().map(at -> " (" + at + ")").orElse(""));
+    }
+    page.blank();
+  }
+
   private static void row(int rank, RiskRow row, boolean complete, WrappingTextBuilder page) {
     String label = rank + ".";
     int indent = Math.max(INDENT, label.length() + 1);

@@ -2,6 +2,7 @@ package godmode.templates.text;
 
 import godmode.core.design.DecisionOrigin;
 import godmode.core.design.DeclaredValues;
+import godmode.core.promise.SystemTradeOff;
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.ConsistencyRequirement;
 import godmode.core.requirement.Requirement;
@@ -41,8 +42,11 @@ public final class SessionSummary {
     WrappingTextBuilder page = WrappingTextBuilder.of(request);
     page.paragraph(0, "DISTRIBUTED SYSTEM: " + head.system());
     line(page, "Topology", head.topology(), "Nodes", head.nodes());
-    String pacelc = isSaid(head.pacelc()) ? " | PACELC: " + head.pacelc() : "";
-    page.paragraph(0, "CAP choice: " + choice(head.cap()) + pacelc);
+    String pacelc =
+        isSaid(head.pacelc()) && !head.pacelc().equals(ReviewHeadline.UNKNOWN)
+            ? " | PACELC: " + head.pacelc()
+            : "";
+    page.paragraph(0, "CAP choice: " + choice(head.cap()) + unknownFunctions(review) + pacelc);
     String level =
         ConsistencyRequirement.of(review)
             .filter(unused -> !head.consistency().equals(ReviewHeadline.CONTRADICTION))
@@ -148,8 +152,17 @@ public final class SessionSummary {
     return "\"" + message.replaceAll("([\"\\\\$`])", "\\\\$1") + "\"";
   }
 
+  private static String unknownFunctions(Review review) {
+    return SystemTradeOff.of(review)
+        .filter(it -> it.unknown() > 0 && it.cap().isPresent())
+        .map(it -> " (unknown for " + ValueFormat.count(it.unknown(), "function") + ")")
+        .orElse("");
+  }
+
   private static String choice(String cap) {
-    return cap.equals(ReviewHeadline.NONE) ? "not applicable (no replicas)" : cap;
+    return cap.equals(ReviewHeadline.NONE)
+        ? "not applicable (nothing communicates over a network)"
+        : cap;
   }
 
   /** Each folder once, with the number of its files. */

@@ -35,8 +35,7 @@ public final class TextReport implements ReportWriter {
     Review review =
         all.withOnlyFindings(ChangeRow.otherFindings(request.gate().newFindings(all.findings())));
     if (!request.shown().isEmpty() && !request.explained()) {
-      afterInterview(review, request, page);
-      hidden(all, request, page);
+      afterInterview(all, request, page);
       out.append(page.toString());
       return;
     }
@@ -68,6 +67,9 @@ public final class TextReport implements ReportWriter {
     if (!request.isWhole() && !request.artifacts().isEmpty()) {
       page.blank().append(SessionSummary.of(review, request)).blank();
     }
+    if (!request.artifacts().isEmpty()) {
+      RemainingText.print(all, request, page);
+    }
     hidden(all, request, page);
     if (validated || request.isWhole()) {
       FixText.count(review, request, page);
@@ -87,7 +89,7 @@ public final class TextReport implements ReportWriter {
     out.append(page.toString());
   }
 
-  /** After an interview: the worst findings and the summary. */
+  /** After an interview: one screen with the result. */
   private static void afterInterview(
       Review review, ReportRequest request, WrappingTextBuilder page) {
     if (request.asksFor(ReviewSection.TOPOLOGY)) {

@@ -1,0 +1,164 @@
+package godmode.templates.text;
+
+import godmode.core.design.Design;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.design.FunctionPromise;
+import godmode.core.report.ReportRequest;
+import godmode.core.requirement.Requirement;
+import godmode.core.review.Finding;
+import godmode.core.review.RequirementRule;
+import godmode.core.review.Review;
+import godmode.core.review.Rules;
+import godmode.core.review.Severity;
+import godmode.core.review.UncheckedPart;
+import godmode.core.review.Verdict;
+import godmode.core.vocabulary.SharedPhrases;
+import godmode.templates.RequirementRow;
+import godmode.templates.ValueFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Everything that keeps a design from the verdict {@code SOUND}, each with its command. */
+final class RemainingText {
+  private static final int NAMES_SHOWN = 4;
+
+  private final Review review;
+  private final WrappingTextBuilder page;
+
+  private RemainingText(Review review, WrappingTextBuilder page) {
+    this.review = review;
+    this.page = page;
+  }
+
+  /**
+   * @param review with all findings, since hidden and known ones count for the verdict
+   */
+  static void print(Review review, ReportRequest request, WrappingTextBuilder page) {
+    if (review.verdict() == Verdict.SOUND || review.isDefective()) {
+      return;
+    }
+    page.heading("Left for SOUND");
+    RemainingText text = new RemainingText(review, page);
+    text.requirements();
+    text.findings(request);
+    text.decisions();
+    text.unchecked();
+    page.blank();
+  }
+
+  private void step(String what, String command) {
+    page.item("-", 2, what + ":").line("    " + command);
+  }
+
+  private void requirements() {
+    int unmet =
+        RequirementText.count(
+            RequirementRow.of(review), it -> it.isGap() || it == Requirement.Status.UNKNOWN);
+    if (unmet > 0) {
+      step(
+          "Meet "
+              + ValueFormat.count(unmet, "requirement")
+              + ", or require less in the design record",
+          "godmode distributed --cap --no-input");
+    }
+  }
+
+  private void findings(ReportRequest request) {
+    Set<String> ofRequirements =
+        Rules.classes().stream()
+            .filter(RequirementRule.class::isInstance)
+            .map(Rules::name)
+            .collect(Collectors.toSet());
+    List<Finding> blocking =
+        review.findings().stream()
+            .filter(
+                it ->
+                    it.severity().atLeast(Severity.WARNING) && !ofRequirements.contains(it.rule()))
+            .toList();
+    List<Finding> automatic = blocking.stream().filter(request.fixes()::hasEdit).toList();
+    List<Finding> manual = blocking.stream().filter(it -> !automatic.contains(it)).toList();
+    if (!automatic.isEmpty()) {
+      step("Fix " + rules(automatic), "godmode fix" + preview(automatic, request));
+    }
+    if (!manual.isEmpty()) {
+      step(
+          "Fix "
+              + rules(manual)
+              + ", or accept "
+              + (manual.size() == 1 ? "it" : "them")
+              + " in .godmode/accepted.yaml",
+          "godmode distributed --validate" + preview(manual, request));
+    }
+  }
+
+  private static String preview(List<Finding> findings, ReportRequest request) {
+    return findings.stream().allMatch(request.gate()::shows) ? "" : " --preview";
+  }
+
+  private static String rules(List<Finding> findings) {
+    return SharedPhrases.some(
+        findings.stream().map(Finding::rule).distinct().toList(), NAMES_SHOWN);
+  }
+
+  private void decisions() {
+    List<String> sections =
+        review.open().stream()
+            .map(it -> DesignRecordKey.split(it.path()).get(0))
+            .distinct()
+            .toList();
+    if (!sections.isEmpty()) {
+      step(
+          "Answer "
+              + ValueFormat.count(review.open().size(), "open question")
+              + " ("
+              + String.join(", ", sections)
+              + ")",
+          "godmode distributed");
+    }
+    Design design = review.design();
+    if (!design.functions().isEmpty()
+        && design.operations().isEmpty()
+        && design.functions().stream().allMatch(it -> it.promise().equals(FunctionPromise.NONE))) {
+      step("Say what failures may do to at least one function", "godmode distributed --cap");
+    }
+  }
+
+  private void unchecked() {
+    List<UncheckedPart> parts = review.unchecked();
+    List<String> names = parts.stream().flatMap(it -> it.name().stream()).distinct().toList();
+    if (!names.isEmpty()) {
+      List<String> aspects =
+          parts.stream()
+              .filter(it -> it.name().isPresent())
+              .map(it -> it.subject().isEmpty() ? "unread files" : it.what())
+              .distinct()
+              .toList();
+      String all =
+          String.join(
+              ",",
+              Stream.concat(review.declared().list(UncheckedPart.REVIEWED).stream(), names.stream())
+                  .toList());
+      step(
+          "Check what godmode could not ("
+              + SharedPhrases.some(aspects, NAMES_SHOWN)
+              + "), and record that",
+          "godmode distributed --cap --set " + shellWord(UncheckedPart.REVIEWED + "=" + all));
+    }
+    if (review.design().functions().isEmpty()
+        && parts.stream().anyMatch(it -> it.name().isEmpty())) {
+      step(
+          "No check applies yet, so say what users do with the system",
+          "godmode distributed --cap");
+    } else {
+      parts.stream()
+          .filter(it -> it.name().isEmpty())
+          .forEach(it -> page.item("-", 2, SharedPhrases.capitalized(it.reason())));
+    }
+  }
+
+  private static String shellWord(String word) {
+    return word.matches("[\\w./=,:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}
