@@ -11,6 +11,9 @@ import java.util.stream.Stream;
  * @param isOneAction whether its name fits these entries, but not others under the same path
  */
 record Candidate(Phrase name, Kind kind, boolean isOneAction, List<SystemFunction> members) {
+  /** A group with more routes than these is a large part of what users do. */
+  static final int FEW_ROUTES = 5;
+
   /** What kind of work it is, from the least to the most important. */
   enum Kind {
     /** It is there for operators or developers. */

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Divides the entries of a deployment into named groups, service by service. */
@@ -83,11 +84,15 @@ final class Candidates {
     ServiceName name = names.getOrDefault(id, ServiceName.of(""));
     Map<SystemFunction, RouteMeaning> routes = new LinkedHashMap<>();
     List<SystemFunction> background = new ArrayList<>();
+    String prefix =
+        RouteMeaning.sharedPrefix(
+            work.stream().map(it -> start(it).route()).filter(RouteMeaning::isRoute).toList(),
+            name);
     for (SystemFunction it : work) {
       if (start(it).by() != SystemFunction.Cause.REQUEST) {
         background.add(it);
       } else if (RouteMeaning.isRoute(start(it).route())) {
-        routes.put(it, meaning(it, name));
+        routes.put(it, meaning(it, prefix, name));
       }
     }
     boolean hasRoutes = routes.values().stream().anyMatch(it -> !it.isForOperators());
@@ -115,8 +120,9 @@ final class Candidates {
   }
 
   /** A start page that only greets, or a page without data, is no function of its own. */
-  private RouteMeaning meaning(SystemFunction function, ServiceName service) {
-    String route = start(function).route();
+  private RouteMeaning meaning(SystemFunction function, String prefix, ServiceName service) {
+    String written = start(function).route();
+    String route = prefix.isEmpty() ? written : written.replaceFirst(Pattern.quote(prefix), "/");
     RouteMeaning meaning = RouteMeaning.of(route, handlerName(function), service);
     boolean isPage =
         RouteMeaning.pathOf(route).equals("/") || (service.isSite() && meaning.phrase().isEmpty());

@@ -42,7 +42,8 @@ public final class ProposedFunctions {
     FunctionNeeds needs = new FunctionNeeds(design);
     return new ProposedFunctions(needs)
         .choose(new Candidates(design, needs).of(all)).stream()
-            .sorted(Comparator.comparing(Candidate::isBackground))
+            .sorted(
+                Comparator.comparing(Candidate::isBackground).thenComparing(it -> !it.isAskedFor()))
             .map(
                 it -> {
                   List<String> covers = ShortestCovers.of(it, all);
@@ -101,15 +102,18 @@ public final class ProposedFunctions {
     int weight = candidate.name().weight();
     // Without the larger group, most routes of a single application would be in no function.
     boolean isRest =
-        candidate.members().size() > twins.stream().mapToInt(it -> it.members().size()).sum()
-            && twins.stream().allMatch(Candidate::isOneAction);
+        candidate.members().size() > twins.stream().mapToInt(it -> it.members().size()).sum();
     if (chosen.size() < ENOUGH) {
       return isRest || weight > (candidate.isOneAction() ? Phrase.MINOR : Phrase.ORDINARY);
     }
     return candidate.kind() == Candidate.Kind.USE
         ? isRest
         : weight > Phrase.ORDINARY
-            && twins.stream().allMatch(it -> it.kind() == Candidate.Kind.USE);
+            && twins.stream()
+                .allMatch(
+                    it ->
+                        it.kind() == Candidate.Kind.USE
+                            || (weight >= Phrase.MAJOR && it.kind() != candidate.kind()));
   }
 
   /** Whether it starts in a service that the chosen functions only call. */
@@ -142,7 +146,7 @@ public final class ProposedFunctions {
     return 2 * (candidate.name().weight() + Math.min(MAX_GAIN, gain(candidate)))
         + ofKind
         + (queuesWork ? 2 : 0)
-        + (candidate.members().size() > MAX && !candidate.isBackground() ? 2 : 0)
+        + (candidate.members().size() > Candidate.FEW_ROUTES && !candidate.isBackground() ? 2 : 0)
         + (own.size() == 1 ? -4 : 0);
   }
 

@@ -55,11 +55,20 @@ final class RouteGroups {
       if (!named.isEmpty()) {
         candidates.addAll(named);
       } else if (needs.of(routes).size() > 1 || 2 * routes.size() >= others.size()) {
-        candidates.add(
-            new Candidate(service.use(), Candidate.Kind.USE, List.copyOf(meanings.keySet())));
+        candidates.add(whole());
       }
     }
     return candidates;
+  }
+
+  /** A service with many routes matters, even if its name says nothing. */
+  private Candidate whole() {
+    Phrase name = service.use();
+    int least = meanings.size() > Candidate.FEW_ROUTES ? Phrase.ORDINARY : Phrase.MINOR;
+    return new Candidate(
+        new Phrase(name.text(), Math.max(least, name.weight())),
+        Candidate.Kind.USE,
+        List.copyOf(meanings.keySet()));
   }
 
   /** After the subject of the service, of most routes, or both subjects; empty if none fits. */
@@ -69,7 +78,7 @@ final class RouteGroups {
             .filter(it -> !meaning(it.get(0)).subject().isEmpty())
             .sorted(Comparator.comparing(it -> -it.size()))
             .toList();
-    if (bySubject.isEmpty()) {
+    if (bySubject.isEmpty() || kind(routes) == Candidate.Kind.USE) {
       return List.of();
     }
     String own = Phrase.subject(service.subject()).stem();
@@ -93,16 +102,17 @@ final class RouteGroups {
   }
 
   private Candidate candidate(Phrase subject, List<SystemFunction> routes) {
-    return new Candidate(subject.after(verb(routes)), kind(routes), routes);
+    // Users add things to the cart, and do not add the cart itself.
+    boolean isContainer = subject.isSingle() && kind(routes) == Candidate.Kind.CHANGING;
+    return new Candidate(
+        subject.after(isContainer ? RouteMeaning.MANAGE : verb(routes)), kind(routes), routes);
   }
 
   /** One that is true of all the routes. */
   private String verb(List<SystemFunction> routes) {
     List<String> verbs = routes.stream().map(it -> meaning(it).verb()).distinct().toList();
-    if (kind(routes) == Candidate.Kind.USE) {
-      return "work with";
-    }
-    return verbs.size() == 1 ? verbs.get(0) : RouteMeaning.MANAGE;
+
+    return verbs.size() == 1 && !verbs.contains("") ? verbs.get(0) : RouteMeaning.MANAGE;
   }
 
   private Candidate.Kind kind(List<SystemFunction> routes) {

@@ -14,6 +14,8 @@ public record Phrase(String text, int weight) {
   public static final int MAJOR = 4;
   public static final int MONEY = 5;
 
+  private static final String ARTICLE = "the ";
+
   /** A longer name does not fit above a column. */
   public static final int MAX_LENGTH = 26;
 
@@ -32,7 +34,13 @@ public record Phrase(String text, int weight) {
     while (verb.length() + 1 + rest.length() > MAX_LENGTH && rest.contains(" ")) {
       rest = rest.substring(rest.indexOf(' ') + 1);
     }
-    return new Phrase(verb + " " + rest, weight);
+    String name = verb + " " + rest;
+    return new Phrase(name.substring(0, Math.min(name.length(), MAX_LENGTH)), weight);
+  }
+
+  /** Whether a subject is one of which each user has one, such as "the cart". */
+  public boolean isSingle() {
+    return text.startsWith(ARTICLE);
   }
 
   /** The same for a subject and its plural. */

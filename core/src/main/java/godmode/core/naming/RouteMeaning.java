@@ -1,8 +1,11 @@
 package godmode.core.naming;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,6 +22,7 @@ public record RouteMeaning(
   public static final String MANAGE = "manage";
 
   private static final String VIEW = "view";
+  private static final String SEND = "send";
   private static final String REGISTER = "register";
   private static final Map<String, String> BY_METHOD =
       Map.of("POST", "create", "PUT", "update", "PATCH", "update", "DELETE", "delete");
@@ -37,6 +41,34 @@ public record RouteMeaning(
 
   public static String pathOf(String route) {
     return route.substring(route.indexOf('/'));
+  }
+
+  /**
+   * The first segment under which a service has nearly all its routes, whatever they are about, as
+   * in {@code /shop/cart} and {@code /shop/orders}; empty if there is none.
+   */
+  public static String sharedPrefix(List<String> routes, ServiceName service) {
+    Map<String, Set<String>> below = new HashMap<>();
+    Map<String, Integer> counts = new HashMap<>();
+    for (String route : routes) {
+      String[] parts = pathOf(route).split("/", -1);
+      if (parts.length > 2
+          && !PARAMETER.matcher(parts[2]).find()
+          && !nouns(Vocabulary.wordsOf(parts[2])).isEmpty()) {
+        below.computeIfAbsent(parts[1], unused -> new HashSet<>()).add(parts[2]);
+        counts.merge(parts[1], 1, Integer::sum);
+      }
+    }
+    return counts.keySet().stream()
+        .filter(
+            it ->
+                5 * counts.getOrDefault(it, 0) >= 4 * routes.size()
+                    && below.getOrDefault(it, Set.of()).size() > 2)
+        .filter(
+            it -> !Vocabulary.SUBJECT.has(it) && !service.subject().contains(Vocabulary.stem(it)))
+        .map(it -> "/" + it + "/")
+        .findFirst()
+        .orElse("");
   }
 
   /**
@@ -62,8 +94,8 @@ public record RouteMeaning(
     String verb = verb(method, segments, handler, isAboutSubject, endsWithParameter);
     Optional<Phrase> phrase =
         verb.equals(VIEW)
-            ? phrase(verb, subject, last).or(() -> action(segments, true))
-            : action(segments, false).or(() -> phrase(verb, subject, last));
+            ? phrase(verb, subject, last, service).or(() -> action(segments, true))
+            : action(segments, false).or(() -> phrase(verb, subject, last, service));
     return new RouteMeaning(
         subject, verb, phrase, !segments.isEmpty() && isForOperators(segments.get(0)));
   }
@@ -137,13 +169,18 @@ public record RouteMeaning(
         .reduce((first, last) -> last);
   }
 
-  private static Optional<Phrase> phrase(String verb, List<String> subject, List<String> last) {
+  private static Optional<Phrase> phrase(
+      String verb, List<String> subject, List<String> last, ServiceName service) {
     if (last.equals(List.of(REGISTER))
         && (subject.isEmpty() || Vocabulary.PERSON.hasAny(subject))) {
       return Vocabulary.ACTION.phrase("signup");
     }
     if (Vocabulary.CREATING.has(verb)) {
-      return Vocabulary.TO_CREATE.phraseOfLast(subject);
+      // In other services, to create a notification may be to set one up.
+      boolean sends = verb.equals(SEND) || Vocabulary.TO_SEND.hasAny(service.subject());
+      return Vocabulary.TO_CREATE
+          .phraseOfLast(subject)
+          .or(() -> Vocabulary.TO_SEND.phraseOfLast(subject).filter(unused -> sends));
     }
     return Vocabulary.TO_READ
         .phraseOfLast(subject)

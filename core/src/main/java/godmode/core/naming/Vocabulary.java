@@ -33,6 +33,7 @@ enum Vocabulary {
   ACTION,
   PERSON,
   TO_CREATE,
+  TO_SEND,
   TO_READ,
   TO_WORK,
   TO_SERVE,

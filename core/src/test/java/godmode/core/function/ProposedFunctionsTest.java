@@ -1,0 +1,217 @@
+package godmode.core.function;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.dependency.DependencyGraph;
+import godmode.core.dependency.SystemFunction;
+import godmode.core.design.DeclaredFunction;
+import godmode.core.design.Design;
+import godmode.core.design.FunctionPromise;
+import godmode.core.fact.Facts;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProposedFunctionsTest {
+  private static List<String> proposed(String... lines) {
+    return ProposedFunctions.of(Deployments.of(List.of(lines), List.of())).stream()
+        .map(it -> it.name() + " " + it.covers())
+        .toList();
+  }
+
+  private static List<String> covered(String item, String... lines) {
+    DeclaredFunction declared =
+        new DeclaredFunction("f", List.of(item), FunctionPromise.NONE, Facts.none("f"));
+    return UserFunctions.declared(Deployments.of(List.of(lines), List.of(declared)))
+        .get(0)
+        .members()
+        .stream()
+        .map(SystemFunction::name)
+        .toList();
+  }
+
+  @Test
+  void aShopGetsItsBusinessStepsWithMoneyFirst() {
+    assertThat(
+            proposed(
+                "catalog: GET /api/v1/products > db1",
+                "catalog: GET /api/v1/products/{id} > db1",
+                "orders: GET /actuator/info",
+                "orders: POST /api/v1/orders > db2 ~payment-service ~mailer",
+                "payment-service: consume orders > db3",
+                "mailer: consume orders"))
+        .containsExactly(
+            "place an order [POST /api/v1/orders]",
+            "browse products [GET /api/v1/products*]",
+            "process payments [payment-service]",
+            "send email [mailer]");
+  }
+
+  @Test
+  void readingAndChangingAreOneFunctionUnlessTheirNeedsDiffer() {
+    assertThat(proposed("api: GET /tickets > db", "api: PUT /tickets/{id} > db"))
+        .containsExactly("manage tickets [* /tickets*]");
+    assertThat(proposed("api: GET /tickets > db", "api: PUT /tickets/{id} > db db2"))
+        .containsExactly("update tickets [PUT /tickets*]", "view tickets [GET /tickets*]");
+  }
+
+  @Test
+  void anApplicationWhoseRoutesAllNeedTheSameIsUsedAsAWhole() {
+    assertThat(
+            proposed(
+                "wiki-web: GET /pages > db",
+                "wiki-web: POST /spaces > db",
+                "wiki-web: PUT /labels/{id} > db",
+                "wiki-worker: > db"))
+        .containsExactly("use wiki [wiki-web]", "run background jobs [wiki-worker]");
+  }
+
+  @Test
+  void routesThatOnlySignInDoNotHideTheRestOfAnApplication() {
+    assertThat(proposed("app: POST /login", "app: POST /logout", "app: > db"))
+        .contains("use the application [app]");
+    assertThat(proposed("users: POST /users/register > db"))
+        .containsExactly("sign up [POST /users/register]");
+  }
+
+  @Test
+  void aPlannedSystemIsNamedAfterItsServices() {
+    assertThat(proposed("orders: > db1 stock", "stock: > db2", "reports: > db3"))
+        .containsExactly("handle orders [orders]", "use the reports service [reports]");
+  }
+
+  @Test
+  void toolsAreFunctionsOnlyIfThereIsNothingElse() {
+    assertThat(proposed("e2e-tests: > web", "base-image:", "admin: GET /users > db", "web: > db"))
+        .containsExactly("use the website [web]");
+    assertThat(proposed("admin: GET /users > db")).hasSize(1);
+  }
+
+  @Test
+  void aWorkerAnswersNoRequests() {
+    Design design = Deployments.of(List.of("web: > db", "worker: > db", "cron: > db"), List.of());
+
+    assertThat(DependencyGraph.of(design).functions())
+        .extracting(it -> it.name() + " " + it.starts().get(0).by())
+        .containsExactly("web REQUEST", "worker MESSAGE", "cron SCHEDULE");
+  }
+
+  @Test
+  void aRouteForAllOtherPathsIsAnEntryOnlyIfItNeedsSomething() {
+    assertThat(covered("api", "api: /*", "api: GET /notes > db")).containsExactly("GET /notes");
+    assertThat(covered("api", "api: /* > db", "api: GET /notes > db")).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POST /api/v2/customers/{id}/orders, place an order",
+    "POST /orders/{id}/cancel, cancel orders",
+    "POST /orders/{id}/notes, manage orders",
+    "DELETE /orders/{id}, delete orders",
+    "GET /orders/{id}, view orders",
+    "GET /cart/add/{sku}, manage the cart",
+    "POST /vehicles/register, register vehicles",
+    "POST /auth/sign-in, sign in",
+    "/BillingService/CreatePayment, make a payment",
+    "POST /notifications, create notifications",
+    "POST /notifications/send, send notifications",
+    "GET /downloads, view downloads",
+    "/things, use the api"
+  })
+  void aRouteIsNamedAfterItsMethodAndPath(String route, String name) {
+    assertThat(
+            proposed("api: " + route + " > db").stream().map(it -> it.replaceFirst(" \\[.*", "")))
+        .contains(name);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shop, GET /orders;POST /orders/{id};/orders/export;consume a b",
+    "requests of shop, GET /orders;POST /orders/{id};/orders/export",
+    "background work of shop, consume a b",
+    "GET /orders, GET /orders;GET /orders of archive",
+    "GET /orders of shop, GET /orders",
+    "GET /orders of archive, GET /orders of archive",
+    "* /orders* of shop, GET /orders;POST /orders/{id};/orders/export",
+    "POST /*/{id}, POST /orders/{id}"
+  })
+  void anItemCoversAServiceAnEntryOrAPattern(String item, String members) {
+    assertThat(
+            covered(
+                item,
+                "shop: GET /orders",
+                "shop: POST /orders/{id}",
+                "shop: /orders/export",
+                "shop: consume a b",
+                "archive: GET /orders"))
+        .containsExactly(members.split(";", -1));
+  }
+
+  @Test
+  void aRecordedProposalHasTheSameMembers() {
+    Random random = new Random(51);
+    int functions = 0;
+    for (int i = 0; i < 300; i++) {
+      List<String> lines =
+          Stream.generate(() -> line(random)).limit(1 + random.nextInt(25)).toList();
+      List<UserFunction> proposed = ProposedFunctions.of(Deployments.of(lines, List.of()));
+      List<DeclaredFunction> recorded =
+          proposed.stream()
+              .map(
+                  it ->
+                      new DeclaredFunction(
+                          it.name(), it.covers(), it.promise(), Facts.none(it.name())))
+              .toList();
+
+      assertThat(UserFunctions.declared(Deployments.of(lines, recorded))).isEqualTo(proposed);
+      assertThat(proposed).hasSizeBetween(1, ProposedFunctions.MAX);
+      assertThat(proposed).extracting(UserFunction::name).doesNotHaveDuplicates();
+      for (UserFunction it : proposed) {
+        assertThat(it.name()).matches("[a-z][a-z0-9 ]{2,25}");
+        assertThat(it.members()).as("%s", lines).isNotEmpty();
+        assertThat(it.covers()).noneMatch(item -> item.contains(","));
+      }
+      functions += proposed.size();
+    }
+    assertThat(functions).isGreaterThan(600);
+  }
+
+  private static String line(Random random) {
+    String[] segments = {
+      "/api",
+      "/orders",
+      "/order-lines",
+      "/{id}",
+      "/login",
+      "/a,b",
+      "/*",
+      "/",
+      "/health",
+      "/anExtraordinarilyLongName",
+      "/x of web",
+      "/pneumonoultramicroscopicsilico"
+    };
+    String entry =
+        switch (random.nextInt(6)) {
+          case 0 -> "";
+          case 1 -> "consume " + pick(random, "orders", "a, b", "events.*");
+          default ->
+              pick(random, "GET ", "POST ", "DELETE ", "")
+                  + pick(random, segments)
+                  + pick(random, "", pick(random, segments));
+        };
+    String service = pick(random, "web", "orders", "Mail.Worker", "stock-api", "admin", ".");
+    return service
+        + ": "
+        + entry
+        + " > "
+        + pick(random, "db1", "db2", "db1 db2", "db1 ~Mail.Worker");
+  }
+
+  private static String pick(Random random, String... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+}
