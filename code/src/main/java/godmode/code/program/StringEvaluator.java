@@ -209,7 +209,13 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
     // A call chain builds on its root, so the host stays the same.
     return ConfigurationPlaceholders.asked(call, names, inner)
         .or(() -> property(call, names))
-        .or(() -> Optional.of(inner.apply(on)).filter(start -> start.contains("://")))
+        .or(
+            () ->
+                Optional.of(inner.apply(on))
+                    .filter(
+                        start ->
+                            start.contains("://")
+                                || (call.calls("toString", 0) && start.startsWith("${"))))
         .orElse(StringValue.UNKNOWN);
   }
 

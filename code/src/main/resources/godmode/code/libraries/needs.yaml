@@ -17,10 +17,11 @@ unrelated: ['.*(NotFound|NoSuch|NoResult|EmptyResult|Duplicate|Exists|Integrity|
   '.*(Parse|Json|Format|Interrupted|ClientError|BadRequest|Conflict|Unauthorized|Forbidden|Denied).*']
 
 # Words by which a handler tells its caller of a failure.
-failing: [fail, failed, failure, error, err, unavailable, gateway, bad, exception, abort, rollback, nack, reject, down, status]
+failing: [fail, failed, failure, error, err, unavailable, gateway, bad, exception, abort, rollback, nack, reject, rejected, found, down, status]
 
-# Methods that replace the failure of what they are called on. Types whose methods take a function and then its fallback.
+# Methods that replace the failure of what they are called on. Methods that apply operators to it. Types whose methods take a function and then its fallback.
 recovering: [onErrorReturn, onErrorResume, onErrorComplete, exceptionally, recover, recoverWithItem, withFallback]
+transforming: [transform, transformDeferred]
 guarding: [CircuitBreaker, ReactiveCircuitBreaker, RetryTemplate]
 
 # Annotations that name a fallback method, and the attributes that do so.
@@ -32,7 +33,7 @@ throwing-brokers: [rabbitmq, jms, redis]
 awaiting: [get, join, block]
 
 # The technologies of effects.yaml that name no product, and the kind of product that they reach.
-products: {jpa: sql, jdbc: sql, mybatis: sql, jooq: sql, ebean: sql, jms: broker, messaging: broker}
+products: {jpa: sql, jdbc: sql, mybatis: sql, jooq: sql, ebean: sql, jms: broker, messaging: broker, smtp: mail}
 
 # The brokers of listeners; any other listens to "broker".
 listeners: {KafkaListener: kafka, RabbitListener: rabbitmq, RocketMQMessageListener: rocketmq, PulsarListener: pulsar, SqsListener: sqs}
@@ -62,3 +63,26 @@ repositories: {Jpa: sql, R2dbc: sql, Mongo: mongodb, Cassandra: cassandra, Neo4j
 # Patterns: libraries of databases without SQL. Next to one of them, the driver tells which database gets the SQL.
 other-databases: ['.*(mongo|cassandra|neo4j|couchbase|dynamodb).*']
 drivers: {'.*:mysql-connector-j.*': mysql, 'org\.postgresql:.*': postgresql, '.*:mariadb-java-client': mariadb}
+
+# Patterns: the types of reactive chains.
+reactive-types: ['(\w+\.)*(Mono|Flux)(<.*)?']
+
+# Containers of one value, their methods that replace a missing value, and patterns of those that leave it missing.
+containers: [Optional, Mono]
+defaulting: [orElse, orElseGet, defaultIfEmpty, switchIfEmpty]
+keeping-empty: [map, flatMap, filter, timeout, 'retry\w*', 'onError\w+', 'doOn\w+', block, blockOptional, retrieve, uri, 'bodyToMono']
+
+# Patterns: tables that are an outbox if a schedule reads them and sends messages, besides the outboxes of messages.yaml.
+event-tables: ['.*Events?(Entity)?']
+
+# Methods of Spring Security that select requests, and patterns of those that ask them for a token.
+request-matchers: [requestMatchers, antMatchers, mvcMatchers, pathMatchers, anyRequest, anyExchange]
+protecting: [authenticated, fullyAuthenticated, 'has(Any)?(Role|Authority)']
+
+# Patterns of "key=value": the server checks each token; the application checks signatures itself; it gets tokens of its own.
+remote-tokens: ['(?i).*oauth2\.(resource\.(user|token)-?info|resource-?server\.opaque-?token\.introspection)-?uri=.*']
+signed-tokens: ['(?i).*oauth2\.resource(-?server)?\.jw[tk]\..*']
+own-tokens: ['(?i).*grant-?type=client_credentials']
+
+# Patterns: libraries that need the server of the tokens outside the routes of an application.
+other-token-users: ['.*:spring-cloud-(starter-)?gateway.*', '.*zuul.*', '.*:keycloak-admin-client']

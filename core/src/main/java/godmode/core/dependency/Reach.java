@@ -20,15 +20,22 @@ public final class Reach {
       String component, String route, boolean isPassed, EdgeType type, boolean certain) {}
 
   private final DependencyGraph graph;
-  private final Map<String, Set<String>> knownRoutes = new HashMap<>();
+  private final RequestRouter router;
+
+  /** The schedules that finish the work of a route, by its component and its name. */
+  private final Map<List<String>, List<String>> relays = new HashMap<>();
 
   public Reach(Design design) {
     this.graph = DependencyGraph.of(design);
+    this.router = new RequestRouter(design);
     for (DetectedWiring it : design.wiring()) {
-      if (it.wiring() instanceof Wiring.Entry entry && entry.kind() != Wiring.EntryKind.PUBLIC) {
-        knownRoutes
-            .computeIfAbsent(entry.handler(), unused -> new HashSet<>())
-            .add(entry.function());
+      if (it.wiring() instanceof Wiring.Need need
+          && need.type() == EdgeType.QUEUED
+          && need.target().equals(need.source())
+          && !need.targetRoute().isEmpty()) {
+        relays
+            .computeIfAbsent(List.of(need.source(), need.route()), unused -> new ArrayList<>())
+            .add(need.targetRoute());
       }
     }
   }
@@ -99,7 +106,13 @@ public final class Reach {
   }
 
   private void addNext(Step step, Deque<Step> open) {
-    boolean isKnown = knownRoutes.getOrDefault(step.component(), Set.of()).contains(step.route());
+    if (step.type() == EdgeType.OPTIONAL && isTelemetry(step.component())) {
+      return;
+    }
+    boolean isKnown = router.isKnown(step);
+    relays
+        .getOrDefault(List.of(step.component(), step.route()), List.of())
+        .forEach(schedule -> open.add(step.leftTo(schedule)));
     for (Edge edge : graph.edgesFrom(step.component())) {
       if (edge.type() == EdgeType.STARTUP
           || (edge.forwards() && (step.isPassed() || !step.route().isEmpty()))) {
@@ -111,13 +124,18 @@ public final class Reach {
             || step.type() != EdgeType.WAITS
             || edge.type() != EdgeType.QUEUED
             || edge.basis() != Wiring.Basis.CONNECTION) {
-          open.add(step.along(edge));
+          open.addAll(router.follow(step.along(edge)));
         }
       } else if (edge.route().equals(step.route())) {
-        open.add(step.along(edge));
+        open.addAll(router.follow(step.along(edge)));
       } else if (!isKnown && !step.isPassed()) {
-        open.add(step.along(edge.ofSomeWork()));
+        open.addAll(router.follow(step.along(edge.ofSomeWork())));
       }
     }
+  }
+
+  /** What a monitoring tool needs in turn does not matter to the work that reports to it. */
+  private boolean isTelemetry(String component) {
+    return graph.node(component).filter(it -> DependencyGraph.typeOf(it).observes()).isPresent();
   }
 }

@@ -53,4 +53,28 @@ public record Step(
         edge.because(),
         edge.evidence());
   }
+
+  /** This step, if the request only passes through. */
+  Step passed() {
+    return new Step(component, "", true, type, certain, previous, because, evidence);
+  }
+
+  /** The step behind a proxy that is known to pass the request on along an edge. */
+  Step forwardedAlong(Edge edge) {
+    Step next = along(edge);
+    boolean isCertain = certain && edge.type() != EdgeType.UNKNOWN;
+    return new Step(
+        next.component, "", false, next.type, isCertain, this, next.because, next.evidence);
+  }
+
+  /** This step, at a route of its component. */
+  Step at(String other) {
+    return new Step(component, other, false, type, certain, previous, because, evidence);
+  }
+
+  /** The work that a schedule of the same component does later. */
+  Step leftTo(String schedule) {
+    EdgeType later = type == EdgeType.WAITS ? EdgeType.QUEUED : type;
+    return new Step(component, schedule, false, later, certain, previous, because, evidence);
+  }
 }

@@ -1,12 +1,13 @@
 package godmode.core.evidence;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which programs, and which stores that only their code suggests, belong to a deployment.
@@ -38,16 +39,25 @@ record DeploymentContents(Topology whole, Environment environment) {
         List.of(),
         List.of(),
         List.of(),
-        own.wiring().stream().map(it -> withHandlerHere(it, byHand)).toList());
+        own.wiring().stream().map(it -> withWiringHere(it, byHand)).toList());
   }
 
-  /** A program that is started by hand runs the handlers of its default configuration. */
-  private DetectedWiring withHandlerHere(DetectedWiring detected, Set<String> byHand) {
-    return detected.wiring() instanceof Handler handler
-            && byHand.contains(handler.owner())
+  /** A program that is started by hand has the wiring of its default configuration. */
+  private DetectedWiring withWiringHere(DetectedWiring detected, Set<String> byHand) {
+    return owners(detected.wiring()).anyMatch(byHand::contains)
             && detected.environments().contains(Environment.DEFAULT)
-        ? new DetectedWiring(handler, List.of(environment), detected.at())
+        ? new DetectedWiring(detected.wiring(), List.of(environment), detected.at())
         : detected;
+  }
+
+  private static Stream<String> owners(Wiring wiring) {
+    if (wiring instanceof Wiring.Entry entry) {
+      return entry.through().isEmpty() ? Stream.of(entry.handler()) : entry.through().stream();
+    }
+    if (wiring instanceof Wiring.Need need) {
+      return Stream.of(need.source());
+    }
+    return wiring instanceof Handler handler ? Stream.of(handler.owner()) : Stream.empty();
   }
 
   /**
@@ -82,7 +92,8 @@ record DeploymentContents(Topology whole, Environment environment) {
 
   /**
    * A program that no file deploys belongs to a development setup whose stores it uses, because
-   * people start it beside them.
+   * people start it beside them. So do the programs that it calls and that call it, such as its
+   * gateway.
    */
   private Topology withClientsStartedByHand(Topology own) {
     if (!environment.isForDevelopment()) {
@@ -96,24 +107,54 @@ record DeploymentContents(Topology whole, Environment environment) {
             it ->
                 it.presence() == ExistenceEvidenceKind.BUILT
                     && !it.facts().containsKey(environment));
+    List<Connection> general =
+        own.connections().stream()
+            .filter(it -> it.environments().contains(Environment.DEFAULT))
+            .filter(it -> Collections.binarySearch(whole.connections(), it) >= 0)
+            .toList();
     Set<String> clients = new HashSet<>();
-    List<Connection> connections = new ArrayList<>();
-    for (Connection it : own.connections()) {
-      boolean isUse =
-          programs.contains(it.source())
-              && stores.contains(it.target())
-              && it.environments().contains(Environment.DEFAULT)
-              && Collections.binarySearch(whole.connections(), it) >= 0;
-      if (isUse) {
-        clients.add(it.source());
-      }
-      connections.add(isUse ? it.alsoIn(environment) : it);
-    }
+    general.stream()
+        .filter(it -> programs.contains(it.source()) && stores.contains(it.target()))
+        .forEach(it -> clients.add(it.source()));
+    addPeers(clients, programs, general);
+    Set<String> running = ids(own, it -> it.platforms().containsKey(environment));
+    Set<Connection> used =
+        general.stream()
+            .filter(
+                it ->
+                    it.kind() == ConnectionKind.USER
+                        ? clients.contains(it.target())
+                        : clients.contains(it.source())
+                            && (clients.contains(it.target()) || running.contains(it.target())))
+            .collect(
+                Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
+    used.forEach(it -> clients.add(it.source()));
+    List<Connection> connections =
+        own.connections().stream()
+            .map(it -> used.contains(it) ? it.alsoIn(environment) : it)
+            .toList();
     return own.rearranged(
         own.components().stream()
             .map(it -> clients.contains(it.id()) ? it.alsoIn(environment) : it)
             .toList(),
         connections);
+  }
+
+  private static void addPeers(Set<String> clients, Set<String> programs, List<Connection> all) {
+    List<List<String>> calls =
+        all.stream()
+            .filter(it -> it.kind() == ConnectionKind.CALL || it.kind() == ConnectionKind.ROUTE)
+            .map(it -> List.of(it.source(), it.target()))
+            .filter(programs::containsAll)
+            .toList();
+    int before;
+    do {
+      before = clients.size();
+      calls.stream()
+          .filter(ends -> !Collections.disjoint(clients, ends))
+          .toList()
+          .forEach(clients::addAll);
+    } while (clients.size() > before);
   }
 
   private static Set<String> ids(Topology topology, Predicate<Component> wanted) {

@@ -75,7 +75,9 @@ public sealed interface Wiring permits Wiring.Entry, Wiring.Part, Wiring.Need, H
    *     work has
    * @param target a component, a part, or the source's connections to a product or a type of
    *     component: {@code technology:redis}, {@code technology:database}
-   * @param targetRoute the route that is called; empty if unknown
+   * @param targetRoute the route that is called, or the request that is sent: {@code GET
+   *     /catalog/books/{}}; empty if unknown. A source that is its own target leaves work to the
+   *     schedule that this names.
    * @param because one clause: {@code its readiness probe asks cache}
    */
   record Need(

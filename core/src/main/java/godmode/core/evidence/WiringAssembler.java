@@ -26,14 +26,10 @@ final class WiringAssembler {
         assembler.parts.add(part.name());
       }
     }
-    LimitOverrides overrides = new LimitOverrides();
+    WiringOverrides overrides = new WiringOverrides();
     return overrides.applyTo(
         claims.stream()
-            .flatMap(
-                seen ->
-                    assembler
-                        .resolve(seen)
-                        .map(it -> overrides.note(it, ClaimEnvironments.isGeneral(seen))))
+            .flatMap(seen -> assembler.resolve(seen).map(it -> overrides.note(it, seen)))
             .toList());
   }
 

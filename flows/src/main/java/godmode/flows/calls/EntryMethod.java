@@ -24,6 +24,11 @@ public record EntryMethod(
     return units.shared(All.class, EntryMethod::findAll).entries();
   }
 
+  /** The path of a route; empty for other entries. */
+  String path() {
+    return kind == Wiring.EntryKind.ROUTE ? function.substring(function.indexOf('/')) : "";
+  }
+
   private static All findAll(ParsedRepository units) {
     return new All(TracedMethod.all(units).flatMap(method -> of(method).stream()).toList());
   }

@@ -14,19 +14,16 @@ import godmode.detectors.Detector;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.deploy.common.ReadinessProbe;
 import godmode.flows.EntryPointFinder;
-import godmode.flows.MessageListeners;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.ModuleTypes;
 import godmode.flows.trace.Program;
 import godmode.formats.ParsedRepository;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the routes, listeners and schedules in Java code, and what each of them needs. */
 @AutoService(Detector.class)
@@ -51,14 +48,8 @@ public final class EntryNeedsDetector implements Detector {
             .collect(
                 Collectors.groupingBy(EntryMethod::owner, LinkedHashMap::new, Collectors.toList()));
     byOwner.forEach(
-        (owner, own) -> {
-          EvidenceSink.Scoped out = scoped(owner, sink);
-          Map<String, UsedTarget> relayed = relayed(own, targets);
-          own.stream()
-              .filter(start -> !NAMES.matches("operational", path(start)))
-              .forEach(start -> report(start, targets.of(start.method()), relayed, out));
-        });
-    starts.forEach(start -> targets.of(start.method()));
+        (owner, own) ->
+            new ApplicationNeeds(own, targets, where -> scoped(owner, where, sink)).report());
     reportOtherUses(methods, byOwner.keySet(), targets, sink);
     for (ReadinessProbe probe : ReadinessProbe.all(units, known)) {
       probe
@@ -68,9 +59,8 @@ public final class EntryNeedsDetector implements Detector {
     }
   }
 
-  private EvidenceSink.Scoped scoped(String owner, EvidenceSink sink) {
-    return sink.of(
-        id(), new Evidence.Source(owner, SourceFileKind.APPLICATION, Environment.DEFAULT));
+  private EvidenceSink.Scoped scoped(String owner, Environment environment, EvidenceSink sink) {
+    return sink.of(id(), new Evidence.Source(owner, SourceFileKind.APPLICATION, environment));
   }
 
   /** Code that no entry leads to, such as a filter or an aspect, may run for every request. */
@@ -81,21 +71,24 @@ public final class EntryNeedsDetector implements Detector {
         methods.stream()
             .filter(one -> !targets.isVisited(one) && one.callers().isEmpty())
             .toList()) {
-      List<UsedTarget> uses =
-          targets.of(method).stream()
-              .filter(used -> used.type().compareTo(EdgeType.UNKNOWN) >= 0)
-              .toList();
+      if (!isCalledByFramework(method)) {
+        continue;
+      }
       for (String folder :
-          uses.isEmpty()
-              ? List.<String>of()
-              : ModuleTypes.of(method.repository()).startedFrom(method.type().folder())) {
+          ModuleTypes.of(method.repository()).startedFrom(method.type().folder())) {
         String owner = Module.id(folder);
+        List<UsedTarget> uses =
+            targets.of(method, owner).stream()
+                .filter(
+                    used ->
+                        used.type().compareTo(EdgeType.UNKNOWN) >= 0 && !used.target().isEmpty())
+                .toList();
         for (UsedTarget used : uses) {
           List<String> pair = List.of(owner, used.target());
-          if (owners.contains(owner) && !reported.contains(pair) && isCalledByFramework(method)) {
+          if (owners.contains(owner) && !reported.contains(pair)) {
             reported.add(pair);
             String because = method.name() + " uses it, and may run for any work";
-            scoped(owner, sink)
+            scoped(owner, Environment.DEFAULT, sink)
                 .inferred(
                     new Claim.WiringSeen(
                         Wiring.Need.of(owner, used.target(), EdgeType.UNKNOWN, because)),
@@ -121,9 +114,9 @@ public final class EntryNeedsDetector implements Detector {
       ReadinessProbe probe, List<EntryMethod> starts, UsedTargets targets, EvidenceSink sink) {
     starts.stream()
         .filter(start -> start.function().startsWith("GET /") || start.function().startsWith("/"))
-        .filter(start -> path(start).equals(probe.path()))
-        .flatMap(start -> targets.of(start.method()).stream())
-        .filter(used -> used.type() == EdgeType.WAITS)
+        .filter(start -> start.path().equals(probe.path()))
+        .flatMap(start -> targets.of(start.method(), start.owner()).stream())
+        .filter(used -> used.type() == EdgeType.WAITS && !used.target().isEmpty())
         .collect(
             Collectors.toMap(
                 UsedTarget::target, UsedTarget::user, (first, other) -> first, LinkedHashMap::new))
@@ -138,77 +131,5 @@ public final class EntryNeedsDetector implements Detector {
                         + " asks it",
                     id(),
                     sink));
-  }
-
-  private static String path(EntryMethod start) {
-    return start.kind() == Wiring.EntryKind.ROUTE
-        ? start.function().substring(start.function().indexOf('/'))
-        : "";
-  }
-
-  /** For each outbox that a schedule reads, how that sends its messages. */
-  private static Map<String, UsedTarget> relayed(List<EntryMethod> starts, UsedTargets targets) {
-    Map<String, UsedTarget> found = new HashMap<>();
-    for (EntryMethod start : starts) {
-      List<UsedTarget> uses =
-          start.kind() == Wiring.EntryKind.SCHEDULE ? targets.of(start.method()) : List.of();
-      for (UsedTarget rows :
-          uses.stream().filter(used -> used.isOutbox() && !used.writes()).toList()) {
-        uses.stream()
-            .filter(used -> used.kind() == UsedTarget.Kind.BROKER)
-            .forEach(send -> found.putIfAbsent(rows.detail(), send));
-      }
-    }
-    return found;
-  }
-
-  private static void report(
-      EntryMethod start,
-      List<UsedTarget> uses,
-      Map<String, UsedTarget> relayed,
-      EvidenceSink.Scoped out) {
-    out.inferred(
-        new Claim.WiringSeen(
-            new Wiring.Entry(start.function(), start.kind(), start.owner(), List.of())),
-        start.method().method().at());
-    Map<List<String>, UsedTarget> needs = new LinkedHashMap<>();
-    List<UsedTarget> relays =
-        uses.stream()
-            .filter(UsedTarget::isOutbox)
-            .flatMap(rows -> Stream.ofNullable(relayed.get(rows.detail())))
-            .toList();
-    FailureHandling.Outcome queued = new FailureHandling.Outcome(EdgeType.QUEUED, "from an outbox");
-    Stream.concat(
-            uses.stream().filter(used -> !relays.contains(used)),
-            relays.stream().map(send -> send.with(queued)))
-        .forEach(
-            used -> needs.merge(List.of(used.target(), used.targetRoute()), used, UsedTarget::or));
-    for (UsedTarget used : needs.values()) {
-      out.inferred(
-          need(start, used.target(), used.targetRoute(), used.type(), used.because()), used.at());
-    }
-    MessageListeners.of(start.method())
-        .ifPresent(
-            listener -> {
-              String broker =
-                  UsedTargets.TECHNOLOGY
-                      + NAMES.table("listeners").getOrDefault(listener.name(), "broker");
-              if (!needs.containsKey(List.of(broker, ""))) {
-                out.inferred(
-                    need(
-                        start,
-                        broker,
-                        "",
-                        EdgeType.QUEUED,
-                        start.function() + " gets its messages from it"),
-                    listener.at());
-              }
-            });
-  }
-
-  private static Claim need(
-      EntryMethod start, String target, String targetRoute, EdgeType type, String because) {
-    return new Claim.WiringSeen(
-        new Wiring.Need(start.owner(), start.function(), target, targetRoute, type, because));
   }
 }

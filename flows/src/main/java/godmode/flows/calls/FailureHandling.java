@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Decides what a method makes of the failure of one of its calls. */
@@ -29,16 +30,34 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
       new Outcome(EdgeType.WAITS, "and answers a failure with an error");
   private static final Outcome IGNORED =
       new Outcome(EdgeType.OPTIONAL, "and goes on after a failure");
-  private static final Outcome REPLACED = new Outcome(EdgeType.OPTIONAL, "with a fallback");
+  static final Outcome REPLACED = new Outcome(EdgeType.OPTIONAL, "with a fallback");
+  static final Outcome EMPTY =
+      new Outcome(EdgeType.UNKNOWN, "and replaces a failure by an empty result");
   private static final Outcome ASIDE = new Outcome(EdgeType.OPTIONAL, "in another thread");
   static final Outcome LATER = new Outcome(EdgeType.UNKNOWN, "in a task that the work may need");
   private static final Outcome SPARE = new Outcome(EdgeType.OPTIONAL, "only after another failure");
 
-  /** The most harm that a failure can still do, and the words for that. */
+  /**
+   * The most harm that a failure can still do.
+   *
+   * @param how the end of a sentence that begins with the use: {@code and ignores a failure}
+   */
   record Outcome(EdgeType type, String how) {}
 
-  /** What the code around a call does. */
-  Outcome at(CallSite call) {
+  /** What the code around a call makes of the uses behind it. */
+  UnaryOperator<UsedTarget> at(CallSite call) {
+    Outcome recovered = recovered(call);
+    Outcome around = around(call);
+    return used -> {
+      UsedTarget result = used.atMost(recovered);
+      if (result.outcome().equals(EMPTY)) {
+        result = result.with(new EmptyResults(this, method.body()).of(call.call()));
+      }
+      return result.atMost(around);
+    };
+  }
+
+  private Outcome around(CallSite call) {
     if (call.is(CallSite.Context.HANDLER)) {
       return SPARE;
     }
@@ -46,7 +65,8 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
       return isForgotten(call) && !isOwnWork(call.call()) ? ASIDE : LATER;
     }
     return Stream.of(
-            call.is(CallSite.Context.CALLBACK) ? LATER : PASSED_ON, recovered(call), caught(call))
+            call.is(CallSite.Context.CALLBACK) || isDetached(call) ? LATER : PASSED_ON,
+            caught(call))
         .min(Comparator.comparing(Outcome::type))
         .orElseThrow();
   }
@@ -82,7 +102,31 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     if (bodies.stream().allMatch(CallBranches::fails)) {
       return PASSED_ON;
     }
+    if (bodies.stream().allMatch(this::givesEmpty)) {
+      return EMPTY;
+    }
     return bodies.stream().anyMatch(this::mayTellOfFailure) ? UNCLEAR : REPLACED;
+  }
+
+  /** Whether code only ends with an empty result. To the user of a cache, that is a miss. */
+  private boolean givesEmpty(AstNode code) {
+    return failing != UsedTarget.Kind.KEY_VALUE
+        && EmptyResults.isEmpty(code)
+        && !code.has(Kind.THROW);
+  }
+
+  /** Whether a reactive chain runs by itself, or is kept for operators that may recover. */
+  private boolean isDetached(CallSite call) {
+    List<AstNode> around = method.body().ancestors(call.call());
+    return around.stream()
+            .anyMatch(outer -> outer.calls("subscribe") && outer.receiver().has(call.call()))
+        || (around.stream()
+                .anyMatch(
+                    outer -> outer.is(Kind.LOCAL) && NAMES.matches("reactive-types", outer.type()))
+            && method.any(
+                code ->
+                    (code.calls("subscribe") || fallback(code).isPresent())
+                        && !code.has(call.call())));
   }
 
   /** Whether a task is started, and nothing keeps its future or waits for other threads. */
@@ -103,22 +147,35 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
 
   private Outcome recovered(CallSite call) {
     for (AstNode outer : method.body().ancestors(call.call())) {
-      if (!outer.is(Kind.CALL) || outer.arguments().isEmpty() || outer.last().has(call.call())) {
-        continue;
-      }
-      boolean replaces =
-          outer.calls(NAMES.all("recovering"))
-              || (outer.arguments().size() == 2
-                  && method
-                      .callSite(outer)
-                      .filter(site -> NAMES.has("guarding", site.on()))
-                      .isPresent());
-      if (replaces) {
-        return byFallback(
-            List.of(outer.last().is(Kind.LAMBDA) ? outer.last().last() : outer.last()));
+      Optional<AstNode> fallback = fallback(outer).filter(it -> !it.has(call.call()));
+      if (fallback.isPresent()) {
+        AstNode code = fallback.get();
+        return byFallback(List.of(code.is(Kind.LAMBDA) ? code.last() : code));
       }
     }
     return PASSED_ON;
+  }
+
+  /** What a call puts in the place of an outage in its receiver or its first argument. */
+  private Optional<AstNode> fallback(AstNode code) {
+    if (!code.is(Kind.CALL) || code.arguments().isEmpty()) {
+      return Optional.empty();
+    }
+    if (code.calls(NAMES.all("transforming"))) {
+      return code.last().all(Kind.CALL).stream().flatMap(it -> fallback(it).stream()).findFirst();
+    }
+    AstNode first = code.arguments().get(0);
+    String exception = first.type().substring(first.type().lastIndexOf('.') + 1);
+    boolean isForOtherErrors =
+        first.is(Kind.CLASS) && !isOutage(exception) && isOfSomethingElse(exception);
+    boolean replaces =
+        (code.calls(NAMES.all("recovering")) && !isForOtherErrors)
+            || (code.arguments().size() == 2
+                && method
+                    .callSite(code)
+                    .filter(site -> NAMES.has("guarding", site.on()))
+                    .isPresent());
+    return replaces ? Optional.of(code.last()) : Optional.empty();
   }
 
   private Outcome caught(CallSite call) {
@@ -165,6 +222,9 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     // failure leaves its work undone.
     boolean undone =
         (failing == UsedTarget.Kind.DATABASE && method.inTransaction()) || isOwnWork(attempt);
+    if (!undone && handler.exitsBlock() && givesEmpty(handler)) {
+      return EMPTY;
+    }
     return tells || undone ? UNCLEAR : IGNORED;
   }
 
@@ -176,7 +236,7 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   }
 
   /** Whether code throws, or makes something that looks like an error. Logging does not count. */
-  private boolean mayTellOfFailure(AstNode code) {
+  boolean mayTellOfFailure(AstNode code) {
     if (SwallowedExceptions.logs(code)) {
       return false;
     }

@@ -5,6 +5,7 @@ import godmode.code.program.HttpMappings;
 import godmode.code.program.JavaType;
 import godmode.code.program.JavaType.Method;
 import godmode.code.syntax.AstNode;
+import godmode.core.dependency.RequestPattern;
 import godmode.core.evidence.CodeFlowStep;
 import godmode.detectors.app.modules.ModuleAndServiceNames;
 import godmode.detectors.app.modules.Modules;
@@ -17,58 +18,21 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds request handlers and matches them to calls from other modules. */
 final class HttpEndpoints {
-  private static final Pattern VERB = Pattern.compile("(?i)(get|post|put|patch|delete).*");
-
   private final ParsedRepository units;
   private final Program program;
   private final ModuleAndServiceNames names;
   private final Map<String, List<Endpoint>> byFolder = new LinkedHashMap<>();
-  private final Map<Method, Request> routes = new HashMap<>();
+  private final Map<Method, RequestPattern> routes = new HashMap<>();
 
-  /**
-   * An HTTP request pattern.
-   *
-   * @param verb in uppercase; empty for any
-   * @param path its segments; one in braces matches any
-   */
-  private record Request(String verb, List<String> path) {
-    static Request of(String name, String address) {
-      Matcher verb = VERB.matcher(name);
-      return new Request(
-          verb.matches() ? verb.group(1).toUpperCase(Locale.ROOT) : "",
-          Stream.of(address.replaceAll("^\\w+://[^/?]*|\\?.*$", "").split("/", -1))
-              .filter(part -> !part.isEmpty())
-              .toList());
-    }
-
-    /** Whether this request can reach an endpoint, which may be behind a server prefix. */
-    boolean reaches(Request other) {
-      int prefix = path.size() - other.path.size();
-      return prefix >= 0
-          && !other.path.isEmpty()
-          && (verb.isEmpty() || other.verb.isEmpty() || verb.equals(other.verb))
-          && IntStream.range(0, other.path.size())
-              .allMatch(i -> isSame(path.get(prefix + i), other.path.get(i)));
-    }
-
-    private static boolean isSame(String one, String other) {
-      return one.contains("{") || other.contains("{") || one.equals(other);
-    }
-  }
-
-  private record Endpoint(Request request, Declared<Method> method) {}
+  private record Endpoint(RequestPattern request, Declared<Method> method) {}
 
   private HttpEndpoints(ParsedRepository units) {
     this.units = units;
@@ -93,7 +57,7 @@ final class HttpEndpoints {
               .flatMap(use -> HttpMappings.methods(use).stream())
               .findFirst()
               .orElse("");
-      routes.put(method.member(), new Request(verb, endpoint.request().path()));
+      routes.put(method.member(), new RequestPattern(verb, endpoint.request().path()));
     }
   }
 
@@ -124,11 +88,16 @@ final class HttpEndpoints {
                   Stream.of("server.servlet.context-path", "spring.webflux.base-path")
                       .flatMap(key -> method.setting(key).stream())
                       .limit(1)
-                      .flatMap(path -> Request.of("", path).path().stream());
+                      .flatMap(path -> RequestPattern.of("", path).path().stream());
               String path =
                   Stream.concat(prefix, request.path().stream()).collect(Collectors.joining("/"));
               return (request.verb() + " /" + path).strip();
             });
+  }
+
+  /** The same, without the prefix of the server. */
+  Optional<RequestPattern> pattern(TracedMethod method) {
+    return Optional.ofNullable(routes.get(method.method()));
   }
 
   /** The method that handles a call; empty if it is unknown or ambiguous. */
@@ -150,18 +119,20 @@ final class HttpEndpoints {
         || RpcServers.dubbo(type).isPresent();
   }
 
-  private Optional<Request> asked(RemoteCall call) {
+  private Optional<RequestPattern> asked(RemoteCall call) {
     AstNode code = call.act().call();
     Optional<JavaType> client = call.declared();
     return client.isEmpty()
-        ? RemoteTargets.of(units).address(call.act()).map(url -> Request.of(code.text(), url))
+        ? RemoteTargets.of(units)
+            .address(call.act())
+            .map(url -> RequestPattern.of(code.text(), url))
         : client.get().methods(code.text(), code.arguments().size()).stream()
             .flatMap(method -> mapped(client.get(), method).stream())
             .findFirst();
   }
 
   /** The endpoints with the longest matching path, in the module that the host names. */
-  private Stream<TracedMethod> reached(RemoteCall call, Request asked) {
+  private Stream<TracedMethod> reached(RemoteCall call, RequestPattern asked) {
     Optional<String> folder =
         call.host()
             .map(host -> names.owner(host).map(id -> id.replaceFirst(".*?:", "")).orElse(host));
@@ -182,12 +153,13 @@ final class HttpEndpoints {
   }
 
   /** The request that annotations map to a method, including the prefix of its type. */
-  private Optional<Request> mapped(JavaType type, Method method) {
+  private Optional<RequestPattern> mapped(JavaType type, Method method) {
     for (Declared<Method> declared : program.declarations(type, method)) {
       for (AnnotationUse use : declared.member().annotations()) {
         if (HttpMappings.isMapping(use)) {
           return Optional.of(
-              Request.of(use.name(), HttpMappings.path(declared.type(), declared.member(), use)));
+              RequestPattern.of(
+                  use.name(), HttpMappings.path(declared.type(), declared.member(), use)));
         }
       }
     }

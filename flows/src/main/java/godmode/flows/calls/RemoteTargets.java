@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class RemoteTargets {
   private static final Pattern HOST =
       Pattern.compile("(?:https?|lb)://([^/:{}$?\\s]+)(:\\d+)?(?:[/:?].*)?");
-  private static final Set<String> FLUENT = Set.of("WebClient", "RestClient");
+  static final Set<String> FLUENT = Set.of("WebClient", "RestClient");
   private static final Set<String> DECLARED = LibraryNames.of("clients.yaml").all("requesting");
 
   private final ParsedRepository units;
@@ -56,6 +56,24 @@ final class RemoteTargets {
     }
   }
 
+  /** The value of the first argument of a call, with placeholders. */
+  Optional<String> firstArgument(AstNode call) {
+    return Optional.ofNullable(firstArguments.get(call.at()));
+  }
+
+  /** Whether a call gives a client its base address. */
+  static boolean givesBase(AstNode code) {
+    return code.calls("baseUrl", 1)
+        || (code.calls("create", 1) && FLUENT.contains(code.receiver().text()));
+  }
+
+  /** The only base address in the file of a type, or else in its module. */
+  Optional<String> onlyBase(JavaType caller) {
+    Set<String> texts =
+        bases.getOrDefault(caller.at().file(), bases.getOrDefault(caller.folder(), Set.of()));
+    return texts.size() == 1 ? Optional.of(texts.iterator().next()) : Optional.empty();
+  }
+
   /** The address that a call is given, or the path behind that of its client. */
   Optional<String> address(CallSite act) {
     AstNode told = act.statement().first(code -> code.calls("uri")).orElse(act.call());
@@ -77,9 +95,7 @@ final class RemoteTargets {
     if (!FLUENT.contains(act.on()) || address.contains("://")) {
       return host(caller, address);
     }
-    Set<String> texts =
-        bases.getOrDefault(caller.at().file(), bases.getOrDefault(caller.folder(), Set.of()));
-    return texts.size() == 1 ? host(caller, texts.iterator().next()) : Optional.empty();
+    return onlyBase(caller).flatMap(base -> host(caller, base));
   }
 
   private Optional<String> host(JavaType client) {

@@ -2,22 +2,23 @@ package godmode.flows.calls;
 
 import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.EdgeType;
+import java.util.Optional;
 
 /**
  * Something outside the process that a method uses, directly or through other methods.
  *
- * @param target as a {@link Wiring.Need} names it
+ * @param target as a {@link Wiring.Need} names it; empty for a service whose address is unknown
  * @param detail the route that is called, or the outbox that is accessed; empty if neither
- * @param how the end of a sentence that begins with the use: {@code and ignores a failure}
+ * @param request what an HTTP call sends
  * @param user the method that makes the call
  */
 record UsedTarget(
     Kind kind,
     String target,
     String detail,
+    Optional<WrittenRequest> request,
     boolean writes,
-    EdgeType type,
-    String how,
+    FailureHandling.Outcome outcome,
     String user,
     SourceLocation at) {
   /** The kinds of target, which fail with different exceptions. */
@@ -25,7 +26,8 @@ record UsedTarget(
     SERVICE("service", "calls it"),
     DATABASE("store", "accesses it"),
     KEY_VALUE("store", "accesses it"),
-    BROKER("broker", "sends to it");
+    BROKER("broker", "sends to it"),
+    MAIL("mail", "sends mail through it");
 
     /** Its word in the table of outages in {@code needs.yaml}. */
     final String word;
@@ -38,18 +40,28 @@ record UsedTarget(
     }
   }
 
+  EdgeType type() {
+    return outcome.type();
+  }
+
   /** The same use behind code that lets no more harm than this through. */
-  UsedTarget atMost(FailureHandling.Outcome outcome) {
-    return outcome.type().compareTo(type) < 0 ? with(outcome) : this;
+  UsedTarget atMost(FailureHandling.Outcome limit) {
+    return limit.type().compareTo(type()) < 0 ? with(limit) : this;
   }
 
-  UsedTarget with(FailureHandling.Outcome outcome) {
-    return new UsedTarget(kind, target, detail, writes, outcome.type(), outcome.how(), user, at);
+  UsedTarget with(FailureHandling.Outcome other) {
+    return new UsedTarget(kind, target, detail, request, writes, other, user, at);
   }
 
-  /** The more harmful of two uses. */
+  /** The same call, sent to this route of a service. */
+  UsedTarget to(String service, String route) {
+    return new UsedTarget(kind, service, route, request, writes, outcome, user, at);
+  }
+
+  /** The more harmful of two uses. A caller can still make an empty result harmless. */
   UsedTarget or(UsedTarget other) {
-    return other.type.compareTo(type) > 0 ? other : this;
+    int order = other.type().compareTo(type());
+    return order > 0 || (order == 0 && outcome.equals(FailureHandling.EMPTY)) ? other : this;
   }
 
   String targetRoute() {
@@ -62,6 +74,6 @@ record UsedTarget(
 
   /** One clause: {@code Checkout.pay calls it and ignores a failure}. */
   String because() {
-    return user + " " + kind.verb + " " + how;
+    return user + " " + kind.verb + " " + outcome.how();
   }
 }

@@ -4,8 +4,13 @@ import godmode.code.libraries.LibraryNames;
 import godmode.code.program.AnnotationUse;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
+import godmode.core.dependency.RequestPattern;
+import godmode.core.evidence.Environment;
 import godmode.core.vocabulary.EdgeType;
 import godmode.detectors.app.modules.Module;
+import godmode.detectors.app.modules.ModuleAndServiceNames;
+import godmode.detectors.app.modules.Modules;
+import godmode.detectors.app.spring.ConfiguredAddresses;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
 import godmode.flows.trace.ModuleTypes;
@@ -21,6 +26,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,9 +56,49 @@ final class UsedTargets {
     this.units = units;
   }
 
-  /** What a method uses when a framework calls it. */
-  List<UsedTarget> of(TracedMethod method) {
-    return throughProxy(method, 0);
+  /** What a method uses when a framework calls it, in the default configuration of a module. */
+  List<UsedTarget> of(TracedMethod method, String module) {
+    return throughProxy(method, 0).stream()
+        .map(used -> addressed(used, module).getOrDefault(Environment.DEFAULT, used))
+        .toList();
+  }
+
+  /** The calls of a method to which a deployment gives another address. */
+  Map<Environment, List<UsedTarget>> overrides(TracedMethod method, String module) {
+    Map<Environment, List<UsedTarget>> found = new TreeMap<>();
+    for (UsedTarget used : throughProxy(method, 0)) {
+      Map<Environment, UsedTarget> all = addressed(used, module);
+      all.forEach(
+          (environment, own) -> {
+            if (!own.equals(all.get(Environment.DEFAULT))) {
+              found.computeIfAbsent(environment, unused -> new ArrayList<>()).add(own);
+            }
+          });
+    }
+    return found;
+  }
+
+  /** An HTTP call, with the target that each configuration gives it. */
+  private Map<Environment, UsedTarget> addressed(UsedTarget used, String module) {
+    Map<Environment, UsedTarget> found = new TreeMap<>();
+    if (used.request().isPresent()) {
+      WrittenRequest request = used.request().get();
+      ConfiguredAddresses.of(units)
+          .resolve(module, request.urls())
+          .forEach((environment, address) -> found.put(environment, sent(used, request, address)));
+    }
+    return found;
+  }
+
+  /** The route that the code shows to answer a call is more exact than the request. */
+  private UsedTarget sent(UsedTarget used, WrittenRequest request, ConfiguredAddresses.Address to) {
+    String service =
+        ModuleAndServiceNames.of(units, Modules.of(units)).owner(to.target()).orElse(to.target());
+    return service.equals(used.target()) && !used.detail().isEmpty()
+        ? used
+        : used.to(
+            to.target(),
+            to.path().map(path -> RequestPattern.of(request.verb(), path).toString()).orElse(""));
   }
 
   /** Whether a method has been asked for, or is called by one that has. */
@@ -74,9 +121,9 @@ final class UsedTargets {
         UsedTarget.Kind.KEY_VALUE,
         TECHNOLOGY + "redis",
         "",
+        Optional.empty(),
         false,
-        EdgeType.UNKNOWN,
-        "if it holds the method's cache",
+        new FailureHandling.Outcome(EdgeType.UNKNOWN, "if it holds the method's cache"),
         method.name(),
         use.at());
   }
@@ -92,14 +139,15 @@ final class UsedTargets {
     }
     Map<List<?>, UsedTarget> found = new LinkedHashMap<>();
     for (CallSite call : method.callSites()) {
-      Map<UsedTarget.Kind, FailureHandling.Outcome> outcomes = new EnumMap<>(UsedTarget.Kind.class);
+      Map<UsedTarget.Kind, UnaryOperator<UsedTarget>> handlings =
+          new EnumMap<>(UsedTarget.Kind.class);
       for (UsedTarget used : behind(method, call, depth)) {
-        FailureHandling.Outcome outcome =
-            outcomes.computeIfAbsent(
+        UnaryOperator<UsedTarget> handling =
+            handlings.computeIfAbsent(
                 used.kind(), kind -> new FailureHandling(method, kind).at(call));
         found.merge(
-            List.of(used.target(), used.detail(), used.writes()),
-            used.atMost(outcome),
+            List.of(used.target(), used.detail(), used.request(), used.writes()),
+            handling.apply(used),
             UsedTarget::or);
       }
     }
@@ -138,7 +186,9 @@ final class UsedTargets {
     return switch (effect.kind()) {
       case REMOTE_CALL -> remote(new RemoteCall(method, call));
       case DATABASE -> {
-        boolean outbox = LibraryNames.of("messages.yaml").matches("outboxes", effect.target());
+        boolean outbox =
+            LibraryNames.of("messages.yaml").matches("outboxes", effect.target())
+                || NAMES.matches("event-tables", effect.target());
         yield Optional.of(
             use(UsedTarget.Kind.DATABASE, product, outbox ? effect.target() : "", method, call));
       }
@@ -154,7 +204,8 @@ final class UsedTargets {
                     new FailureHandling.Outcome(
                         EdgeType.UNKNOWN, "through a client that may block or lose the message")));
       }
-      case MAIL, PROCESS -> Optional.empty();
+      case MAIL -> Optional.of(use(UsedTarget.Kind.MAIL, product, "", method, call));
+      case PROCESS -> Optional.empty();
     };
   }
 
@@ -192,13 +243,23 @@ final class UsedTargets {
   private Optional<UsedTarget> remote(RemoteCall call) {
     Optional<TracedMethod> answering = HttpEndpoints.of(units).answering(call);
     String route = answering.flatMap(HttpEndpoints.of(units)::route).orElse("");
-    return answering
-        .map(method -> Module.id(ModuleTypes.of(units).owner(method.type().folder())))
-        .or(call::host)
-        .map(
-            target ->
-                use(UsedTarget.Kind.SERVICE, target, route, call.in(), call.act())
-                    .atMost(byFeign(call)));
+    Optional<String> target =
+        answering
+            .map(method -> Module.id(ModuleTypes.of(units).owner(method.type().folder())))
+            .or(call::host);
+    Optional<WrittenRequest> request = WrittenRequest.of(call);
+    return target.isEmpty() && request.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new UsedTarget(
+                UsedTarget.Kind.SERVICE,
+                target.orElse(""),
+                route,
+                request,
+                call.act().has(SideEffect::writes),
+                byFeign(call),
+                call.in().name(),
+                call.act().call().at()));
   }
 
   private FailureHandling.Outcome byFeign(RemoteCall call) {
@@ -216,11 +277,19 @@ final class UsedTargets {
                 .toList());
   }
 
-  /** A request that nothing blocks on has no effect in {@code effects.yaml}. */
+  /**
+   * A request that nothing blocks on has no effect in {@code effects.yaml}. A chain that is
+   * returned passes its failure on.
+   */
   private Optional<UsedTarget> byReactiveClient(TracedMethod method, CallSite call) {
-    return call.call().calls(NAMES.all("reactive-requests")) && isWebClient(method, call)
-        ? remote(new RemoteCall(method, call)).map(used -> used.atMost(FailureHandling.LATER))
-        : Optional.empty();
+    if (!call.call().calls(NAMES.all("reactive-requests")) || !isWebClient(method, call)) {
+      return Optional.empty();
+    }
+    boolean isReturned =
+        NAMES.matches("reactive-types", method.method().result())
+            && method.returned().anyMatch(result -> result.has(call.call()));
+    return remote(new RemoteCall(method, call))
+        .map(used -> isReturned ? used : used.atMost(FailureHandling.LATER));
   }
 
   private static boolean isWebClient(TracedMethod method, CallSite call) {
@@ -256,14 +325,13 @@ final class UsedTargets {
 
   private static UsedTarget use(
       UsedTarget.Kind kind, String target, String detail, TracedMethod method, CallSite call) {
-    FailureHandling.Outcome plain = FailureHandling.PASSED_ON;
     return new UsedTarget(
         kind,
         target,
         detail,
+        Optional.empty(),
         call.has(SideEffect::writes),
-        plain.type(),
-        plain.how(),
+        FailureHandling.PASSED_ON,
         method.name(),
         call.call().at());
   }

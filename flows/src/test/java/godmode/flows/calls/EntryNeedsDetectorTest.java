@@ -56,6 +56,7 @@ class EntryNeedsDetectorTest {
           return web.get().uri("http://stock/a").retrieve(); ~ stock: unknown
           return web.get().uri("http://stock/a").retrieve().onErrorReturn("none"); ~ stock: optional
           return builder.build().get().uri("http://stock/a").retrieve(); ~ stock: unknown
+          return breaker.run(() -> Optional.of(ask()), e -> Optional.empty()); ~ stock: unknown
           orders.save(new Order()); ~ technology:database: waits
           redis.opsForValue().get("a"); ~ technology:redis: waits
           try { return redis.opsForValue().get("a"); } catch (Exception e) { return null; } ~ technology:redis: optional
@@ -217,11 +218,33 @@ class EntryNeedsDetectorTest {
             "ROUTE POST /orders in path:orders",
             "POST /orders -> technology:database: waits, Api.place accesses it and passes a failure on",
             "POST /orders -> technology:kafka: queued, Api.relay sends to it from an outbox",
+            "POST /orders -> path:orders Api.relay: queued, Api.relay sends its messages",
             "SCHEDULE Api.relay in path:orders",
             "Api.relay -> technology:database: waits, Api.relay accesses it and passes a failure on",
             "Api.relay -> technology:kafka: queued, Api.relay sends to it from an outbox",
             "MESSAGE Api.on in path:orders",
             "Api.on -> stock: unknown, Api.ask calls it and handles a failure in a way that may fail the work",
             "Api.on -> technology:kafka: queued, Api.on gets its messages from it");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          find().orElseThrow(); ~ waits
+          Optional<String> item = find(); if (item.isEmpty()) { throw new IllegalStateException(); } ~ waits
+          return find().orElse("none"); ~ optional
+          Optional<String> item = find(); if (item.isPresent()) { show(item.get()); } ~ optional
+          show(find()); ~ unknown
+          """)
+  void theUseOfAnEmptyFallbackGivesTheType(String body, String type) {
+    String find =
+        "Optional<String> find() { try { return Optional.of(ask()); }"
+            + " catch (Exception e) { return Optional.empty(); } }";
+
+    assertThat(found(api(find + " @PostMapping(\"/orders\") Object place() { " + body + " }")))
+        .map(line -> line.replaceFirst(", .*", ""))
+        .containsExactly("ROUTE POST /orders in path:orders", "POST /orders -> stock: " + type);
   }
 }

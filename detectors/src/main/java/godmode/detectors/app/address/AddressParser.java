@@ -77,6 +77,7 @@ public final class AddressParser {
   private static final Pattern LINK =
       Pattern.compile(
           "(?i)cors|origins|(allow(ed)?|trusted).?origin|redirect|callback.?ur[il]"
+              + "|swagger|springdoc"
               + "|(^|[._])(client|front.?end).?(url|app)$");
 
   private static final Pattern WORD_BREAK = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");

@@ -1,0 +1,67 @@
+package godmode.core.evidence;
+
+import godmode.core.fact.SourceLocation;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Lets a limit or a need of one environment replace the one that an application has for all of
+ * them.
+ */
+final class WiringOverrides {
+  /** What two statements have in common if one replaces the other. */
+  private sealed interface Key {}
+
+  private record LimitKey(String owner, String product, Limit.Scope scope, Limit.Kind kind)
+      implements Key {}
+
+  /** One call has another target where a deployment gives it another address. */
+  private record CallKey(String source, String route, Optional<SourceLocation> at) implements Key {}
+
+  private final Set<DetectedWiring> general = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Map<Key, Set<Environment>> overridden = new HashMap<>();
+
+  /** Remembers where a statement comes from, and returns it. */
+  DetectedWiring note(DetectedWiring detected, Evidence seen) {
+    Optional<Key> key = key(detected);
+    if (key.isPresent() && ClaimEnvironments.isGeneral(seen)) {
+      general.add(detected);
+    } else if (key.isPresent()) {
+      overridden
+          .computeIfAbsent(key.get(), unused -> new HashSet<>())
+          .addAll(
+              key.get() instanceof CallKey
+                  ? List.of(seen.source().environment())
+                  : detected.environments());
+    }
+    return detected;
+  }
+
+  private static Optional<Key> key(DetectedWiring detected) {
+    if (detected.wiring() instanceof Limit limit
+        && limit.value().origin() != Limit.Origin.DEFAULT) {
+      return Optional.of(new LimitKey(limit.owner(), limit.product(), limit.scope(), limit.kind()));
+    }
+    return detected.wiring() instanceof Wiring.Need need && !need.route().isEmpty()
+        ? Optional.of(new CallKey(need.source(), need.route(), detected.at()))
+        : Optional.empty();
+  }
+
+  /** The statements, with general ones only in the environments that have none of their own. */
+  List<DetectedWiring> applyTo(List<DetectedWiring> all) {
+    return all.stream().map(it -> general.contains(it) ? narrowed(it) : it).toList();
+  }
+
+  private DetectedWiring narrowed(DetectedWiring detected) {
+    Set<Environment> others = key(detected).map(overridden::get).orElse(Set.of());
+    List<Environment> kept =
+        detected.environments().stream().filter(it -> !others.contains(it)).toList();
+    return new DetectedWiring(detected.wiring(), kept, detected.at());
+  }
+}

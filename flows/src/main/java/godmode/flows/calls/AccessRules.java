@@ -1,0 +1,91 @@
+package godmode.flows.calls;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.code.program.JavaType;
+import godmode.code.syntax.AstNode;
+import godmode.core.dependency.RequestPattern;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** The rules of Spring Security in one application, which say what routes ask for a token. */
+final class AccessRules {
+  private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
+  private static final RequestPattern ANY = RequestPattern.of("", "/**");
+
+  /** Whether a request must be authenticated. */
+  enum Access {
+    OPEN,
+    PROTECTED,
+    UNKNOWN
+  }
+
+  /** A rule has no patterns if one of them is computed. */
+  private record Rule(List<RequestPattern> patterns, Access access) {}
+
+  /** The rules of each filter chain, in their order. */
+  private final List<List<Rule>> chains = new ArrayList<>();
+
+  AccessRules(List<JavaType> types) {
+    for (JavaType type : types) {
+      for (JavaType.Method method : type.methods()) {
+        List<Rule> rules = new ArrayList<>();
+        if (type.imports("org.springframework.security")) {
+          collect(method.body(), rules);
+        }
+        if (!rules.isEmpty()) {
+          chains.add(rules);
+        }
+      }
+    }
+  }
+
+  private static void collect(AstNode code, List<Rule> rules) {
+    code.parts().forEach(part -> collect(part, rules));
+    if (code.is(AstNode.Kind.CALL) && code.receiver().calls(NAMES.all("request-matchers"))) {
+      Access access =
+          code.calls("permitAll")
+              ? Access.OPEN
+              : code.calls(NAMES.pattern("protecting")) ? Access.PROTECTED : Access.UNKNOWN;
+      rules.add(new Rule(patterns(code.receiver().arguments()), access));
+    }
+  }
+
+  private static List<RequestPattern> patterns(List<AstNode> arguments) {
+    boolean hasVerb =
+        !arguments.isEmpty()
+            && arguments.get(0).is(AstNode.Kind.NAME, AstNode.Kind.FIELD)
+            && arguments.get(0).text().matches("GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS");
+    String verb = hasVerb ? arguments.get(0).text() : "";
+    List<AstNode> paths = arguments.subList(hasVerb ? 1 : 0, arguments.size());
+    if (paths.isEmpty()) {
+      return List.of(new RequestPattern(verb, ANY.path()));
+    }
+    return paths.stream().allMatch(it -> it.is(AstNode.Kind.TEXT) && !it.text().contains("**/"))
+        ? paths.stream()
+            .map(it -> new RequestPattern(verb, RequestPattern.of("", it.text()).path()))
+            .toList()
+        : List.of();
+  }
+
+  /** What all filter chains say of a route, whose path is without the prefix of the server. */
+  Access of(RequestPattern route) {
+    List<Access> found = chains.stream().map(rules -> of(route, rules)).distinct().toList();
+    return found.size() == 1 ? found.get(0) : Access.UNKNOWN;
+  }
+
+  /** The first rule that matches decides; an earlier one that may match must agree with it. */
+  private static Access of(RequestPattern route, List<Rule> rules) {
+    Set<Access> possible = EnumSet.noneOf(Access.class);
+    for (Rule rule : rules) {
+      if (rule.patterns().isEmpty() || rule.patterns().stream().anyMatch(route::overlaps)) {
+        possible.add(rule.access());
+      }
+      if (rule.patterns().stream().anyMatch(route::isWithin)) {
+        return possible.size() == 1 ? rule.access() : Access.UNKNOWN;
+      }
+    }
+    return Access.UNKNOWN;
+  }
+}

@@ -1,0 +1,116 @@
+package godmode.flows.calls;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.code.syntax.AstNode;
+import godmode.core.vocabulary.EdgeType;
+import godmode.flows.CallBranches;
+import java.util.List;
+
+/**
+ * Decides what a method makes of a result that is null or empty because a fallback has replaced a
+ * failure.
+ */
+record EmptyResults(FailureHandling handling, AstNode body) {
+  private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
+  private static final FailureHandling.Outcome REQUIRED =
+      new FailureHandling.Outcome(
+          EdgeType.WAITS, "with a fallback whose empty result fails the work");
+
+  /**
+   * Whether an expression, or the end of a block, gives null or an empty container of one value.
+   */
+  static boolean isEmpty(AstNode code) {
+    if (code.is(AstNode.Kind.BLOCK, AstNode.Kind.RETURN)) {
+      return !code.parts().isEmpty() && isEmpty(code.last());
+    }
+    return code.is(AstNode.Kind.LITERAL, "null")
+        || (code.calls("empty", 0) && NAMES.has("containers", code.receiver().text()));
+  }
+
+  /** What follows if an expression is empty; {@link FailureHandling#EMPTY} if the method is too. */
+  FailureHandling.Outcome of(AstNode value) {
+    List<AstNode> around = body.ancestors(value);
+    if (around.isEmpty()) {
+      return FailureHandling.UNCLEAR;
+    }
+    AstNode outer = around.get(0);
+    return switch (outer.kind()) {
+      case CALL -> outer.receiver().equals(value) ? ofCall(outer) : FailureHandling.UNCLEAR;
+      case RETURN ->
+          around.stream().anyMatch(it -> it.is(AstNode.Kind.LAMBDA))
+              ? FailureHandling.UNCLEAR
+              : FailureHandling.EMPTY;
+      case BLOCK -> FailureHandling.REPLACED;
+      case LOCAL -> ofVariable(outer);
+      case BINARY ->
+          outer.parts().stream().anyMatch(it -> it.is(AstNode.Kind.LITERAL, "null"))
+              ? ofTest(outer, outer.text().equals("=="))
+              : FailureHandling.UNCLEAR;
+      default -> FailureHandling.UNCLEAR;
+    };
+  }
+
+  private FailureHandling.Outcome ofCall(AstNode call) {
+    if (call.calls("orElseThrow")) {
+      return REQUIRED;
+    }
+    if (call.calls("isPresent", 0) || call.calls("isEmpty", 0)) {
+      return ofTest(call, call.calls("isEmpty"));
+    }
+    if (call.calls(NAMES.all("defaulting")) && !call.arguments().isEmpty()) {
+      return isEmpty(call.last()) ? of(call) : instead(call.last());
+    }
+    if (call.calls("ifPresent")) {
+      return FailureHandling.REPLACED;
+    }
+    return call.calls(NAMES.pattern("keeping-empty")) ? of(call) : FailureHandling.UNCLEAR;
+  }
+
+  /** The first use of a variable decides. A test must also guard all its other uses. */
+  private FailureHandling.Outcome ofVariable(AstNode declaration) {
+    List<AstNode> uses =
+        body.all(it -> it.is(AstNode.Kind.NAME, declaration.text()) && declaration.isBefore(it));
+    if (uses.isEmpty()) {
+      return FailureHandling.REPLACED;
+    }
+    FailureHandling.Outcome first = of(uses.get(0));
+    boolean isGuarded =
+        uses.size() == 1
+            || body.ancestors(uses.get(0)).stream()
+                .filter(it -> it.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL))
+                .limit(1)
+                .anyMatch(test -> uses.stream().allMatch(test::has));
+    return first.type() == EdgeType.OPTIONAL && !isGuarded ? FailureHandling.UNCLEAR : first;
+  }
+
+  private FailureHandling.Outcome ofTest(AstNode test, boolean holdsIfEmpty) {
+    AstNode outer = body.ancestors(test).get(0);
+    if (outer.is(AstNode.Kind.UNARY, "!")
+        || (outer.is(AstNode.Kind.BINARY, "||") && holdsIfEmpty)) {
+      return ofTest(outer, holdsIfEmpty != outer.is(AstNode.Kind.UNARY));
+    }
+    if (!outer.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL) || !outer.part(0).equals(test)) {
+      return FailureHandling.UNCLEAR;
+    }
+    List<AstNode> branches =
+        outer.branches().stream().filter(it -> !it.is(AstNode.Kind.NONE)).toList();
+    if (branches.size() > (holdsIfEmpty ? 0 : 1)) {
+      return instead(branches.get(holdsIfEmpty ? 0 : 1));
+    }
+    return branches.stream().anyMatch(AstNode::exitsBlock)
+        ? FailureHandling.UNCLEAR
+        : FailureHandling.REPLACED;
+  }
+
+  /** What comes of the code that runs in place of the work on a result. */
+  private FailureHandling.Outcome instead(AstNode code) {
+    boolean fails =
+        code.is(AstNode.Kind.THROW)
+            || CallBranches.fails(code)
+            || (code.calls("error") && NAMES.has("containers", code.receiver().text()));
+    if (fails) {
+      return REQUIRED;
+    }
+    return handling.mayTellOfFailure(code) ? FailureHandling.UNCLEAR : FailureHandling.REPLACED;
+  }
+}

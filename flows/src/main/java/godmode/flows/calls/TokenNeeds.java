@@ -1,0 +1,77 @@
+package godmode.flows.calls;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.Wiring;
+import godmode.core.vocabulary.EdgeType;
+import godmode.detectors.app.spring.DeployedConfigurations;
+import godmode.flows.TracedMethod;
+import godmode.flows.trace.ModuleTypes;
+import godmode.formats.ParsedRepository;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Decides which work of one application needs the server that issues its tokens. */
+final class TokenNeeds {
+  private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
+  private static final String SERVER = UsedTargets.TECHNOLOGY + ComponentType.AUTH_SERVER.word();
+
+  private final AccessRules rules;
+  private final boolean asksEachTime;
+  private final boolean hasOwnToken;
+
+  private TokenNeeds(TracedMethod method, List<String> settings) {
+    this.rules = new AccessRules(method.visibleTypes());
+    this.asksEachTime = has(settings, "remote-tokens") && !has(settings, "signed-tokens");
+    this.hasOwnToken = has(settings, "own-tokens");
+  }
+
+  /**
+   * Those of the application of a method. Empty if it names no such server, or may also use that
+   * for requests that it only passes on, or in code that is not traced.
+   */
+  static Optional<TokenNeeds> of(TracedMethod method) {
+    ParsedRepository units = method.repository();
+    List<String> settings =
+        DeployedConfigurations.of(units, ModuleTypes.of(units).owner(method.type().folder()))
+            .stream()
+            .flatMap(configuration -> configuration.settings().stream())
+            .filter(setting -> setting.key().toLowerCase(Locale.ROOT).contains("oauth2"))
+            .map(setting -> setting.key() + "=" + setting.value().written())
+            .toList();
+    return settings.isEmpty() || method.dependsOn(NAMES.pattern("other-token-users"))
+        ? Optional.empty()
+        : Optional.of(new TokenNeeds(method, settings));
+  }
+
+  private static boolean has(List<String> settings, String patterns) {
+    return settings.stream().anyMatch(setting -> NAMES.matches(patterns, setting));
+  }
+
+  /** The need of one entry, which makes these calls; empty if it has none. */
+  Optional<Wiring.Need> of(EntryMethod start, List<UsedTarget> uses) {
+    AccessRules.Access access =
+        HttpEndpoints.of(start.method().repository())
+            .pattern(start.method())
+            .map(rules::of)
+            .orElse(AccessRules.Access.OPEN);
+    if (access == AccessRules.Access.PROTECTED && asksEachTime) {
+      return need(start, EdgeType.WAITS, "has it check the token of each request");
+    }
+    if (access != AccessRules.Access.OPEN) {
+      return need(start, EdgeType.UNKNOWN, "needs it for new tokens, and to check them");
+    }
+    return uses.stream()
+            .filter(used -> used.kind() == UsedTarget.Kind.SERVICE)
+            .anyMatch(used -> hasOwnToken || used.target().isEmpty())
+        ? need(start, EdgeType.UNKNOWN, "may ask it for a token")
+        : Optional.empty();
+  }
+
+  private static Optional<Wiring.Need> need(EntryMethod start, EdgeType type, String does) {
+    return Optional.of(
+        new Wiring.Need(
+            start.owner(), start.function(), SERVER, "", type, start.function() + " " + does));
+  }
+}

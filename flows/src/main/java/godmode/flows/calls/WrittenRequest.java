@@ -1,0 +1,127 @@
+package godmode.flows.calls;
+
+import godmode.code.program.AnnotationUse;
+import godmode.code.program.HttpMappings;
+import godmode.code.program.JavaType;
+import godmode.code.program.StringValue;
+import godmode.code.syntax.AstNode;
+import godmode.core.dependency.RequestPattern;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * An HTTP request as the code writes it.
+ *
+ * @param verb in uppercase; empty if unknown
+ * @param urls with placeholders. A setting may hold a whole URL or only a path, so there can be one
+ *     without and one with the base address of the client.
+ */
+record WrittenRequest(String verb, List<String> urls) {
+  private static final Set<String> VERBS = Set.of("GET", "POST", "PUT", "PATCH", "DELETE");
+
+  /** The request of a call; empty if that uses another protocol. */
+  static Optional<WrittenRequest> of(RemoteCall call) {
+    if (call.declared().isPresent()) {
+      return Optional.of(declared(call, call.declared().get()));
+    }
+    return call.act().has(effect -> !effect.technology().equals("http"))
+        ? Optional.empty()
+        : Optional.of(direct(call));
+  }
+
+  private static WrittenRequest declared(RemoteCall call, JavaType client) {
+    AstNode code = call.act().call();
+    for (JavaType.Method method : client.methods(code.text(), code.arguments().size())) {
+      for (AnnotationUse use : method.annotations()) {
+        if (HttpMappings.isMapping(use)) {
+          String verb = HttpMappings.methods(use).stream().findFirst().orElse("");
+          return declared(call, client, verb, HttpMappings.path(client, method, use));
+        }
+      }
+    }
+    return declared(call, client, "", "/" + StringValue.UNKNOWN);
+  }
+
+  private static WrittenRequest declared(
+      RemoteCall call, JavaType client, String verb, String path) {
+    Optional<AnnotationUse> feign = client.annotation("FeignClient");
+    if (feign.isEmpty()) {
+      RemoteTargets targets = RemoteTargets.of(call.in().repository());
+      Optional<String> base =
+          baseIn(
+                  call,
+                  method ->
+                      method
+                          .body()
+                          .any(
+                              code ->
+                                  code.is(AstNode.Kind.CLASS) && code.type().equals(client.name())))
+              .or(() -> targets.onlyBase(call.in().type()));
+      return behind(base, verb, path);
+    }
+    String rest = "/" + feign.get().text("path").orElse("") + "/" + path;
+    Optional<String> url = feign.get().text("url").filter(text -> !text.isBlank());
+    Optional<String> name = feign.get().text("name", "value");
+    // A setting whose default is empty leaves the target to the name.
+    Stream<String> bases =
+        Stream.of(
+                url,
+                name.map(it -> "${spring.cloud.openfeign.client.config." + it + ".url}"),
+                url.filter(it -> !it.endsWith(":}")).map(it -> "http://" + it),
+                name.filter(unused -> url.stream().allMatch(it -> it.endsWith(":}")))
+                    .map(it -> it.contains("://") ? it : "http://" + it))
+            .flatMap(Optional::stream);
+    return new WrittenRequest(verb, bases.map(base -> base + rest).toList());
+  }
+
+  private static WrittenRequest direct(RemoteCall call) {
+    RemoteTargets targets = RemoteTargets.of(call.in().repository());
+    AstNode code = call.act().call();
+    String verb =
+        code.arguments().stream()
+            .map(AstNode::text)
+            .filter(VERBS::contains)
+            .findFirst()
+            .orElseGet(() -> RequestPattern.of(code.text(), "").verb());
+    List<AstNode> chain = call.in().body().chainFrom(code).chainedCalls();
+    Optional<AstNode> uri = chain.stream().filter(link -> link.calls("uri")).findFirst();
+    if (uri.isEmpty() && !RemoteTargets.FLUENT.contains(call.act().on())) {
+      return behind(Optional.empty(), verb, targets.firstArgument(code).orElse(""));
+    }
+    String field = code.root(AstNode.Kind.CALL).name();
+    Optional<String> base =
+        chain.stream()
+            .filter(RemoteTargets::givesBase)
+            .findFirst()
+            .flatMap(targets::firstArgument)
+            .or(() -> baseIn(call, method -> method.has("Bean") && method.name().equals(field)))
+            .or(() -> targets.onlyBase(call.in().type()));
+    return behind(
+        base,
+        verb,
+        uri.map(it -> targets.firstArgument(it).orElse(StringValue.UNKNOWN)).orElse(""));
+  }
+
+  /** The one base address that the methods give which make a client. */
+  private static Optional<String> baseIn(RemoteCall call, Predicate<JavaType.Method> makesClient) {
+    RemoteTargets targets = RemoteTargets.of(call.in().repository());
+    List<String> bases =
+        call.in().visibleTypes().stream()
+            .flatMap(type -> type.methods().stream())
+            .filter(makesClient)
+            .flatMap(method -> method.body().all(RemoteTargets::givesBase).stream())
+            .flatMap(link -> targets.firstArgument(link).stream())
+            .distinct()
+            .toList();
+    return bases.size() == 1 ? Optional.of(bases.get(0)) : Optional.empty();
+  }
+
+  private static WrittenRequest behind(Optional<String> base, String verb, String address) {
+    Stream<String> joined =
+        base.filter(unused -> !address.contains("://")).map(it -> it + "/" + address).stream();
+    return new WrittenRequest(verb, Stream.concat(Stream.of(address), joined).toList());
+  }
+}
