@@ -83,13 +83,13 @@ class FunctionPromisesTest {
 
     assertThat(rows(shop))
         .containsExactly(
-            "not met | functions.order.on-failure | It stops with web: it has one replica.",
-            "at risk | functions.order.may-lose | The data of db can be lost if its container is removed and recreated.",
-            "unknown | functions.order.unreachable | It is unknown whether it waits for db.",
-            "not checked | functions.order.may-repeat | No message of it was found, and files do not show whether its callers retry.");
+            "not met | functions.order.may-lose | The data of db can be lost if its container is removed and recreated.",
+                "not met | functions.order.on-failure | It stops with web: it has one replica.",
+            "not checked | functions.order.may-repeat | No message of it was found, and files do not show whether its callers retry.",
+                "met | functions.order.unreachable | It waits for db.");
     assertThat(shop.session().review().findings())
         .map(Finding::what)
-        .contains("\"order\" does not keep working if one instance fails");
+        .contains("\"order\" does not keep all work that it has accepted");
   }
 
   @Test
@@ -151,9 +151,9 @@ class FunctionPromisesTest {
   void without_replicas_the_functions_make_the_cap_choice() throws IOException {
     Shop shop = shop("functions:\n  order: {covers: [web]}\n");
 
-    assertThat(ReviewHeadline.of(shop.session().review()).cap()).isEqualTo("unknown");
-    assertThat(ReviewHeadline.of(shop.session("needs.web.waits", "db").review()).pacelc())
-        .isEqualTo("PC/EC");
+    assertThat(ReviewHeadline.of(shop.session().review()).cap()).isEqualTo("CP");
+    assertThat(ReviewHeadline.of(shop.session("needs.web.optional", "db").review()).pacelc())
+        .isEqualTo("PA/EL");
     assertThat(
             ReviewHeadline.of(shop.session("functions.order.unreachable", "continue").review())
                 .cap())

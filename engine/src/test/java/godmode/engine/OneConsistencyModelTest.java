@@ -317,10 +317,15 @@ class OneConsistencyModelTest {
     new JsonReport().write(review, ReportRequest.WHOLE, json);
 
     assertThat(found("Consistency: (.*)", told)).as(told).contains(level);
-    assertThat(found("\"pacelc\": \"([^\"]+)\"", json.toString())).as(told).isEqualTo(pacelc);
+    assertThat(
+            found(
+                "\"pacelc\": \"([^\"]+)\"",
+                json.toString().replaceFirst("(?s)\"userFunctions\".*?\"requirements\"", "")))
+        .as(told)
+        .isEqualTo(pacelc);
     if (one.members() == 1) {
       assertThat(List.of(cap, pacelc)).as(told).containsExactly("-", "-");
-      assertThat(told).contains("CAP choice: not applicable (no replicas)");
+      assertThat(told).contains("CAP choice: none for the stores (no replicas)");
     } else if (!cap.equals("-")) {
       assertThat(told).contains("CAP choice: " + cap + " ");
       assertThat(pacelc).as(told).startsWith(cap.equals("CP") ? "PC/" : "PA/");

@@ -30,7 +30,7 @@ public record SystemTradeOff(
     classes = Set.copyOf(classes);
   }
 
-  /** Empty where the decisions about replicated data make the choice, or still have to. */
+  /** Empty where the decisions about data make the choice, or still have to. */
   public static Optional<SystemTradeOff> of(Review review) {
     SystemConsistency model = SystemConsistency.of(review.designs(), review.declared());
     if (!model.contradictions().isEmpty()
@@ -38,6 +38,10 @@ public record SystemTradeOff(
       return Optional.empty();
     }
     Design design = new FunctionEnvironments(review.designs(), review.topology()).designs().get(0);
+    if (design.functions().isEmpty()
+        && model.data().stream().anyMatch(it -> !it.partition().isEmpty())) {
+      return Optional.empty();
+    }
     boolean isAnswered =
         design.functions().stream().anyMatch(it -> it.promise().unreachable().isPresent());
     return isAnswered || model.data().stream().allMatch(DataClassGuarantee::isSingle)

@@ -46,7 +46,8 @@ public final class SessionSummary {
         isSaid(head.pacelc()) && !head.pacelc().equals(ReviewHeadline.UNKNOWN)
             ? " | PACELC: " + head.pacelc()
             : "";
-    page.paragraph(0, "CAP choice: " + choice(head.cap()) + unknownFunctions(review) + pacelc);
+    page.paragraph(
+        0, "CAP choice: " + choice(head.cap(), review) + unknownFunctions(review) + pacelc);
     String level =
         ConsistencyRequirement.of(review)
             .filter(unused -> !head.consistency().equals(ReviewHeadline.CONTRADICTION))
@@ -159,10 +160,13 @@ public final class SessionSummary {
         .orElse("");
   }
 
-  private static String choice(String cap) {
-    return cap.equals(ReviewHeadline.NONE)
+  private static String choice(String cap, Review review) {
+    if (!cap.equals(ReviewHeadline.NONE)) {
+      return cap;
+    }
+    return SystemTradeOff.of(review).isPresent()
         ? "not applicable (nothing communicates over a network)"
-        : cap;
+        : "none for the stores (no replicas)";
   }
 
   /** Each folder once, with the number of its files. */

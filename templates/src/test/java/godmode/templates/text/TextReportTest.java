@@ -94,13 +94,14 @@ class TextReportTest {
   }
 
   @Test
-  void no_line_but_the_commit_message_is_wider_than_the_terminal() throws IOException {
+  void no_line_but_a_command_or_the_commit_message_is_wider_than_the_terminal() throws IOException {
     for (int columns : new int[] {60, 80, 120}) {
       assertThat(
               (print(Shop.review(), REQUEST.withColumns(columns))
                       + print(Shop.review(), REQUEST.withExplanation(true).withColumns(columns)))
                   .lines()
                   .filter(line -> !line.startsWith("  distributed: "))
+                  .filter(line -> !line.startsWith("    godmode "))
                   .filter(line -> WrappingTextBuilder.width(line) > columns))
           .as("%d columns", columns)
           .isEmpty();
