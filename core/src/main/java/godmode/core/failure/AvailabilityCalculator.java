@@ -45,7 +45,7 @@ final class AvailabilityCalculator {
   private void nothingRemains(PartialOutcome effect, int n) {
     effect.stops(
         n == 1 ? Cause.SINGLE_MEMBER : Cause.SHARED_PLACEMENT,
-        n == 1 ? "it has one member" : "",
+        n == 1 ? FailureOutcome.ONE_MEMBER : "",
         store.members());
     effect.reads(Reads.STOP);
   }

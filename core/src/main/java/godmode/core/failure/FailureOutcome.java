@@ -5,6 +5,8 @@ import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The worst that the files allow to happen to one store under one fault.
@@ -30,6 +32,8 @@ public record FailureOutcome(
     List<SourceLocation> evidence,
     Set<Cause> causes,
     List<Fact<?>> facts) {
+  static final String ONE_MEMBER = "it has one member";
+
   public FailureOutcome {
     affects = List.copyOf(affects);
     evidence = List.copyOf(evidence);
@@ -45,6 +49,13 @@ public record FailureOutcome(
   /** Whether the fate of writes or of the data is unknown. */
   public boolean isPartlyUnknown() {
     return writes == Writes.UNKNOWN || loss == Loss.UNKNOWN;
+  }
+
+  /** Its reason for a reader who knows the size of the store; may be empty. */
+  public String becauseBesidesSize() {
+    return Stream.of(because.split("; ", -1))
+        .filter(clause -> !clause.equals(ONE_MEMBER))
+        .collect(Collectors.joining("; "));
   }
 
   /** The same outcome under a fault that includes this one. */

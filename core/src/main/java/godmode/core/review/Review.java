@@ -93,6 +93,36 @@ public record Review(
             .thenComparingInt(it -> it.clusters().size()));
   }
 
+  /**
+   * The part of it that concerns one deployment, and cites no other. The verdict, the checklist and
+   * the open decisions stay those of the whole system.
+   */
+  public Review within(Design design) {
+    Environment environment = design.environment();
+    DeploymentFindings here = new DeploymentFindings(this, environment);
+    return new Review(
+        system,
+        topology.of(environment),
+        List.of(design),
+        declared,
+        verdict,
+        checklist,
+        findings.stream().flatMap(it -> here.of(it).stream()).toList(),
+        accepted.stream()
+            .flatMap(
+                it ->
+                    here
+                        .of(it.finding())
+                        .map(own -> new AcceptedFinding(own, it.acceptance()))
+                        .stream())
+            .toList(),
+        undecided,
+        open,
+        ruleResults.stream().filter(it -> it.environment().equals(environment)).toList(),
+        modelChecks,
+        notices);
+  }
+
   /** The design of the default environment, or of the first one where there is no default. */
   public Design design() {
     return designs.get(0);

@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The risks that findings show, as {@code rule-risks.tsv} classifies them. */
@@ -36,22 +35,18 @@ final class FindingRisks {
   private final Set<String> accepted = new HashSet<>();
 
   FindingRisks(Design design, Review review) {
-    Predicate<Finding> isHere =
-        it ->
-            TABLE.containsKey(it.rule())
-                && it.environments().stream()
-                    .anyMatch(where -> where.selects(design.environment()));
+    Review here = review.within(design);
     this.findings =
-        review.findings().stream()
-            .filter(isHere)
+        here.findings().stream()
+            .filter(it -> TABLE.containsKey(it.rule()))
             .filter(
                 it ->
                     it.severity().atLeast(Severity.WARNING)
                         && Rules.stability(it.rule()) != Stability.PREVIEW)
             .toList();
-    review.accepted().stream()
+    here.accepted().stream()
         .map(AcceptedFinding::finding)
-        .filter(isHere)
+        .filter(it -> TABLE.containsKey(it.rule()))
         .forEach(it -> accepted.add(explained(it)));
   }
 

@@ -195,7 +195,7 @@ class DocumentsTest {
                 wild.get(i)
                     .text()
                     .replaceAll("<br/>|</?code>", "")
-                    .replaceAll("<!-- /?[a-z:-]+ -->", ""))
+                    .replaceAll("<!-- /?[a-z\\d: -]+ -->", ""))
             .as(name)
             .doesNotContain("<");
       }
