@@ -51,11 +51,9 @@ public record FailureOutcome(
     return writes == Writes.UNKNOWN || loss == Loss.UNKNOWN;
   }
 
-  /** Its reason for a reader who knows the size of the store; may be empty. */
-  public String becauseBesidesSize() {
-    return Stream.of(because.split("; ", -1))
-        .filter(clause -> !clause.equals(ONE_MEMBER))
-        .collect(Collectors.joining("; "));
+  /** The clauses of its reason, for a reader who knows the size of the store; may be none. */
+  public List<String> reasonsBesidesSize() {
+    return Stream.of(because.split("; ", -1)).filter(clause -> !clause.equals(ONE_MEMBER)).toList();
   }
 
   /** The same outcome under a fault that includes this one. */

@@ -58,6 +58,10 @@ final class FindingRisks {
     return row(finding).explains + finding.component();
   }
 
+  static String idBeforeComponent(Finding finding) {
+    return ID + finding.rule() + ":";
+  }
+
   static boolean isFromFinding(Risk risk) {
     return risk.id().startsWith(ID);
   }
@@ -110,7 +114,7 @@ final class FindingRisks {
     List<String> components =
         finding.component().isEmpty() ? List.of() : List.of(finding.component());
     return new Risk(
-        ID + finding.rule() + ":" + finding.component(),
+        idBeforeComponent(finding) + finding.component(),
         components,
         row.damage == Risk.Damage.PARTIAL_OUTAGE ? importance.outageOf(components) : row.damage,
         row.trigger,

@@ -1,5 +1,6 @@
 package godmode.core.risk;
 
+import godmode.core.review.Finding;
 import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Fault;
 import godmode.core.review.Fix;
@@ -38,6 +39,13 @@ public record Risk(
     return id.endsWith(":" + component())
         ? id.substring(0, id.length() - component().length())
         : id;
+  }
+
+  /** Whether it has the cause of a finding: it comes from that finding, or has its fix. */
+  public boolean tells(Finding finding) {
+    return (components.isEmpty() || components.contains(finding.component()))
+        && (id.startsWith(FindingRisks.idBeforeComponent(finding))
+            || fix.action().equals(finding.remedy().action()));
   }
 
   /** The kind in reports, such as {@code data-loss}. */

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 
 /** The decisions of a design: those that people made, and those that follow from them. */
 final class Decisions {
+  private static final String DATA_SLUG = "cap-";
   private static final Set<String> ABOUT_GUARDS = Set.of("locks", "leaders");
 
   private final Review review;
@@ -54,6 +55,11 @@ final class Decisions {
     Map<String, Decision> once = new LinkedHashMap<>();
     all.forEach(decision -> once.putIfAbsent(decision.slug(), decision));
     return List.copyOf(once.values());
+  }
+
+  /** Whether a decision is about the consistency of a class of data. */
+  static boolean isAboutData(Decision decision) {
+    return decision.slug().startsWith(DATA_SLUG);
   }
 
   private List<Decision> made() {
@@ -174,7 +180,7 @@ final class Decisions {
       return Optional.empty();
     }
     return plain(
-            "cap-" + name(data.name()),
+            DATA_SLUG + name(data.name()),
             "Consistency of " + data.name(),
             path,
             new GuaranteePhrases(data.guarantee()).decision())

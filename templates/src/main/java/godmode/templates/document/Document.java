@@ -1,5 +1,6 @@
 package godmode.templates.document;
 
+import java.util.Set;
 import godmode.core.report.ReviewSection;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Review;
@@ -71,14 +72,14 @@ public record Document(String path, String text) {
      * The document of a review.
      *
      * @param folder where it lives, relative to the reviewed directory
-     * @param led whether an architecture document lists all risks and open points
+     * @param written the kinds of document that the folder will have
      * @param existing the text that is there now, whose kept regions are carried over
      */
-    Document render(Review review, String folder, boolean led, Optional<String> existing) {
+    Document render(Review review, String folder, Set<Kind> written, Optional<String> existing) {
       String path = Documents.path(review.system(), this, folder);
       String up = "../".repeat((int) path.chars().filter(c -> c == '/').count());
       String fresh =
-          TEMPLATES.render(word + ".ftl", facts(new DocumentInputs(review, this, up, led)));
+          TEMPLATES.render(word + ".ftl", facts(new DocumentInputs(review, this, up, written)));
       return new Document(
           path, existing.map(old -> UserEditedRegions.carry(old, fresh)).orElse(fresh));
     }

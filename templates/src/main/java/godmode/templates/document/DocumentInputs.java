@@ -16,9 +16,9 @@ import java.util.function.Predicate;
  *
  * @param kind which document
  * @param up the way from the document to the reviewed directory
- * @param led whether an architecture document lists all risks and open points
+ * @param written the kinds of document that the folder will have
  */
-record DocumentInputs(Review review, Document.Kind kind, String up, boolean led) {
+record DocumentInputs(Review review, Document.Kind kind, String up, Set<Document.Kind> written) {
   DeclaredValueRows declared() {
     return new DeclaredValueRows(review, up);
   }
@@ -31,37 +31,23 @@ record DocumentInputs(Review review, Document.Kind kind, String up, boolean led)
         review.designs().size() > 1);
   }
 
-  /** Risks and open points, which stand in one document only. */
+  /** The findings and open points of its kind, unless the architecture document has them. */
   Concerns concerns() {
-    boolean here = kind == Document.Kind.ARCHITECTURE || !led;
     List<ChecklistItem> items =
-        kind == Document.Kind.ARCHITECTURE ? List.of(ChecklistItem.values()) : kind.items();
-    RiskRows risks = new RiskRows(review, here ? about(items) : finding -> false, up);
+        written.contains(Document.Kind.ARCHITECTURE) ? List.of() : kind.items();
+    RiskRows risks = new RiskRows(review, finding -> items.contains(finding.item()), up);
     return new Concerns(
-        review.verdictWords(),
-        review.passed(),
-        review.applicable(),
-        risks.risks(),
-        risks.further(),
-        risks.accepted(),
-        new OpenQuestionRows(review, here ? items : List.of()).points());
+        risks.risks(), risks.further(), risks.accepted(), new OpenQuestionRows(review, items).points());
   }
 
-  /** The CAP analysis also lists what threatens the stores that it describes. */
-  private Predicate<Finding> about(List<ChecklistItem> items) {
-    Set<String> stores = new HashSet<>();
-    if (kind == Document.Kind.CAP_ANALYSIS) {
-      DataClass.of(review).forEach(data -> stores.addAll(data.stores()));
-    }
-    List<RequirementRow> rows =
-        kind == Document.Kind.CAP_ANALYSIS || kind == Document.Kind.ARCHITECTURE
-            ? RequirementRow.of(review)
-            : List.of();
-    return finding ->
-        (items.contains(finding.item())
-                || stores.contains(finding.component())
-                || stores.contains(finding.subject()))
-            && !RequirementRow.repeats(rows, finding);
+  /** The wanted findings of one deployment, all that it accepts, and all open points. */
+  Concerns concerns(Review deployment, Predicate<Finding> wanted) {
+    RiskRows risks = new RiskRows(deployment, wanted, up);
+    return new Concerns(
+        risks.risks(),
+        risks.further(),
+        new RiskRows(deployment, finding -> true, up).accepted(),
+        new OpenQuestionRows(review, List.of(ChecklistItem.values())).points());
   }
 
   /**
@@ -79,9 +65,6 @@ record DocumentInputs(Review review, Document.Kind kind, String up, boolean led)
    * @param further how many findings are not listed
    */
   public record Concerns(
-      String verdict,
-      long passed,
-      long applicable,
       List<RiskRows.Risk> risks,
       long further,
       List<RiskRows.Accepted> accepted,

@@ -74,9 +74,8 @@ public final class Documents {
         present.put(kind, text);
       }
     }
-    boolean led = present.containsKey(Kind.ARCHITECTURE);
     present.forEach(
-        (kind, text) -> documents.add(kind.render(review, request.folder(), led, text)));
+        (kind, text) -> documents.add(kind.render(review, request.folder(), present.keySet(), text)));
   }
 
   private void decisions() {

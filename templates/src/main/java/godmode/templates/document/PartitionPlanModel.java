@@ -1,5 +1,6 @@
 package godmode.templates.document;
 
+import godmode.core.design.Design;
 import godmode.core.review.Finding;
 import godmode.core.review.PassedModelCheck;
 import godmode.core.review.Review;
@@ -19,22 +20,21 @@ import java.util.Set;
 /**
  * What the partition plan prints.
  *
+ * @param deployment the name of the one that scenarios and experiments describe
  * @param plan the phases that people described
  * @param data what each class of data does during a partition
  * @param stories how findings come about, each rule once
  * @param verified what no order of events within the limits violates
- * @param planned experiments of the design record
- * @param suggested further ones, for which scripts can be written
  */
 public record PartitionPlanModel(
     DocumentInputs.Heading head,
+    String deployment,
     Table plan,
     Table data,
     Table scenarios,
     List<CounterexampleView> stories,
     Table verified,
-    Table planned,
-    Table suggested,
+    ExperimentTables experiments,
     DocumentInputs.Concerns concerns) {
 
   /**
@@ -46,15 +46,16 @@ public record PartitionPlanModel(
 
   static PartitionPlanModel of(DocumentInputs from) {
     Review review = from.review();
+    Design shown = review.shownDesign();
     return new PartitionPlanModel(
         from.heading(),
+        shown.environment().name(),
         from.declared().plan(),
         data(review),
-        new StoreRunbookSections(review, from.up()).partitions(),
+        new FailureModes(review.within(shown), from.up()).partitions(),
         stories(review),
         verified(review),
-        from.declared().experiments(),
-        suggested(review),
+        ExperimentTables.of(from),
         from.concerns());
   }
 
@@ -102,29 +103,6 @@ public record PartitionPlanModel(
           && !violated.contains(tried.subject())
           && !violated.contains(tried.component())) {
         table.row(Cell.of(tried.claim()), String.join(", ", tried.bounds()));
-      }
-    }
-    return table;
-  }
-
-  private static List<String> names(Review review) {
-    return review.declared().keys("experiments").stream()
-        .flatMap(key -> review.declared().text("experiments." + key + ".name").stream())
-        .toList();
-  }
-
-  private static Table suggested(Review review) {
-    Table table = Table.of("experiment", "duration", "observe", "expected result", "warning");
-    List<String> planned = names(review);
-    for (ChaosFiles.Named named : ChaosFiles.experiments(review)) {
-      Experiment it = named.experiment();
-      if (!planned.contains(it.name())) {
-        table.row(
-            Cell.of(it.name()),
-            it.duration(),
-            it.observe(),
-            it.mustHold(),
-            it.warning().orElse(""));
       }
     }
     return table;

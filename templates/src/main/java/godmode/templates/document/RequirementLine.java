@@ -1,5 +1,8 @@
 package godmode.templates.document;
 
+import godmode.core.risk.Risk;
+import java.util.stream.IntStream;
+import godmode.core.review.Fix;
 import godmode.core.fact.SourceLocation;
 import godmode.templates.RequirementRow;
 import java.util.List;
@@ -18,7 +21,10 @@ public record RequirementLine(
     String have,
     List<EvidenceLink> at,
     String change) {
-  static RequirementLine of(RequirementRow row, String up) {
+  /**
+   * @param risks those that the document lists; a row refers to the one that has its change
+   */
+  static RequirementLine of(RequirementRow row, List<Risk> risks, String up) {
     List<SourceLocation> promise = EvidenceLink.places(row.first().promise().origins());
     return new RequirementLine(
         row.first().status().word(),
@@ -27,6 +33,20 @@ public record RequirementLine(
         Table.Cell.linked(row.source().words(), EvidenceLink.first(promise, up)),
         row.have(),
         EvidenceLink.of(row.evidence(), up),
-        row.change());
+        IntStream.range(0, risks.size())
+            .filter(i -> hasChange(risks.get(i), row))
+            .mapToObj(i -> "See risk " + (i + 1) + ".")
+            .findFirst()
+            .orElse(row.change()));
+  }
+
+  private static boolean hasChange(Risk risk, RequirementRow row) {
+    return risk.components().containsAll(row.subjects())
+        && row.first().change().filter(change -> isSame(change, risk.fix())).isPresent();
+  }
+
+  private static boolean isSame(Fix one, Fix other) {
+    return one.action().equals(other.action())
+        || (!one.changes().isEmpty() && one.changes().equals(other.changes()));
   }
 }

@@ -83,7 +83,7 @@ final class RiskRows {
   }
 
   /** Code words need no quotes, which Markdown would print. */
-  private static String plain(String fix) {
+  static String plain(String fix) {
     return fix.replaceAll("`(@?[\\w.]+)`", "$1");
   }
 

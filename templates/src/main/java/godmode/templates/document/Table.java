@@ -22,14 +22,18 @@ public final class Table {
    *
    * @param href what its text leads to; empty for nothing
    */
-  public record Cell(String text, String href) {
+  public record Cell(String text, String href, boolean isCode) {
+    static Cell code(String text) {
+      return new Cell(text, "", true);
+    }
+
     static Cell of(String text) {
-      return new Cell(text, "");
+      return new Cell(text, "", false);
     }
 
     /** A text that leads to the first place it comes from. */
     static Cell linked(String text, List<EvidenceLink> at) {
-      return new Cell(text, at.stream().findFirst().map(EvidenceLink::href).orElse(""));
+      return new Cell(text, at.stream().findFirst().map(EvidenceLink::href).orElse(""), false);
     }
   }
 
@@ -44,6 +48,10 @@ public final class Table {
   Table row(Cell name, String... texts) {
     List<Cell> row = new ArrayList<>(List.of(name));
     Arrays.stream(texts).map(Cell::of).forEach(row::add);
+    return row(row);
+  }
+
+  Table row(List<Cell> row) {
     if (row.size() != heads.size()) {
       throw new IllegalArgumentException(row.size() + " cells under " + heads);
     }

@@ -1,5 +1,9 @@
 <#import "parts.ftl" as p>
 # Partition plan of ${it.head.system}
+<#if it.head.several>
+
+Scenarios and suggested experiments describe the deployment ${it.deployment}.
+</#if>
 <#if it.plan.rows?has_content>
 
 <@p.table it.plan/>
@@ -19,14 +23,6 @@ Reproduce: <code>${how.command}</code>
 </#list>
 </#if>
 <@p.section "Verified guarantees" it.verified/>
-<@p.section "Planned experiments" it.planned/>
-<#if it.suggested.rows?has_content>
-
-## Suggested experiments
-
-<@p.table it.suggested/>
-
-`godmode distributed --partition --also-write experiments` writes scripts that run them.
-</#if>
+<@p.experiments it.experiments/>
 <@p.concerns it.concerns/>
 <@p.notes/>

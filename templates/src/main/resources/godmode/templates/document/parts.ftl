@@ -1,5 +1,5 @@
 <#macro at places><#list places as p>[${p.text}](${p.href?no_esc})<#sep>, </#list></#macro>
-<#macro cell c><#if c.href?has_content>[${c.text}](${c.href?no_esc})<#else>${c.text}</#if></#macro>
+<#macro cell c><#if c.href?has_content>[${c.text}](${c.href?no_esc})<#elseif c.isCode()><code>${c.text}</code><#else>${c.text}</#if></#macro>
 <#macro table t>
 |<#list t.heads as head> ${head} |</#list>
 |<#list t.heads as head>---|</#list>
@@ -20,9 +20,13 @@
 ${text?no_esc}```
 </#macro>
 <#macro concerns c>
+<@findings "Risks" c/>
+<@open c/>
+</#macro>
+<#macro findings title c>
 <#if c.risks?has_content || c.accepted?has_content>
 
-## Risks
+## ${title}
 
 <#list c.risks as r>
 - **${r.severity}**: ${r.what}. ${r.fix}<#if r.at?has_content> (<@at r.at/>)</#if>
@@ -34,6 +38,8 @@ ${text?no_esc}```
 - ${c.further} more: `godmode distributed --validate`
 </#if>
 </#if>
+</#macro>
+<#macro open c>
 <#if c.open?has_content>
 
 ## Not decided
@@ -43,6 +49,17 @@ ${text?no_esc}```
 <#list c.open as o>
 - ${o.question} <code>${o.path}</code>
 </#list>
+</#if>
+</#macro>
+<#macro experiments e>
+<@section "Planned experiments" e.planned/>
+<#if e.suggested.rows?has_content>
+
+## Suggested experiments
+
+<@table e.suggested/>
+
+Run them in a test environment first.<#if e.usesScript()> `godmode distributed --also-write experiments` writes the script next to this document.</#if><#if e.usesProvider()> Set the `CHAOS_` variables to the names of your resources.</#if>
 </#if>
 </#macro>
 <#macro notes>

@@ -16,32 +16,34 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The decisions of the CAP analysis. Proposals that were accepted without a word are left out. */
-final class CapDecisions {
+/** The table of all decisions. Proposals that were accepted without a word are left out. */
+final class DecisionRows {
   private static final List<String> DATA_FIELDS =
       List.of("partition", "reads", "survives", "rpo", "disposable");
 
   private final Review review;
   private final DeclaredValues declared;
   private final String up;
-  private final Table table = Table.of("about", "decision", "reason", "source");
+  private final Table table = Table.of("about", "decision", "reason");
 
-  private CapDecisions(Review review, String up) {
+  private DecisionRows(Review review, String up) {
     this.review = review;
     this.declared = review.declared();
     this.up = up;
   }
 
   static Table of(Review review, String up) {
-    CapDecisions decisions = new CapDecisions(review, up);
+    DecisionRows decisions = new DecisionRows(review, up);
     DataClass.of(review).forEach(decisions::data);
     review.design().operations().forEach(decisions::operation);
-    review.declared().keys("dependencies").forEach(decisions::dependency);
+    Decisions.of(review, up).stream()
+        .filter(it -> it.isMade() && !it.isUntouched() && !Decisions.isAboutData(it))
+        .forEach(
+            it -> decisions.table.row(Cell.linked(it.title(), it.at()), it.chosen() + ".", it.because()));
     review.declared().keys("map").forEach(decisions::correction);
     return decisions.table;
   }
 
-  /** The CAP choice is shown even as an accepted proposal, because the summary names it. */
   private void data(DataClass data) {
     String path = DesignRecordKey.of("data.*.", data.name());
     List<String> parts = new ArrayList<>();
@@ -80,7 +82,7 @@ final class CapDecisions {
         .filter("true"::equals)
         .ifPresent(it -> parts.add("all data may be lost"));
     String name = data.stores().isEmpty() ? data.name() : SharedPhrases.some(data.stores(), 6);
-    row(name, parts, data.because(), DATA_FIELDS.stream().map(it -> path + it).toList(), hasCap);
+    row(name, parts, data.because(), DATA_FIELDS.stream().map(it -> path + it).toList());
   }
 
   private void operation(BusinessOperation operation) {
@@ -97,23 +99,7 @@ final class CapDecisions {
         operation.id(),
         parts,
         declared.text(path + "because").orElse(""),
-        List.of(path + "consistency", path + "duplicates"),
-        false);
-  }
-
-  private void dependency(String name) {
-    String path = DesignRecordKey.of("dependencies.*.", name);
-    List<String> parts =
-        Stream.of(new CallerFallbackRows(review).without(name))
-            .filter(it -> !it.isEmpty())
-            .map(it -> "while it is down, " + it)
-            .toList();
-    row(
-        name,
-        parts,
-        declared.text(path + "because").orElse(""),
-        List.of(path + "when-down"),
-        false);
+        List.of(path + "consistency", path + "duplicates"));
   }
 
   private void correction(String name) {
@@ -128,17 +114,16 @@ final class CapDecisions {
         name,
         parts,
         declared.text(path + "because").orElse(""),
-        List.of(path + "ignore", path + "same-as"),
-        false);
+        List.of(path + "ignore", path + "same-as"));
   }
 
   private void row(
-      String about, List<String> parts, String reason, List<String> paths, boolean always) {
+      String about, List<String> parts, String reason, List<String> paths) {
     List<String> present = paths.stream().filter(declared::has).toList();
     List<DecisionOrigin> sources =
         present.stream().map(it -> DecisionOrigin.of(declared, it)).distinct().toList();
     boolean isUntouched = sources.equals(List.of(DecisionOrigin.PROPOSAL)) && reason.isEmpty();
-    if (parts.isEmpty() || (isUntouched && !always)) {
+    if (parts.isEmpty() || isUntouched) {
       return;
     }
     List<SourceLocation> places =
@@ -150,7 +135,6 @@ final class CapDecisions {
     table.row(
         Cell.linked(about, EvidenceLink.first(places, up)),
         SharedPhrases.capitalized(String.join("; ", parts)) + ".",
-        reason,
-        sources.stream().map(DecisionOrigin::words).collect(Collectors.joining(", ")));
+        reason);
   }
 }

@@ -1,0 +1,42 @@
+package godmode.templates.document;
+
+import godmode.core.review.Finding;
+import godmode.core.review.Severity;
+import godmode.core.design.Design;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.Deployment;
+import godmode.core.review.Review;
+import godmode.core.vocabulary.SharedPhrases;
+import java.util.List;
+
+/**
+ * A deployment in one line.
+ *
+ * @param files the first files and folders that deploy it; empty if only code or a plan shows it
+ * @param size such as {@code 3 services and 1 store}
+ * @param ownFindings how many errors and warnings it has that the described deployment has not
+ */
+public record DeploymentLine(String name, String files, String size, long ownFindings) {
+  private static final int FILES_SHOWN = 3;
+
+  static DeploymentLine of(Review review, Design design, Design described) {
+    List<String> files =
+        review.topology().deployment(design.environment()).map(Deployment::files).orElse(List.of());
+    long services =
+        design.services().stream().filter(it -> it.type() != ComponentType.USER).count();
+    return new DeploymentLine(
+        design.environment().name(),
+        SharedPhrases.some(files.stream().map(it -> it.equals(".") ? "the root folder" : it).toList(), FILES_SHOWN),
+        SharedPhrases.count(services, "service")
+            + " and "
+            + SharedPhrases.count(design.clusters().size(), "store"),
+        review.findings().stream()
+            .filter(it -> it.severity() != Severity.INFO)
+            .filter(it -> isIn(it, design) && !isIn(it, described))
+            .count());
+  }
+
+  private static boolean isIn(Finding finding, Design design) {
+    return finding.environments().stream().anyMatch(it -> it.selects(design.environment()));
+  }
+}

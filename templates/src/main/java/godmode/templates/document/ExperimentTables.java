@@ -1,0 +1,54 @@
+package godmode.templates.document;
+
+import godmode.core.design.DeclaredValues;
+import godmode.interview.advice.Experiment;
+import godmode.templates.chaos.ChaosFiles;
+import godmode.templates.document.Table.Cell;
+import java.util.List;
+
+/**
+ * The chaos experiments of a system.
+ *
+ * @param planned those of the design record, as it has them
+ * @param suggested further ones, for the platforms of the described deployment
+ * @param usesScript whether a suggested one is run by the script
+ * @param usesProvider whether a suggested one is a command of a cloud provider
+ */
+public record ExperimentTables(
+    Table planned, Table suggested, boolean usesScript, boolean usesProvider) {
+
+  static ExperimentTables of(DocumentInputs from) {
+    DeclaredValues declared = from.review().declared();
+    List<String> planned =
+        declared.keys("experiments").stream()
+            .flatMap(key -> declared.text("experiments." + key + ".name").stream())
+            .toList();
+    Table suggested = Table.of("experiment", "duration", "observe", "expected result", "command");
+    boolean usesScript = false;
+    boolean usesProvider = false;
+    for (ChaosFiles.Named named : ChaosFiles.experiments(from.review())) {
+      Experiment it = named.experiment();
+      if (planned.contains(it.name())) {
+        continue;
+      }
+      Cell command;
+      if (it.command().isEmpty()) {
+        command = Cell.of(it.lackOfCommand());
+      } else if (it.target().platform() == Experiment.Platform.MANAGED) {
+        command = Cell.code(it.command().get());
+        usesProvider = true;
+      } else {
+        command = Cell.code("sh " + from.heading().file() + "-chaos.sh " + named.slug());
+        usesScript = true;
+      }
+      suggested.row(
+          List.of(
+              Cell.of(it.name() + it.warning().map(text -> ". " + text).orElse("")),
+              Cell.of(it.duration()),
+              Cell.of(it.observe()),
+              Cell.of(it.mustHold()),
+              command));
+    }
+    return new ExperimentTables(from.declared().experiments(), suggested, usesScript, usesProvider);
+  }
+}

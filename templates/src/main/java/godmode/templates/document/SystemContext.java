@@ -1,0 +1,53 @@
+package godmode.templates.document;
+
+import godmode.core.design.DecisionOrigin;
+import godmode.core.design.DeclaredValues;
+import godmode.core.evidence.ArchitectureStyle;
+import godmode.core.review.Review;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One line about the system as a whole: its purpose, its structure or its targets. */
+public record SystemContext(String name, String text) {
+
+  /** The lines that have something to say. */
+  static List<SystemContext> of(Review review) {
+    ArchitectureStyle style = review.topology().classification();
+    String kind = style.kind().equals("unknown") ? "" : style.kind().replace('-', ' ') + ": ";
+    return Stream.of(
+            new SystemContext("Purpose", review.declared().text("system.purpose").orElse("")),
+            new SystemContext("Structure", kind + style.because()),
+            new SystemContext("Targets", targets(review.declared())))
+        .filter(line -> !line.text().isEmpty())
+        .toList();
+  }
+
+  private static String targets(DeclaredValues declared) {
+    return Stream.of(
+            said(declared, "topology").map(text -> text.replace('-', ' ')),
+            said(declared, "availability").map(text -> text + " availability"),
+            said(declared, "partition-tolerance")
+                .map(
+                    text ->
+                        text.equals("must-survive")
+                            ? "must tolerate network partitions"
+                            : "runs in one data center"),
+            said(declared, "latency.p50").map(text -> "p50 latency " + text),
+            said(declared, "latency.p99").map(text -> "p99 latency " + text),
+            said(declared, "volume").map(text -> text + " of data"),
+            said(declared, "growth").map(text -> "growth " + text),
+            said(declared, "read-write-ratio").map(text -> text + " reads to writes"))
+        .flatMap(Optional::stream)
+        .collect(Collectors.joining(", "));
+  }
+
+  private static Optional<String> said(DeclaredValues declared, String field) {
+    String path = "system." + field;
+    return declared
+        .text(path)
+        .filter(
+            text -> !text.isBlank() && DecisionOrigin.of(declared, path) != DecisionOrigin.PROPOSAL);
+  }
+}

@@ -1,0 +1,138 @@
+package godmode.templates.document;
+
+import godmode.core.delivery.Guarantee;
+import godmode.core.delivery.Hazard;
+import godmode.core.delivery.DeliveryCause;
+import godmode.core.catalog.Technology;
+import godmode.core.design.Cluster;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.Component;
+import godmode.core.evidence.ComponentType;
+import godmode.core.evidence.Deployment;
+import godmode.core.fact.Attributes;
+import godmode.core.recovery.StoreRecovery;
+import godmode.core.resource.Deletion;
+import godmode.core.resource.Precaution;
+import godmode.core.review.Review;
+import godmode.core.vocabulary.SharedPhrases;
+import godmode.core.wording.ImpactWords;
+import godmode.templates.PlannedStoreSettings;
+import godmode.templates.document.Table.Cell;
+import godmode.templates.failures.DeliveryRow;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The tables about the components, backups and messages of one deployment. */
+final class SystemTables {
+  private SystemTables() {}
+
+  /**
+   * @param review that of one deployment
+   */
+  static Table components(Review review, String up) {
+    Design design = review.design();
+    Table table = Table.of("component", "type", "technology", "instances");
+    for (Component component : review.topology().components()) {
+      Optional<Cluster> store = design.cluster(component.id());
+      Optional<RuleSubject> subject =
+          store.map(RuleSubject.class::cast).or(() -> design.service(component.id()));
+      if (component.type() != ComponentType.USER && subject.isPresent()) {
+        table.row(
+            Cell.linked(component.id(), EvidenceLink.of(component, up)),
+            component.type().word().replace('-', ' '),
+            store.flatMap(Cluster::technology).map(Technology::name).or(component::technology).orElse(""),
+            subject.get().fact(Attributes.MEMBERS).value().map(String::valueOf).orElse(""));
+      }
+    }
+    return table;
+  }
+
+  /** Stores with the same backups and the same protection share a row. */
+  static Table backups(List<StoreRecovery> stores, String up) {
+    Map<List<String>, List<StoreRecovery>> alike =
+        stores.stream()
+            .collect(
+                Collectors.groupingBy(
+                    it -> List.of(ImpactWords.backup(it), methods(it), deletion(it)),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    Table table = Table.of("store", "backup", "details", "if it is removed from the files");
+    alike.forEach(
+        (cells, same) ->
+            table.row(
+                Cell.linked(
+                    SharedPhrases.list(same.stream().map(StoreRecovery::component).toList()),
+                    same.size() == 1 ? EvidenceLink.first(same.get(0).evidence(), up) : List.of()),
+                cells.toArray(String[]::new)));
+    return table;
+  }
+
+  private static String methods(StoreRecovery store) {
+    return store.made().stream()
+        .map(SystemTables::method)
+        .filter(text -> !text.isEmpty())
+        .distinct()
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String method(Precaution.Backup backup) {
+    return Stream.of(
+            Map.entry("by ", backup.by()),
+            Map.entry("schedule: ", backup.schedule()),
+            Map.entry("kept for ", backup.retention()),
+            Map.entry("stored in ", backup.location()),
+            Map.entry("", backup.separation().goesWithStore() ? "deleted with the store" : ""))
+        .filter(part -> !part.getValue().isEmpty())
+        .map(part -> part.getKey() + part.getValue())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String deletion(StoreRecovery store) {
+    return store.deletion().map(SystemTables::fate).orElse("");
+  }
+
+  private static String fate(Deletion.Fate fate) {
+    String outcome =
+        switch (fate.outcome()) {
+          case DELETED -> fate.isCertain() ? "its data is deleted" : "its data may be deleted";
+          case KEPT -> "its data is kept";
+          case REFUSED -> "the deletion is refused";
+          case UNKNOWN -> "unknown";
+        };
+    return fate.because().isEmpty() ? outcome : outcome + ": " + fate.because();
+  }
+
+  static Table messages(List<DeliveryRow> paths, String up) {
+    Table table = Table.of("producer → channel → consumer", "guarantee", "why");
+    for (DeliveryRow path : paths) {
+      table.row(
+          Cell.linked(path.path(), EvidenceLink.first(path.at().stream().toList(), up)),
+          path.guarantee() == Guarantee.NEITHER ? "can be lost and repeated" : path.guarantee().word(),
+          reason(path));
+    }
+    return table;
+  }
+
+  /** Reports count further ways to lose a message; the document names them. */
+  private static String reason(DeliveryRow path) {
+    List<String> losses =
+        path.causes().stream()
+            .filter(cause -> cause.hazard().harm() == Hazard.Harm.LOSS)
+            .map(DeliveryCause::when)
+            .distinct()
+            .toList();
+    return losses.size() > 1 ? "lost if " + String.join("; if ", losses) : path.reason();
+  }
+
+  /** What a plan needs, by store; empty for a system that files deploy. */
+  static Table plannedSettings(Review review) {
+    Table table = Table.of("store", "settings");
+    PlannedStoreSettings.of(review).forEach((store, needed) -> table.row(Cell.of(store), needed));
+    return table;
+  }
+}
