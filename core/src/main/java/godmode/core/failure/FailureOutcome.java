@@ -5,7 +5,6 @@ import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

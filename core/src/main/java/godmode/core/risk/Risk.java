@@ -1,8 +1,8 @@
 package godmode.core.risk;
 
-import godmode.core.review.Finding;
 import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Fault;
+import godmode.core.review.Finding;
 import godmode.core.review.Fix;
 import java.util.List;
 

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * @param addressed the components whose settings or code lead to this store
  * @param inferred the components whose files only refer to its product
  * @param about further sentences
- * @param plan what the design record says about its failure; proposals that nobody read are left out
+ * @param plan what the design record says about its failure; proposals that nobody read are left
+ *     out
  */
 public record ComponentProfile(
     String name,
@@ -75,7 +76,14 @@ public record ComponentProfile(
   /** Only the plan of a component. */
   static ComponentProfile ofPlan(Review review, String id, String up) {
     return new ComponentProfile(
-        id, "", List.of(), List.of(), List.of(), "", plan(review, id), planAt(review.declared(), id, up));
+        id,
+        "",
+        List.of(),
+        List.of(),
+        List.of(),
+        "",
+        plan(review, id),
+        planAt(review.declared(), id, up));
   }
 
   private static Optional<String> names(String start, List<String> names) {
@@ -107,13 +115,17 @@ public record ComponentProfile(
     String whenDown = DesignRecordKey.of("dependencies.*.when-down", id);
     Optional<String> callers =
         Optional.of(whenDown)
-            .filter(it -> declared.has(it) && DecisionOrigin.of(declared, it) != DecisionOrigin.PROPOSAL)
+            .filter(
+                it ->
+                    declared.has(it) && DecisionOrigin.of(declared, it) != DecisionOrigin.PROPOSAL)
             .map(unused -> new CallerFallbackRows(review).without(id))
             .filter(text -> !text.isEmpty());
     return Stream.of(
             said.apply("impact").map(it -> "impact: " + it),
             callers.map(it -> "while it is down, " + it),
-            declared.text(DesignRecordKey.of("dependencies.*.because", id)).map(it -> "reason: " + it),
+            declared
+                .text(DesignRecordKey.of("dependencies.*.because", id))
+                .map(it -> "reason: " + it),
             said.apply("detection").map(it -> "detection: " + it),
             said.apply("recovery").map(it -> "recovery: " + it),
             said.apply("mitigation").map(it -> "mitigation: " + it),

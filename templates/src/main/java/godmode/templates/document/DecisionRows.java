@@ -13,8 +13,6 @@ import godmode.templates.DataClass;
 import godmode.templates.document.Table.Cell;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The table of all decisions. Proposals that were accepted without a word are left out. */
 final class DecisionRows {
@@ -39,7 +37,9 @@ final class DecisionRows {
     Decisions.of(review, up).stream()
         .filter(it -> it.isMade() && !it.isUntouched() && !Decisions.isAboutData(it))
         .forEach(
-            it -> decisions.table.row(Cell.linked(it.title(), it.at()), it.chosen() + ".", it.because()));
+            it ->
+                decisions.table.row(
+                    Cell.linked(it.title(), it.at()), it.chosen() + ".", it.because()));
     review.declared().keys("map").forEach(decisions::correction);
     return decisions.table;
   }
@@ -117,8 +117,7 @@ final class DecisionRows {
         List.of(path + "ignore", path + "same-as"));
   }
 
-  private void row(
-      String about, List<String> parts, String reason, List<String> paths) {
+  private void row(String about, List<String> parts, String reason, List<String> paths) {
     List<String> present = paths.stream().filter(declared::has).toList();
     List<DecisionOrigin> sources =
         present.stream().map(it -> DecisionOrigin.of(declared, it)).distinct().toList();

@@ -1,11 +1,11 @@
 package godmode.templates.document;
 
-import godmode.core.review.Finding;
-import godmode.core.review.Severity;
 import godmode.core.design.Design;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.Deployment;
+import godmode.core.review.Finding;
 import godmode.core.review.Review;
+import godmode.core.review.Severity;
 import godmode.core.vocabulary.SharedPhrases;
 import java.util.List;
 
@@ -26,7 +26,9 @@ public record DeploymentLine(String name, String files, String size, long ownFin
         design.services().stream().filter(it -> it.type() != ComponentType.USER).count();
     return new DeploymentLine(
         design.environment().name(),
-        SharedPhrases.some(files.stream().map(it -> it.equals(".") ? "the root folder" : it).toList(), FILES_SHOWN),
+        SharedPhrases.some(
+            files.stream().map(it -> it.equals(".") ? "the root folder" : it).toList(),
+            FILES_SHOWN),
         SharedPhrases.count(services, "service")
             + " and "
             + SharedPhrases.count(design.clusters().size(), "store"),

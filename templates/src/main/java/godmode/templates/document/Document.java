@@ -1,6 +1,5 @@
 package godmode.templates.document;
 
-import java.util.Set;
 import godmode.core.report.ReviewSection;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Review;
@@ -9,6 +8,7 @@ import godmode.templates.page.Page;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A document of the repository.

@@ -3,10 +3,7 @@ package godmode.templates.document;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Finding;
 import godmode.core.review.Review;
-import godmode.templates.DataClass;
-import godmode.templates.RequirementRow;
 import godmode.templates.UntrustedTextEscaper;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,7 +34,10 @@ record DocumentInputs(Review review, Document.Kind kind, String up, Set<Document
         written.contains(Document.Kind.ARCHITECTURE) ? List.of() : kind.items();
     RiskRows risks = new RiskRows(review, finding -> items.contains(finding.item()), up);
     return new Concerns(
-        risks.risks(), risks.further(), risks.accepted(), new OpenQuestionRows(review, items).points());
+        risks.risks(),
+        risks.further(),
+        risks.accepted(),
+        new OpenQuestionRows(review, items).points());
   }
 
   /** The wanted findings of one deployment, all that it accepts, and all open points. */

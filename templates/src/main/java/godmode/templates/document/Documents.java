@@ -75,7 +75,8 @@ public final class Documents {
       }
     }
     present.forEach(
-        (kind, text) -> documents.add(kind.render(review, request.folder(), present.keySet(), text)));
+        (kind, text) ->
+            documents.add(kind.render(review, request.folder(), present.keySet(), text)));
   }
 
   private void decisions() {

@@ -1,8 +1,8 @@
 package godmode.templates.document;
 
-import godmode.core.failure.FailureOutcome;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.SourceLocation;
+import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.review.Review;
@@ -12,12 +12,10 @@ import godmode.core.wording.RecoveryDescription;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,7 +78,8 @@ public final class FailureModes {
     covered()
         .sorted(Comparator.comparingInt(FailureModes::rank))
         .forEach(
-            store -> alike.computeIfAbsent(conditions(store), unused -> new ArrayList<>()).add(store));
+            store ->
+                alike.computeIfAbsent(conditions(store), unused -> new ArrayList<>()).add(store));
     return alike.entrySet().stream().map(it -> group(it.getValue(), it.getKey())).toList();
   }
 
@@ -205,7 +204,8 @@ public final class FailureModes {
           .ifPresent(
               it ->
                   table.row(
-                      Table.Cell.linked(store.id(), EvidenceLink.first(it.outcome().evidence(), up)),
+                      Table.Cell.linked(
+                          store.id(), EvidenceLink.first(it.outcome().evidence(), up)),
                       it.effect(),
                       RecoveryDescription.of(store.analysis(), it.outcome()),
                       it.outcome().because()));

@@ -1,11 +1,11 @@
 package godmode.templates.document;
 
-import godmode.core.risk.Risk;
-import java.util.stream.IntStream;
-import godmode.core.review.Fix;
 import godmode.core.fact.SourceLocation;
+import godmode.core.review.Fix;
+import godmode.core.risk.Risk;
 import godmode.templates.RequirementRow;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A row in the table of requirements.

@@ -48,6 +48,7 @@ public record SystemContext(String name, String text) {
     return declared
         .text(path)
         .filter(
-            text -> !text.isBlank() && DecisionOrigin.of(declared, path) != DecisionOrigin.PROPOSAL);
+            text ->
+                !text.isBlank() && DecisionOrigin.of(declared, path) != DecisionOrigin.PROPOSAL);
   }
 }

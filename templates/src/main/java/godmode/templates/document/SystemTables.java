@@ -1,15 +1,14 @@
 package godmode.templates.document;
 
+import godmode.core.catalog.Technology;
+import godmode.core.delivery.DeliveryCause;
 import godmode.core.delivery.Guarantee;
 import godmode.core.delivery.Hazard;
-import godmode.core.delivery.DeliveryCause;
-import godmode.core.catalog.Technology;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.ComponentType;
-import godmode.core.evidence.Deployment;
 import godmode.core.fact.Attributes;
 import godmode.core.recovery.StoreRecovery;
 import godmode.core.resource.Deletion;
@@ -45,7 +44,11 @@ final class SystemTables {
         table.row(
             Cell.linked(component.id(), EvidenceLink.of(component, up)),
             component.type().word().replace('-', ' '),
-            store.flatMap(Cluster::technology).map(Technology::name).or(component::technology).orElse(""),
+            store
+                .flatMap(Cluster::technology)
+                .map(Technology::name)
+                .or(component::technology)
+                .orElse(""),
             subject.get().fact(Attributes.MEMBERS).value().map(String::valueOf).orElse(""));
       }
     }
@@ -112,7 +115,9 @@ final class SystemTables {
     for (DeliveryRow path : paths) {
       table.row(
           Cell.linked(path.path(), EvidenceLink.first(path.at().stream().toList(), up)),
-          path.guarantee() == Guarantee.NEITHER ? "can be lost and repeated" : path.guarantee().word(),
+          path.guarantee() == Guarantee.NEITHER
+              ? "can be lost and repeated"
+              : path.guarantee().word(),
           reason(path));
     }
     return table;

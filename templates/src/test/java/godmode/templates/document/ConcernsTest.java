@@ -33,24 +33,25 @@ class ConcernsTest {
   }
 
   @Test
-  void the_whole_design_lists_every_risk_and_every_open_point_once() {
+  void with_the_architecture_document_every_risk_and_open_point_stands_once() {
     Review review = Shop.review();
-    String text = written(review);
+    String text = written(review, ReviewSection.LEADER, ReviewSection.PARTITION);
 
     assertThat(review.open()).extracting(OpenDecision::path).hasSizeGreaterThan(1);
     assertThat(review.open())
         .allSatisfy(open -> assertThat(text).containsOnlyOnce("<code>" + open.path() + "</code>"));
     assertThat(review.findings()).extracting(Finding::severity).contains(Severity.ERROR);
-    assertThat(review.findings())
+    assertThat(review.within(review.shownDesign()).findings())
         .filteredOn(finding -> finding.severity() != Severity.INFO)
-        .allSatisfy(finding -> assertThat(text).containsOnlyOnce(finding.fix()));
+        .allSatisfy(finding -> assertThat(text).containsOnlyOnce(finding.remedy().action()));
   }
 
   @Test
   void a_document_that_stands_alone_lists_its_own() {
-    String text = written(Shop.review(), ReviewSection.CAP);
+    String text = written(Shop.review(), ReviewSection.PARTITION);
 
-    assertThat(text).contains("Raise R to 2, or W to 3.").doesNotContain("even-membership");
-    assertThat(text).doesNotContain("partition-plan.detection");
+    assertThat(text)
+        .contains("partition-plan.detection")
+        .doesNotContain("Raise R to 2, or W to 3.");
   }
 }

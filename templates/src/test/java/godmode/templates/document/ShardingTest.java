@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.templates.Shop;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ShardingTest {
   private static String document(String... declared) {
     return Document.Kind.SHARDING
-        .render(Shop.declaring(declared), "docs", true, Optional.empty())
+        .render(
+            Shop.declaring(declared), "docs", Set.of(Document.Kind.ARCHITECTURE), Optional.empty())
         .text();
   }
 

@@ -1,0 +1,315 @@
+package godmode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.promise.Requirements;
+import godmode.core.report.ReviewSection;
+import godmode.core.review.ChecklistRow;
+import godmode.core.review.Review;
+import godmode.core.review.Verdict;
+import godmode.templates.document.DocumentRequest;
+import godmode.templates.document.Documents;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From files and decisions to the sentences of the architecture document. */
+class ArchitectureDocumentTest {
+  private static final String LIBRARY =
+      """
+      name: library
+      services:
+        loans:
+          image: acme/loans:1
+          environment:
+            DATABASE_URL: postgresql://db:5432/loans
+            REDIS_URL: redis://redis:6379
+        db:
+          image: postgres:17
+          volumes: ["db:/var/lib/postgresql/data"]
+        redis:
+          image: redis:7
+        mailer:
+          image: acme/mailer:1
+          depends_on: [redis]
+      volumes: {db: {}}
+      """;
+
+  @TempDir private Path folder;
+
+  private Shop library(String compose) throws IOException {
+    return new Shop(folder).with("compose.yaml", compose);
+  }
+
+  /** Without the targets of its links. */
+  private static String document(Shop shop, String... settings) throws IOException {
+    return Documents.of(
+            shop.session(settings).review(),
+            new DocumentRequest("docs", List.of(ReviewSection.LEADER), Set.of()),
+            path -> Optional.empty())
+        .get(0)
+        .text()
+        .replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1");
+  }
+
+  @Test
+  void each_store_has_its_product_its_users_and_its_main_file() throws IOException {
+    assertThat(document(library(LIBRARY).with("compose-dev.yaml", LIBRARY)))
+        .contains("PostgreSQL, 1 member (compose.yaml:8). Used by loans (compose.yaml:6).")
+        .contains(
+            "Redis, 1 member (compose.yaml:11). Used by loans (compose.yaml:7).",
+            "A startup dependency of mailer.")
+        .doesNotContain("compose-dev.yaml:", "cap-analysis", "| it has one member")
+        .contains("## Other deployments", "(compose-dev.yaml): 2 services and 2 stores");
+  }
+
+  @Test
+  void a_requirement_refers_to_the_risk_that_has_its_change() throws IOException {
+    assertThat(document(library(LIBRARY), "data.cache.rpo", "1d", "data.records.rpo", "0s"))
+        .containsSubsequence(
+            "## Requirements",
+            "| **not met** | redis must keep all writes older than 1d (RPO)",
+            "its data is lost",
+            "See risk ",
+            "| met | db must keep every acknowledged write (RPO 0s)",
+            "only a backup covers the loss of its disk",
+            "## Risks",
+            "Mount a named volume at /data.",
+            "## Failure modes",
+            "## Backups");
+  }
+
+  @Test
+  void stores_that_fail_alike_share_one_table() throws IOException {
+    String two =
+        LIBRARY.replace(
+            "  redis:\n    image: redis:7",
+            "  redis:\n    image: postgres:17\n    volumes: [\"./r:/var/lib/postgresql/data\"]");
+
+    assertThat(document(library(two)))
+        .contains("### db and redis\n")
+        .containsOnlyOnce("| failure |");
+  }
+
+  @Test
+  void a_protocol_names_no_product() throws IOException {
+    assertThat(document(library(LIBRARY.replace("postgres:17", "acme/ledger:3"))))
+        .contains("PostgreSQL or compatible, 1 member");
+  }
+
+  @Test
+  void an_import_does_not_prove_that_a_provider_runs_the_store() throws IOException {
+    Shop shop =
+        library(LIBRARY)
+            .with("loans/Dockerfile", "FROM node:22\n")
+            .with(
+                "loans/package.json",
+                "{\"name\": \"loans\", \"dependencies\": {\"@aws-sdk/client-s3\": \"3\"}}\n")
+            .with("loans/covers.js", "import { S3Client } from '@aws-sdk/client-s3';\n");
+
+    assertThat(document(shop))
+        .contains(
+            "Amazon S3 or compatible (loans/covers.js:1).", "could not determine how it is run")
+        .doesNotContain("the provider");
+  }
+
+  @Test
+  void a_volume_that_may_hold_the_data_is_not_taken_for_granted() throws IOException {
+    Shop shop = library(LIBRARY.replace("db:/var/lib/postgresql/data", "./db:/mnt/state"));
+
+    assertThat(document(shop, "data.records.rpo", "0s"))
+        .doesNotContain("| met |")
+        .contains("db must keep");
+  }
+
+  private String withRedis(String lines, String... settings) throws IOException {
+    return document(
+        library(LIBRARY.replace("    image: redis:7\n", "    image: redis:7\n" + lines)), settings);
+  }
+
+  @Test
+  void an_unset_variable_does_not_hide_the_append_only_file() throws IOException {
+    assertThat(
+            withRedis(
+                """
+                command: redis-server --requirepass ${SECRET} --appendonly yes
+                volumes: ["./redis:/data"]
+                """
+                    .indent(4),
+                "data.cache.rpo",
+                "0s"))
+        .contains("| not checked | redis must keep", "can acknowledge a write before it is on disk")
+        .doesNotContain("snapshot");
+  }
+
+  private static String sentinels(String watched) {
+    return """
+        copy:
+          image: redis:7
+          command: redis-server --replicaof redis 6379
+        watch:
+          image: bitnami/redis-sentinel:7.2
+          environment: {REDIS_MASTER_HOST: %s}
+          depends_on: [redis]
+          deploy: {replicas: 3}
+        """
+        .formatted(watched)
+        .indent(2);
+  }
+
+  @Test
+  void replicas_of_sentinels_count_and_are_no_store() throws IOException {
+    assertThat(withRedis(sentinels("redis")))
+        .contains("a replica takes over", "data of the application: watch.")
+        .doesNotContain("1 Sentinel", "### watch");
+  }
+
+  @Test
+  void sentinels_that_watch_an_unknown_address_leave_the_failover_unknown() throws IOException {
+    assertThat(withRedis(sentinels("10.0.0.7")))
+        .contains("could not tell which server the Sentinels watch")
+        .doesNotContain("a person promotes");
+  }
+
+  @Test
+  void a_container_that_only_prepares_files_is_no_store() throws IOException {
+    String helper =
+        """
+        owner:
+          image: postgres:17
+          entrypoint: sh -c 'if [ -d /d ]; then chown -R 999 /d; fi'
+        """;
+
+    assertThat(withRedis(helper.indent(2))).doesNotContainPattern("### .*owner");
+  }
+
+  @Test
+  void a_crashed_kubernetes_container_loses_data_that_is_on_no_volume() throws IOException {
+    String pod =
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: db}
+        spec:
+          template:
+            spec:
+              containers: [{name: db, image: "mongo:7"}]
+        """;
+
+    assertThat(document(new Shop(folder).with("db.yaml", pod), "data.records.rpo", "1d"))
+        .contains("If it fails, its data is lost");
+  }
+
+  @Test
+  void tests_are_no_users() throws IOException {
+    String tests = "services:\n  api-tests: {image: acme/checks:1, environment: {DB_HOST: db}}\n";
+
+    assertThat(document(library(LIBRARY.replace("services:\n", tests))))
+        .contains("(compose.yaml:9). Used by loans (compose.yaml:7).\n");
+  }
+
+  @Test
+  void a_development_setup_does_not_break_the_promises_for_production() throws IOException {
+    Shop shop =
+        library(LIBRARY).with("compose-dev.yaml", LIBRARY.replaceFirst(" +volumes: \\[.*\n", ""));
+
+    assertThat(Requirements.of(shop.session("data.records.rpo", "0s").review()))
+        .extracting(it -> it.environment() + " " + it.status())
+        .containsExactly("default MET");
+  }
+
+  @Test
+  void it_starts_with_what_people_said_about_the_system() throws IOException {
+    assertThat(
+            document(
+                library(LIBRARY), "system.purpose", "lends books", "system.availability", "99.5%"))
+        .containsSubsequence(
+            "- **Purpose**: lends books", "- **Targets**: 99.5% availability", "## Components");
+  }
+
+  @Test
+  void decisions_have_their_reasons_and_untouched_proposals_are_left_out() throws IOException {
+    Shop shop =
+        library(LIBRARY)
+            .with(
+                ".godmode/library.design.yaml",
+                """
+                schema: 1
+                data:
+                  records: {stores: [db], survives: 0, because: the library closes at night}
+                  cache: {stores: [redis], survives: 0}
+                decided:
+                  data.records.survives: {by: team, from: answered}
+                  data.cache.survives: {by: team, from: defaulted}
+                """);
+
+    assertThat(document(shop))
+        .contains("| db | An outage is acceptable. | the library closes at night |")
+        .doesNotContain("| redis | An outage");
+  }
+
+  @Test
+  void old_data_during_an_outage_is_an_exception_to_latest_reads() throws IOException {
+    assertThat(
+            document(
+                library(LIBRARY),
+                "data.records.reads",
+                "latest",
+                "dependencies.db.when-down",
+                "stale"))
+        .contains(
+            "loans should answer reads with the last known data and its age, as an exception to reading the latest write");
+  }
+
+  @Test
+  void an_accepted_finding_does_not_make_a_broken_requirement_sound() throws IOException {
+    Shop shop =
+        library(LIBRARY)
+            .with(
+                ".godmode/accepted.yaml",
+                "- {rule: unmet-rpo, component: redis, because: next sprint, owner: team}\n");
+
+    Review review = shop.session("data.cache.rpo", "0s").review();
+
+    assertThat(review.findings()).noneMatch(it -> it.rule().equals("unmet-rpo"));
+    assertThat(review.checklist().get(0).status()).isEqualTo(ChecklistRow.Status.FAIL);
+    assertThat(review.verdict()).isEqualTo(Verdict.NEEDS_REVISION);
+  }
+
+  @Test
+  void a_finding_that_deployments_share_cites_only_the_described_one() throws IOException {
+    String shared =
+        """
+        services:
+          a: {image: acme/a:1, environment: {DATABASE_URL: "postgresql://db:5432/shop"}}
+          b: {image: acme/b:1, environment: {DATABASE_URL: "postgresql://db:5432/shop"}}
+          db: {image: "postgres:17"}
+        """;
+    Shop shop =
+        new Shop(folder).with("beta/compose.yaml", shared).with("production/compose.yaml", shared);
+
+    assertThat(document(shop, "data.records.rpo", "0s").lines())
+        .filteredOn(line -> line.contains("loses its data"))
+        .singleElement()
+        .asString()
+        .contains("production/compose.yaml:4")
+        .doesNotContain("beta/");
+  }
+
+  @Test
+  void alarm_topics_have_no_failure_modes() throws IOException {
+    String resources =
+        """
+        resource "aws_db_instance" "orders" { engine = "postgres" }
+        resource "aws_sns_topic" "alarms" { name = "alarms" }
+        """;
+
+    assertThat(document(new Shop(folder).with("main.tf", resources)))
+        .contains("### orders", "aws rds reboot-db-instance", "data of the application: alarms.")
+        .doesNotContain("### alarms", "docker");
+  }
+}
