@@ -21,12 +21,6 @@ final class ArrowKeyPrompt implements Prompt {
         : other(choice);
   }
 
-  @Override
-  public Input mark(List<String> items, boolean[] marked, String prompt) {
-    Menu.Choice choice = Menu.mark(terminal, items, marked);
-    return choice instanceof Menu.Choice.Item ? Input.text("") : other(choice);
-  }
-
   private Input other(Menu.Choice choice) {
     if (choice instanceof Menu.Choice.Typed typed) {
       return lines.typing("    > ", typed.text());

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.Binding;
 import org.jline.reader.Buffer;
@@ -57,40 +56,6 @@ final class LinePrompt implements Prompt {
     terminal.writer().print(hint);
     terminal.flush();
     return line(prompt, "");
-  }
-
-  /** Numbers say which items are wanted: {@code 1, 3-5}. */
-  @Override
-  public Input mark(List<String> items, boolean[] marked, String prompt) {
-    for (int i = 0; i < items.size(); i++) {
-      String count = String.format(Locale.ROOT, "%3d ", i + 1);
-      terminal.writer().println(count + Menu.marked(items.get(i), marked[i]).substring(4));
-    }
-    terminal.flush();
-    Input heard = line(prompt, "");
-    Optional<boolean[]> numbers = numbers(heard.text(), items.size());
-    if (heard.command().isPresent() || numbers.isEmpty()) {
-      return heard;
-    }
-    System.arraycopy(numbers.get(), 0, marked, 0, marked.length);
-    return Input.text("");
-  }
-
-  private static Optional<boolean[]> numbers(String text, int max) {
-    if (!text.matches("\\d{1,3}(\\s*-\\s*\\d{1,3})?([,\\s]+\\d{1,3}(\\s*-\\s*\\d{1,3})?)*")) {
-      return Optional.empty();
-    }
-    boolean[] wanted = new boolean[max];
-    for (String range : text.replaceAll("\\s*-\\s*", "-").split("[,\\s]+", -1)) {
-      List<Integer> ends = Stream.of(range.split("-", -1)).map(Integer::valueOf).toList();
-      for (int n = ends.get(0); n <= ends.get(ends.size() - 1); n++) {
-        if (n < 1 || n > max) {
-          return Optional.empty();
-        }
-        wanted[n - 1] = true;
-      }
-    }
-    return Optional.of(wanted);
   }
 
   @Override

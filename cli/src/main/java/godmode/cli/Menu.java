@@ -18,7 +18,7 @@ final class Menu {
 
   private final Terminal terminal;
   private final List<String> items;
-  private final boolean[] marked;
+
   private int at;
   private int drawn;
   private int typed;
@@ -36,7 +36,6 @@ final class Menu {
     STOP,
     ENOUGH,
     NUMBER,
-    MARK,
     TYPE
   }
 
@@ -52,10 +51,10 @@ final class Menu {
     record Command(Prompt.Command command) implements Choice {}
   }
 
-  private Menu(Terminal terminal, List<String> items, boolean[] marked, int at) {
+  private Menu(Terminal terminal, List<String> items, int at) {
     this.terminal = terminal;
     this.items = items;
-    this.marked = marked;
+
     this.at = at;
   }
 
@@ -73,32 +72,13 @@ final class Menu {
    * @param first which one the cursor is on, from 0
    */
   static Choice choose(Terminal terminal, List<String> items, int first) {
-    return show(terminal, items, new boolean[0], first);
-  }
-
-  /**
-   * Lets the person mark items with the space bar, until Enter takes those that are marked.
-   *
-   * @param items each one line, with room for a mark behind four blanks
-   * @param marked which are marked; changed on the way
-   */
-  static Choice mark(Terminal terminal, List<String> items, boolean[] marked) {
-    return show(terminal, items, marked, 0);
-  }
-
-  /** An item with its mark. */
-  static String marked(String item, boolean wanted) {
-    return item.substring(0, 4) + (wanted ? "[x]" : "[ ]") + item.substring(7);
-  }
-
-  private static Choice show(Terminal terminal, List<String> items, boolean[] marked, int first) {
     Attributes before = terminal.enterRawMode();
     try {
       Attributes raw = new Attributes(terminal.getAttributes());
       raw.setLocalFlag(Attributes.LocalFlag.ISIG, false);
       raw.setInputFlag(Attributes.InputFlag.ICRNL, false);
       terminal.setAttributes(raw);
-      return new Menu(terminal, items, marked, first).run();
+      return new Menu(terminal, items, first).run();
     } finally {
       terminal.setAttributes(before);
     }
@@ -141,7 +121,7 @@ final class Menu {
           erase();
           throw new TerminalAnswers.Interrupted();
         }
-        case MARK -> marked[at] = !marked[at];
+
         case NUMBER -> number(Integer.parseInt(String.valueOf(reader.getLastBinding())));
         case TYPE -> {
           erase();
@@ -186,9 +166,7 @@ final class Menu {
     keys.bind(Key.LEAVE, KeyMap.ctrl('D'));
     keys.bind(Key.STOP, KeyMap.ctrl('C'));
     keys.bind(Key.ENOUGH, "q");
-    if (marked.length > 0) {
-      keys.bind(Key.MARK, " ");
-    }
+
     for (char c = '0'; c <= '9'; c++) {
       keys.bind(Key.NUMBER, String.valueOf(c));
     }
@@ -251,8 +229,7 @@ final class Menu {
   }
 
   private List<String> lines(int item) {
-    String text = marked.length > 0 ? marked(items.get(item), marked[item]) : items.get(item);
-    List<String> lines = new ArrayList<>(text.lines().toList());
+    List<String> lines = new ArrayList<>(items.get(item).lines().toList());
     String first = lines.get(0);
     String mark = item == at ? "  > " : "    ";
     lines.set(0, first.startsWith("    ") ? mark + first.substring(mark.length()) : mark + first);

@@ -33,6 +33,7 @@ final class NewDesignPrompts {
   private static final String SERVICES = "services";
   private static final String STORES = "stores";
   private static final String FUNCTIONS = "functions";
+  private static final String DOMAIN = "survives.domain";
   private static final String REGIONS = "system.regions";
 
   /**
@@ -156,6 +157,14 @@ final class NewDesignPrompts {
     stores.stream()
         .filter(store -> number(path(store, "nodes")) > 1)
         .forEach(store -> steps.addAll(replication(store)));
+    if (number(REGIONS) > 1) {
+      steps.add(
+          choice(
+              DOMAIN,
+              "What is the largest failure that the system must survive?",
+              AnswerChoices.FAILURE_DOMAIN,
+              "member"));
+    }
     return steps;
   }
 
@@ -251,6 +260,9 @@ final class NewDesignPrompts {
     steps().stream()
         .filter(step -> !List.of(SERVICES, STORES, FUNCTIONS).contains(step.key()))
         .forEach(step -> plan.put(step.key(), answers.getOrDefault(step.key(), "")));
+    if (!plan.getOrDefault(DOMAIN, "member").equals("member")) {
+      plan.put("survives.failures", "1");
+    }
     plan.put("system.topology", number(REGIONS) == 1 ? "single-region" : "multi-region");
     return plan;
   }

@@ -42,16 +42,6 @@ interface Prompt {
   Input choose(List<String> items, int first, String hint, String prompt);
 
   /**
-   * Lets a person mark any number of items.
-   *
-   * @param items each one line, with room for a mark behind four blanks
-   * @param marked which are marked at first; afterwards, which the person wants
-   * @param prompt what stands before the cursor
-   * @return empty for Enter, a text that was typed, or a command
-   */
-  Input mark(List<String> items, boolean[] marked, String prompt);
-
-  /**
    * Lets a person type a line.
    *
    * @param buffer what can be edited, where a list marks its items

@@ -13,13 +13,10 @@ import godmode.interview.Reply.Provenance;
 import godmode.templates.text.QuestionText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Asks one question: its fields in sequence, or as a form if there are many. */
 final class QuestionScreen {
@@ -110,9 +107,7 @@ final class QuestionScreen {
         answers.has(field)
             ? QuestionText.remark("Enter keeps " + answers.now(field) + ".", page)
             : QuestionText.hint(answers.asked(field), page);
-    if (field.role() == Role.SEVERAL) {
-      return several(field, first);
-    }
+
     if (prompt.marks()) {
       out.accept(first ? hint.replaceFirst("Enter for", "proposed:") : "");
     }
@@ -134,44 +129,6 @@ final class QuestionScreen {
       return heard.text().equals(Integer.toString(items.size())) ? Prompt.Input.text("") : heard;
     }
     return prompt.choose(items, cursor, hint, QuestionText.prompt(now));
-  }
-
-  /**
-   * A checklist; what is typed is added to it, or takes the place of all where nothing is drawn.
-   */
-  private Prompt.Input several(QuestionField field, boolean first) {
-    Set<String> wanted = new LinkedHashSet<>(items(answers.now(field)));
-    Set<String> all =
-        new LinkedHashSet<>(field.choices().stream().map(AnswerChoice::value).toList());
-    all.addAll(wanted);
-    List<String> values = List.copyOf(all);
-    boolean[] marked = new boolean[values.size()];
-    for (int i = 0; i < marked.length; i++) {
-      marked[i] = wanted.contains(values.get(i));
-    }
-    if (first) {
-      String how =
-          prompt.marks()
-              ? "Space marks an operation, Enter accepts. Type a name to add another one."
-              : "Enter accepts the marked ones. Or type the numbers you want, such as 1, 3-5.";
-      out.accept(QuestionText.remark(how, page));
-    }
-    Prompt.Input heard = prompt.mark(QuestionText.checklist(field, values, page), marked, "    > ");
-    if (heard.command().isPresent() || (!heard.text().isEmpty() && !prompt.marks())) {
-      return heard;
-    }
-    List<String> chosen = new ArrayList<>();
-    for (int i = 0; i < marked.length; i++) {
-      if (marked[i]) {
-        chosen.add(values.get(i));
-      }
-    }
-    chosen.addAll(items(heard.text()));
-    return Prompt.Input.text(chosen.isEmpty() ? ScreenAnswers.NOTHING : String.join(", ", chosen));
-  }
-
-  private static List<String> items(String text) {
-    return Stream.of(text.split(",", -1)).map(String::strip).filter(it -> !it.isEmpty()).toList();
   }
 
   /** The first word of a value that has a bound behind it. */

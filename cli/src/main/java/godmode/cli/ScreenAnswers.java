@@ -20,9 +20,6 @@ import java.util.function.Consumer;
 
 /** Validates, stores and echoes the answers given on one screen. */
 final class ScreenAnswers {
-  /** What a checklist says in which nothing is marked; no name is that. */
-  static final String NOTHING = ",";
-
   private final Question question;
   private final Progress progress;
   private final Prompt prompt;
@@ -111,16 +108,6 @@ final class ScreenAnswers {
 
   /** Whether a text could be taken. */
   boolean take(QuestionField field, String text) {
-    if (text.equals(NOTHING) && field.mayStayEmpty()) {
-      stated.remove(field.path());
-      show(field);
-      return true;
-    }
-    if (text.equals(NOTHING)) {
-      refused.put(field.path(), NOTHING);
-      remark("Mark at least one, or skip the question with Ctrl-D.");
-      return false;
-    }
     if (text.isEmpty()) {
       return takeEmpty(field);
     }
@@ -194,7 +181,7 @@ final class ScreenAnswers {
 
   /** The value of a number; a text as it is. Nothing where the number is that of not knowing. */
   private Optional<String> chosen(QuestionField field, String text) {
-    if (field.role() != Role.SEVERAL && !field.choices().isEmpty() && text.matches("\\d{1,2}")) {
+    if (!field.choices().isEmpty() && text.matches("\\d{1,2}")) {
       int number = Integer.parseInt(text);
       if (number >= 1 && number <= field.choices().size()) {
         return Optional.of(field.choices().get(number - 1).value());

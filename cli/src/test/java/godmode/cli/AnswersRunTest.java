@@ -65,7 +65,10 @@ class AnswersRunTest {
     String record = shop.text(RECORD);
     answering(shop, answers, "--set", "data.records.rpo=dont-know");
 
-    assertThat(run.err()).doesNotContain("is not asked").doesNotContain("load.size");
+    assertThat(run.err())
+        .containsOnlyOnce("is not asked")
+        .contains("operations is not asked")
+        .doesNotContain("load.size");
     assertThat(record)
         .contains("    duplicates: must-not\n")
         .contains("    order: per-key\n")

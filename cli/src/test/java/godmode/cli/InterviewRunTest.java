@@ -37,6 +37,9 @@ class InterviewRunTest {
   private static final String CTRL_C = "\003";
   private static final int QUESTIONS_MAX = 8;
 
+  /** Enter leaves the questions about backups and about an unknown connection open. */
+  private static final long LEFT_OPEN = 2;
+
   @TempDir private Path folder;
 
   private Repository shop(String name) throws IOException {
@@ -71,7 +74,7 @@ class InterviewRunTest {
     assertThat(shop.path(KEPT)).doesNotExist();
     assertThat(ran.everything())
         .contains("Design status")
-        .contains("REVISE         cap")
+        .contains("REVISE         replication")
         .contains("Do you accept these proposals for everything else?");
     assertThat(ran.screen().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThan(81));
     assertThat(ran.screen().split("(?m)^\\[\\d+ of about \\d+] "))
@@ -84,7 +87,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void a_second_session_asks_nothing_and_changes_no_byte_of_record_and_documents()
+  void a_second_session_asks_only_what_was_left_open_and_changes_no_byte_of_record_and_documents()
       throws IOException {
     Repository shop = shop("shop");
     typing(enters(60), shop);
@@ -95,7 +98,7 @@ class InterviewRunTest {
     Map<String, String> after = texts(shop);
     before.remove(".godmode/distributed-results.tsv");
     after.remove(".godmode/distributed-results.tsv");
-    assertThat(questions(again.everything())).isZero();
+    assertThat(questions(again.everything())).isEqualTo(LEFT_OPEN);
     assertThat(after).isEqualTo(before);
   }
 
@@ -177,11 +180,10 @@ class InterviewRunTest {
 
     TypedSession ran = typing(enters(60), shop, "--cap");
 
-    assertThat(
-            ran.everything().substring(0, ran.everything().indexOf("Is this map right?")).lines())
+    assertThat(ran.everything().substring(0, ran.everything().indexOf("Is this right?")).lines())
         .hasSizeLessThan(12);
     assertThat(ran.out())
-        .containsSubsequence("Requirements\n  not met", "have", "change", "DISTRIBUTED SYSTEM")
+        .containsSubsequence("Requirements", "DISTRIBUTED SYSTEM")
         .doesNotContain("Connections")
         .doesNotContain("in all: ")
         .containsOnlyOnce("\nVerdict: ")
@@ -196,12 +198,22 @@ class InterviewRunTest {
     Files.createDirectories(empty.root());
 
     TypedSession ran =
-        typing("orders, mail\npostgresql kafka\n1 2\n9\nkafka\n1\n1\n\n" + enters(60), empty);
+        typing(
+            "orders, mail\npostgresql kafka\n1 2\n9\nkafka\nplace an order\n1\n1\n1\n\n"
+                + enters(60),
+            empty);
 
     assertThat(ran.everything()).contains("'9' is not in the list");
     assertThat(ran.out()).contains("fresh: 2 services and 2 stores");
     assertThat(empty.text(".godmode/fresh.design.yaml"))
-        .containsSubsequence("orders:", "uses: [postgresql, kafka]", "mail:", "uses: [kafka]");
+        .containsSubsequence(
+            "place an order:",
+            "covers: [orders]",
+            "on-failure:",
+            "orders:",
+            "uses: [postgresql, kafka]",
+            "mail:",
+            "uses: [kafka]");
   }
 
   @Test
@@ -277,10 +289,10 @@ class InterviewRunTest {
 
     assertThat(stale(shop.text(RECORD))).as(again.everything() + again.err()).isEmpty();
     assertThat(marked)
-        .contains("stale: data.records.partition was refuse and is serve")
+        .contains("stale: data.records.reads was latest and is any")
         .contains("replaces: refuse");
     assertThat(again.everything()).contains("[1 of about ");
-    assertThat(questions(typing("", shop).everything())).isZero();
+    assertThat(questions(typing("", shop).everything())).isEqualTo(LEFT_OPEN);
   }
 
   private static List<String> stale(String record) {

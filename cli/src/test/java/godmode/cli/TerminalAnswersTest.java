@@ -225,61 +225,6 @@ class TerminalAnswersTest {
     }
   }
 
-  private static final Question CHECKLIST =
-      question(
-          QuestionTopic.OPERATIONS,
-          new QuestionField(
-              List.of("operations"),
-              "operations",
-              "Which of these?",
-              List.of(
-                  new godmode.interview.AnswerChoice("pay on orders", "POST /pay, Pay.java:3"),
-                  new godmode.interview.AnswerChoice("browse", "GET /shop, Shop.java:9"),
-                  new godmode.interview.AnswerChoice("refund", "POST /refunds, Pay.java:7")),
-              "",
-              Optional.of(new Question.Proposal("pay on orders", "by their names")),
-              "",
-              Optional.empty(),
-              QuestionField.Role.SEVERAL));
-
-  @Test
-  void the_space_bar_marks_what_enter_takes_and_a_name_is_added() throws IOException {
-    try (Keys keys = Keys.typing(DOWN + " " + DOWN + " " + UP + " \r", 80, 24)) {
-      assertThat(new Dialogue(keyed(keys, CHECKLIST), "").said())
-          .containsEntry("operations", "pay on orders, refund");
-    }
-    try (Keys keys = Keys.typing("ship on orders\r", 80, 24)) {
-      assertThat(new Dialogue(keyed(keys, CHECKLIST), "").said())
-          .containsEntry("operations", "pay on orders, ship on orders");
-    }
-    try (Keys keys = Keys.typing(" \r \r", 80, 24)) {
-      assertThat(new Dialogue(keyed(keys, CHECKLIST), "").said())
-          .as("nothing marked is no answer")
-          .containsEntry("operations", "pay on orders");
-    }
-  }
-
-  @Test
-  void a_list_that_proposes_nothing_may_stay_empty() throws IOException {
-    Question open =
-        question(QuestionTopic.OPERATIONS, CHECKLIST.fields().get(0).proposing(Optional.empty()));
-    try (Keys keys = Keys.typing("\r \r", 80, 24)) {
-      assertThat(keyed(keys, open)).isEqualTo(new Reply.Answered(Map.of()));
-    }
-  }
-
-  @Test
-  void numbers_choose_from_a_list_that_is_not_redrawn() throws IOException {
-    Dialogue some = dialogue("2-3\n", CHECKLIST);
-
-    assertThat(some.said()).containsEntry("operations", "browse, refund");
-    assertThat(some.shown())
-        .containsPattern(
-            "  1 \\[x] pay     POST /pay +Pay.java:3\n  2 \\[ ] browse  GET /shop +Shop");
-    assertThat(dialogue("\n", CHECKLIST).said()).containsEntry("operations", "pay on orders");
-    assertThat(dialogue("ship\n", CHECKLIST).said()).containsEntry("operations", "ship");
-  }
-
   @Test
   void the_cursor_stands_on_what_is_proposed() throws IOException {
     try (Keys keys = Keys.typing("", 80, 24)) {
@@ -318,7 +263,7 @@ class TerminalAnswersTest {
   private static final String PATH = "operations";
   private static final Question TYPED =
       question(
-          QuestionTopic.OPERATIONS,
+          QuestionTopic.OTHER,
           new QuestionField(
               List.of(PATH),
               PATH,

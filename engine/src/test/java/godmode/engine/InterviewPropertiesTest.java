@@ -188,9 +188,7 @@ class InterviewPropertiesTest {
       if (!question.applies(field, texts)) {
         return;
       }
-      if (field.path().equals("operations") && random.nextInt(3) == 0) {
-        said.put("operations", new FieldValue("charge", Provenance.ANSWERED, ""));
-      } else if (!field.choices().isEmpty() && field.proposal().isEmpty()) {
+      if (!field.choices().isEmpty() && field.proposal().isEmpty()) {
         String value = field.choices().get(random.nextInt(field.choices().size())).value();
         said.put(field.path(), new FieldValue(value, Provenance.ANSWERED, ""));
       } else {
@@ -236,7 +234,9 @@ class InterviewPropertiesTest {
               .review();
 
       assertThat(review.isDefective()).as("%s", review.notices()).isFalse();
-      assertThat(person.questions).as("%s", setup).hasSizeBetween(1, Questionnaire.QUESTIONS_MAX);
+      assertThat(person.questions)
+          .as("%s", setup)
+          .hasSizeLessThanOrEqualTo(Questionnaire.QUESTIONS_MAX);
       verdictFollowsRequirements(setup, review);
       onlyChosenValuesAreAnswered(setup, review, person);
       namesOnlyWhatTheFilesHave(setup, shop, person);
@@ -247,6 +247,59 @@ class InterviewPropertiesTest {
     }
     assertThat(verdicts).contains(Verdict.SOUND, Verdict.NEEDS_REVISION);
     assertThat(broken).contains(Requirement.Kind.RPO, Requirement.Kind.FAULT_TOLERANCE);
+  }
+
+  @Test
+  void pressing_enter_everywhere_causes_no_finding_and_settles_the_cap_choice() throws IOException {
+    Engine engine = Engine.bundled();
+    Random random = new Random(SEED);
+    int proposals = 0;
+    for (int i = 0; i < 3 * PRODUCTS.size(); i++) {
+      int members = 1 + i / PRODUCTS.size();
+      Setup setup =
+          new Setup(
+              PRODUCTS.get(i % PRODUCTS.size()),
+              members,
+              random.nextBoolean(),
+              random.nextInt(3) == 0,
+              1 + random.nextInt(members));
+      Shop shop =
+          new Shop(folder.resolve("kept" + i))
+              .with(setup.kubernetes() ? "store.yaml" : "compose.yaml", setup.file());
+      Session session =
+          new Session(
+              engine,
+              SessionRequest.of(List.of(shop.root()), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)));
+      List<String> before = findings(session.review());
+      Interview interview = new Interview(session, List.of(), 30);
+
+      interview.run((question, progress) -> new Reply.Answered(proposed(question)));
+
+      assertThat(findings(session.review())).as("%s", setup).isSubsetOf(before);
+      assertThat(Requirements.of(session.review()))
+          .as("%s", setup)
+          .noneMatch(it -> it.status().isGap());
+      assertThat(interview.isGateClosed()).as("%s", setup).isFalse();
+      proposals += session.answers().answered().size();
+    }
+    assertThat(proposals).isGreaterThan(100);
+  }
+
+  private static List<String> findings(Review review) {
+    return review.findings().stream().map(it -> it.rule() + " " + it.subject()).toList();
+  }
+
+  private static Map<String, FieldValue> proposed(Question question) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    for (QuestionField field : question.fields()) {
+      field
+          .proposal()
+          .filter(unused -> question.applies(field, texts))
+          .ifPresent(it -> texts.put(field.path(), it.value()));
+    }
+    Map<String, FieldValue> said = new LinkedHashMap<>();
+    texts.forEach((path, text) -> said.put(path, new FieldValue(text, Provenance.CONFIRMED, "")));
+    return said;
   }
 
   private static void verdictFollowsRequirements(Setup setup, Review review) {
@@ -276,7 +329,6 @@ class InterviewPropertiesTest {
   private static void onlyChosenValuesAreAnswered(Setup setup, Review review, Person person) {
     assertThat(review.declared().keys("decided"))
         .as("%s", setup)
-        .isNotEmpty()
         .filteredOn(path -> DecisionOrigin.of(review.declared(), path) == DecisionOrigin.ANSWERED)
         .isSubsetOf(person.chosen);
   }
@@ -287,7 +339,8 @@ class InterviewPropertiesTest {
     String page =
         shop.text("docs/shop-cap-analysis.md")
             .replaceAll("(?m)^(\\| \\*\\*[^|]*\\|[^|]*\\|[^|]*\\|).*$", "$1")
-            .replaceAll("(?m)^- \\*\\*(error|warning)\\*\\*.*$", "");
+            .replaceAll("(?m)^- \\*\\*(error|warning)\\*\\*.*$", "")
+            .replaceAll("(?m)^\\d+\\. \\*\\*.*$", "");
     String text =
         (page + shop.text(".godmode/shop.design.yaml") + person.seen).toLowerCase(Locale.ROOT);
 

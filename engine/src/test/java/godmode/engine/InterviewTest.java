@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class InterviewTest {
   private static final int ENOUGH = 50;
+  private static final String FUNCTION = "function use the website";
 
   @TempDir private Path folder;
   private Session session;
@@ -65,13 +66,13 @@ class InterviewTest {
   }
 
   @Test
-  void the_stores_are_asked_about_first_the_most_used_one_before_the_others() {
-    Interview interview = new Interview(session, List.of(), 2);
+  void functions_are_asked_about_first_and_the_most_used_store_before_the_others() {
+    Interview interview = new Interview(session, List.of(), 4);
     assertThat(interview.isGateClosed()).isTrue();
 
     interview.run(people(Map.of()));
 
-    assertThat(asked).containsExactly("cap records", "cap cache");
+    assertThat(asked).containsExactly(FUNCTION, "backups", "cap records", "cap cache");
     assertThat(session.answers().answered())
         .containsEntry("data.records.partition", "refuse")
         .containsEntry("data.records.stores", "db");
@@ -107,7 +108,8 @@ class InterviewTest {
 
     interview.run(people(Map.of()));
 
-    assertThat(asked).containsExactly("cap records", "cap cache", "context", "proposals");
+    assertThat(asked)
+        .containsExactly(FUNCTION, "backups", "cap records", "cap cache", "context", "proposals");
     assertThat(interview.isGateClosed()).isFalse();
     assertThat(interview.hasQuestions()).isFalse();
     assertThat(interview.open()).isEmpty();
@@ -139,8 +141,9 @@ class InterviewTest {
         (question, progress) ->
             asked.size() == 1 ? back(question) : people.ask(question, progress));
 
-    assertThat(asked).containsExactly("cap records", "cap cache", "cap records");
-    assertThat(session.answers().answered()).containsEntry("data.records.partition", "refuse");
+    assertThat(asked).containsExactly(FUNCTION, "backups", FUNCTION);
+    assertThat(session.answers().answered())
+        .containsEntry("functions.use the website.on-failure", "may-stop");
   }
 
   private Reply back(Question question) {
@@ -163,14 +166,15 @@ class InterviewTest {
   }
 
   @Test
-  void answers_that_exclude_each_other_put_cap_again_and_then_what_rests_on_it() {
+  void answers_that_exclude_each_other_put_cap_again_and_then_what_rests_on_it()
+      throws IOException {
+    session = new Shop(folder).session("operations", "pay on records");
     Interview interview = new Interview(session, List.of(), ENOUGH);
 
     AnswerSource people =
         people(
             Map.of(
                 "data.records.reads", "any",
-                "operations", "pay on records",
                 "operations.pay.consistency", "linearizable"));
     AnswerSource insight = people(Map.of("data.records.reads", "latest"));
 
@@ -188,12 +192,13 @@ class InterviewTest {
   }
 
   @Test
-  void whoever_insists_on_answers_that_exclude_each_other_is_not_asked_for_ever() {
+  void whoever_insists_on_answers_that_exclude_each_other_is_not_asked_for_ever()
+      throws IOException {
+    session = new Shop(folder).session("operations", "pay on records");
     Interview interview = new Interview(session, List.of(), ENOUGH);
     Map<String, String> stubborn =
         Map.of(
             "data.records.reads", "any",
-            "operations", "pay on records",
             "operations.pay.consistency", "linearizable");
 
     interview.run(noted((question, progress) -> people(stubborn).ask(question, progress)));
@@ -284,7 +289,7 @@ class InterviewTest {
   @Test
   void another_option_withdraws_the_values_of_the_one_before() throws IOException {
     Session single = Shop.in(folder.resolve("single")).session();
-    Deque<String> choices = new ArrayDeque<>(List.of("durable", "back", "yes"));
+    Deque<String> choices = new ArrayDeque<>(List.of("once", "back", "keep"));
 
     new Interview(single, List.of(ReviewSection.CAP), 3)
         .run(
@@ -303,8 +308,9 @@ class InterviewTest {
               return said.isEmpty() ? Reply.BACK : new Reply.Answered(said);
             });
 
-    assertThat(single.answers().answered()).containsEntry("data.records.disposable", "true");
-    assertThat(single.answers().declared().has("data.records.rpo")).isFalse();
+    assertThat(single.answers().answered())
+        .containsEntry("functions.use the website.may-lose", "true");
+    assertThat(single.answers().declared().has("functions.use the website.may-repeat")).isFalse();
   }
 
   @Test
@@ -316,8 +322,8 @@ class InterviewTest {
         (question, progress) -> asked.isEmpty() ? people.ask(question, progress) : Reply.ENOUGH);
 
     assertThat(session.answers().answered())
-        .containsKey("data.records.partition")
-        .doesNotContainKey("data.cache.partition");
+        .containsKey("functions.use the website.on-failure")
+        .doesNotContainKey("data.records.partition");
   }
 
   @Test

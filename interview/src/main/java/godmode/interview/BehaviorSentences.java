@@ -29,10 +29,11 @@ final class BehaviorSentences {
   }
 
   record Sentence(String text, Optional<SourceLocation> at) {
-    /** With the name of its file and the line. */
+    /** With the name of its file and the line; a plan has no file to cite yet. */
     String cited() {
       return text
-          + at.map(
+          + at.filter(it -> !it.file().endsWith(".design.yaml"))
+              .map(
                   it ->
                       " ("
                           + it.file().substring(it.file().lastIndexOf('/') + 1)
@@ -77,7 +78,9 @@ final class BehaviorSentences {
         .or(
             () ->
                 deferred(
-                    ComponentNeed.Effect.DEGRADED, "it goes on without", "it may go on without"));
+                    ComponentNeed.Effect.DEGRADED,
+                    "it works without that part",
+                    "it may work without that part"));
   }
 
   private Optional<Sentence> deferred(

@@ -5,6 +5,7 @@ import godmode.core.failure.Cause;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.failure.Loss;
+import godmode.core.failure.Reads;
 import godmode.core.failure.Writes;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.vocabulary.ReplicationFamily;
@@ -42,7 +43,32 @@ final class DataClassFailureRisk {
   private static List<FaultDescription> asked(ReviewedStore store) {
     return Stream.of(Fault.MEMBER, Fault.RESTART, Fault.PARTITION, Fault.MAINTENANCE)
         .flatMap(fault -> FaultDescription.of(store.analysis(), fault).stream())
+        .map(
+            it ->
+                it.outcome().reads() == Reads.STALE && !store.canReadStale()
+                    ? withoutStandbyReads(it)
+                    : it)
         .toList();
+  }
+
+  /** A standby lags, but nothing shows that clients read from it. */
+  private static FaultDescription withoutStandbyReads(FaultDescription scenario) {
+    FailureOutcome it = scenario.outcome();
+    return new FaultDescription(
+        scenario.condition(),
+        new FailureOutcome(
+            it.fault(),
+            it.writes(),
+            Reads.UNKNOWN,
+            it.loss(),
+            it.certain(),
+            it.pauseSeconds(),
+            it.affects(),
+            it.because(),
+            it.evidence(),
+            it.causes(),
+            it.facts()),
+        scenario.hasReplicas());
   }
 
   List<ReviewedStore> stores() {

@@ -43,9 +43,7 @@ public record QuestionField(
     OPTIONAL,
 
     /** Taking what is proposed writes nothing; something else is written with its reason. */
-    CHOICE,
-    /** Any number of the choices, with commas between them, and others that are typed. */
-    SEVERAL
+    CHOICE
   }
 
   /** Only where another field of the screen has one of these values. */
@@ -62,12 +60,12 @@ public record QuestionField(
 
   /** Whether it stays open without an answer. */
   public boolean isNeeded() {
-    return role == Role.NEEDED || (role == Role.SEVERAL && !mayStayEmpty());
+    return role == Role.NEEDED;
   }
 
-  /** Whether a person may leave it empty, as also a checklist that proposes nothing. */
+  /** Whether a person may leave it empty. */
   public boolean mayStayEmpty() {
-    return role == Role.OPTIONAL || (role == Role.SEVERAL && proposal.isEmpty());
+    return role == Role.OPTIONAL;
   }
 
   /** The same with another proposal. */

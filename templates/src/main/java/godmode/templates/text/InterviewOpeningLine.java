@@ -4,6 +4,7 @@ import godmode.core.evidence.Component;
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.review.Review;
+import godmode.core.role.StoreRole;
 import godmode.templates.ValueFormat;
 import java.util.List;
 
@@ -15,7 +16,10 @@ public final class InterviewOpeningLine {
   public static String brief(Review review, ReportRequest request) {
     List<Component> components = review.topology().components();
     long services = components.stream().filter(it -> it.type().answersRequests()).count();
-    int stores = ReviewedStore.all(review.designs()).size();
+    long stores =
+        ReviewedStore.all(review.designs()).stream()
+            .filter(it -> StoreRole.of(it.design(), it.cluster()).isPresent())
+            .count();
     int files = request.filesRead().orElse(0);
     return WrappingTextBuilder.of(request)
         .heading(

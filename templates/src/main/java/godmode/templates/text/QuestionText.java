@@ -30,8 +30,6 @@ public final class QuestionText {
   /** Room for a file and a line. */
   private static final int PLACE = 24;
 
-  private static final int NAME_MAX = 34;
-
   /** So many different lists of answers are explained; more do not fit on a screen. */
   private static final int LISTS_SHOWN = 2;
 
@@ -63,9 +61,7 @@ public final class QuestionText {
     if (!progress.remark().isEmpty()) {
       page.paragraph(ink::warn, INDENT, progress.remark());
     }
-    if (question.fields().stream().noneMatch(field -> field.role() == QuestionField.Role.SEVERAL)) {
-      seen(question.detected(), page);
-    }
+    seen(question.detected(), page);
     today.forEach(sentence -> page.item("    -", INDENT + 2, sentence));
     if (leads) {
       page.paragraph(ink::strong, INDENT, question.sentence());
@@ -230,56 +226,13 @@ public final class QuestionText {
     return rows.stream().map(row -> row.item("    > ", request)).collect(Collectors.joining());
   }
 
-  /**
-   * The lines of a checklist, with room for a mark.
-   *
-   * @param values the choices of the field, and what was typed beside them
-   */
-  public static List<String> checklist(
-      QuestionField field, List<String> values, ReportRequest request) {
-    WrappingTextBuilder page = WrappingTextBuilder.of(request);
-    int widest =
-        Math.min(
-            NAME_MAX,
-            values.stream().mapToInt(it -> WrappingTextBuilder.width(name(it))).max().orElse(0));
-    List<String> lines = new ArrayList<>();
-    for (String value : values) {
-      String label =
-          field.choices().stream()
-              .filter(choice -> choice.value().equals(value))
-              .map(AnswerChoice::label)
-              .findFirst()
-              .orElse("");
-      String name =
-          " ".repeat(INDENT) + "[ ] " + WrappingTextBuilder.cell(name(value), widest) + "  ";
-      lines.add(name + withPlace(label, page.columns() - WrappingTextBuilder.width(name)));
-    }
-    return lines;
-  }
-
-  /** An operation without its class of data. */
-  private static String name(String value) {
-    return value.replaceFirst(" on \\S+$", "");
-  }
-
-  /** What starts it and where, in two columns; a text without a place as it is. */
-  private static String withPlace(String label, int room) {
-    int comma = label.lastIndexOf(", ");
-    if (comma < 0 || label.indexOf(':', comma) < 0) {
-      return WrappingTextBuilder.cell(label, room).stripTrailing();
-    }
-    int place = Math.min(PLACE, room / 2);
-    String at = WrappingTextBuilder.tail(label.substring(comma + 2), place);
-    return WrappingTextBuilder.cell(label.substring(0, comma), room - place - 2) + "  " + at;
-  }
-
   /** Why a question is asked, what the answers mean, and where they go. */
   public static String why(Question question, ReportRequest request) {
     WrappingTextBuilder page = WrappingTextBuilder.of(request);
     page.paragraph(INDENT, question.topic().explanation());
     if (question.fields().size() > 1) {
       question.fields().stream()
-          .filter(field -> field.role() != QuestionField.Role.SEVERAL && !field.choices().isEmpty())
+          .filter(field -> !field.choices().isEmpty())
           .map(QuestionField::choices)
           .distinct()
           .limit(LISTS_SHOWN)

@@ -1,0 +1,151 @@
+package godmode.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The screens about the deployment, its functions, backups and unknown connections. */
+class FunctionInterviewRunTest {
+  private static final String COMPOSE =
+      """
+      name: shop
+      services:
+        orders:
+          image: acme/orders:1
+          ports: ["8080:8080"]
+          environment: {DATABASE_URL: "postgresql://db:5432/app", SEARCH_URL: "http://search:80"}
+        reports:
+          image: acme/reports:1
+          ports: ["8081:8080"]
+          environment: {REDIS_URL: "redis://jobs:6379"}
+        search: {image: "acme/search:1"}
+        db: {image: "postgres:17", volumes: ["data:/var/lib/postgresql/data"]}
+        jobs: {image: "redis:7"}
+      volumes: {data: {}}
+      """;
+  private static final String RECORD = ".godmode/shop.design.yaml";
+  private static final String TWO_FUNCTIONS =
+      """
+      schema: 1
+      functions:
+        order: {covers: [orders]}
+        report: {covers: [reports]}
+      """;
+  private static final String ENTERS = "\n".repeat(12);
+
+  @TempDir private Path folder;
+
+  private Repository shop() throws IOException {
+    return new Repository(folder.resolve("shop")).with("compose.yaml", COMPOSE);
+  }
+
+  private static TypedSession typing(String typed, Repository shop, String... options)
+      throws IOException {
+    return TypedSession.on(
+        "dumb",
+        typed,
+        shop,
+        Stream.concat(Stream.of("--cap"), Stream.of(options)).toArray(String[]::new));
+  }
+
+  @Test
+  void a_renamed_function_keeps_its_decisions_and_a_dropped_one_leaves_the_record()
+      throws IOException {
+    Repository shop = shop().with(RECORD, TWO_FUNCTIONS);
+    typing(ENTERS, shop);
+
+    typing("rename 1 place an order\ndrop report\nrole jobs queue\n" + ENTERS, shop, "--restart");
+
+    assertThat(shop.text(RECORD))
+        .containsSubsequence(
+            "  place an order:", "covers: [orders]", "on-failure: may-stop", "jobs:", "role: queue")
+        .doesNotContain("report", "  order:", "functions.order.");
+  }
+
+  @Test
+  void functions_can_be_merged_and_added() throws IOException {
+    Repository shop = shop().with(RECORD, TWO_FUNCTIONS);
+
+    TypedSession ran =
+        typing("merge 2 into 1\nadd function read reports\nnowhere\nreports\n" + ENTERS, shop);
+
+    assertThat(ran.everything())
+        .contains("orders, reports", "No entry point of this deployment matches 'nowhere'");
+    assertThat(shop.text(RECORD))
+        .containsSubsequence("order:", "covers: [orders]", "read reports:", "covers: [reports]")
+        .doesNotContain("  report:");
+  }
+
+  @Test
+  void a_stricter_answer_shows_its_gap_and_the_first_step() throws IOException {
+    Repository shop = shop().with(RECORD, "schema: 1\nfunctions:\n  order: {covers: [orders]}\n");
+
+    TypedSession ran = typing("\n4\norders are money\n" + ENTERS, shop);
+
+    assertThat(ran.everything())
+        .containsSubsequence("Not met: \"order\" must keep working", "First step: ");
+    assertThat(shop.text(RECORD))
+        .contains("on-failure: keeps-working", "because: orders are money");
+  }
+
+  @Test
+  void enter_claims_nothing_about_backups_and_connections_and_fails_no_later_run()
+      throws IOException {
+    Repository shop = shop();
+
+    TypedSession ran = typing(ENTERS, shop);
+
+    assertThat(ran.everything())
+        .containsOnlyOnce("No backup of db")
+        .containsOnlyOnce("] What happens to ");
+    assertThat(shop.text(RECORD)).contains("functions:").doesNotContain("backup", "needs:");
+    assertThat(ran.code()).isZero();
+    assertThat(shop.design("--cap", "--no-input").code()).isZero();
+  }
+
+  @Test
+  void an_answer_about_a_proposed_function_records_what_it_covers() throws IOException {
+    Repository shop = shop();
+    String name =
+        shop.design("--cap", "--answers-template")
+            .out()
+            .lines()
+            .dropWhile(line -> !line.equals("functions:"))
+            .skip(1)
+            .findFirst()
+            .orElseThrow()
+            .replaceAll("^ +|:$", "");
+
+    shop.design("--cap", "--no-input", "--set", "functions." + name + ".may-lose=false");
+
+    assertThat(shop.text(RECORD)).containsSubsequence(name + ":", "covers: [", "may-lose: false");
+  }
+
+  @Test
+  void answers_about_one_deployment_cause_no_finding_in_another() throws IOException {
+    String database =
+        """
+        provider "aws" { region = "eu-west-1" }
+        resource "aws_db_instance" "books" {
+          identifier = "books"
+          engine = "postgres"
+          multi_az = %s
+        }
+        """;
+    Repository shop =
+        new Repository(folder.resolve("shop"))
+            .with("production/main.tf", database.formatted(true))
+            .with("staging/main.tf", database.formatted(false));
+
+    TypedSession ran = typing(ENTERS, shop);
+
+    assertThat(ran.everything())
+        .contains("Which deployment of shop", "its name says that it is production");
+    assertThat(shop.text(RECORD)).contains("environment: production", "survives: 1");
+    assertThat(shop.validate().out()).doesNotContain("has no replica", "[unmet-");
+  }
+}
