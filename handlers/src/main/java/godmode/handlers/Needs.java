@@ -6,13 +6,16 @@ import godmode.core.evidence.Handler.EffectKind;
 import godmode.core.evidence.Handler.OnError;
 import godmode.core.evidence.Handler.Trigger;
 import godmode.core.evidence.Handler.TriggerKind;
+import godmode.core.evidence.HandlerOption;
 import godmode.core.evidence.Wiring;
 import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.EdgeType;
 import godmode.handlers.describe.DescribedHandler;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Says what each handler of a component needs, from what becomes of the errors of its effects. */
 final class Needs {
@@ -37,10 +40,14 @@ final class Needs {
     Handler handler = described.handler();
     Trigger trigger = handler.trigger();
     Map<List<String>, Found> needs = new LinkedHashMap<>();
+    List<Found> possible = new ArrayList<>();
     for (int i = 0; i < handler.effects().size(); i++) {
       Effect effect = handler.effects().get(i);
       String target = described.targets().get(i);
-      if (!target.isEmpty() && effect.kind() != EffectKind.ACKNOWLEDGE) {
+      Optional<String> results = effect.options().text(HandlerOption.RESULT_STORE);
+      results.ifPresent(it -> possible.add(ofResults(handler, effect, it)));
+      boolean usesOnlyResults = results.isPresent() && effect.kind() == EffectKind.READ;
+      if (!target.isEmpty() && effect.kind() != EffectKind.ACKNOWLEDGE && !usesOnlyResults) {
         EdgeType type =
             described.isMiddleware() || target.equals(ANY_SERVICE)
                 ? EdgeType.UNKNOWN
@@ -92,7 +99,24 @@ final class Needs {
                               because),
                           trigger.at())));
     }
+    if (trigger.kind() != TriggerKind.PROGRAM) {
+      possible.forEach(it -> needs.putIfAbsent(List.of(it.need().target(), "results"), it));
+    }
     return List.copyOf(needs.values());
+  }
+
+  /** Whether a client asks the store of results depends on more than the call shows. */
+  private static Found ofResults(Handler handler, Effect effect, String store) {
+    return new Found(
+        new Wiring.Need(
+            handler.owner(),
+            handler.trigger().function(),
+            "technology:" + store,
+            "",
+            EdgeType.UNKNOWN,
+            handler.name() + " uses a task whose result may be kept there",
+            Wiring.Basis.CONNECTION),
+        effect.at());
   }
 
   private static EdgeType type(Handler handler, Effect effect) {

@@ -11,6 +11,7 @@ import godmode.core.evidence.DetectedWiring;
 import godmode.core.evidence.Wiring;
 import godmode.core.vocabulary.EdgeType;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,8 +43,17 @@ final class EdgeBuilder {
         MessagePath.allOf(design).stream()
             .flatMap(MessagePath::edges)
             .collect(Collectors.toCollection(LinkedHashSet::new));
+    Set<Pair> joined = new HashSet<>();
+    for (Edge message : messages) {
+      joined.add(new Pair(message.source(), message.target()));
+      joined.add(new Pair(message.target(), message.source()));
+    }
+    design.wiring().stream().flatMap(this::toStoreAsBroker).forEach(messages::add);
     Stream.of(
-            graph.uses().stream().flatMap(this::ofConnection),
+            graph.uses().stream()
+                .filter(
+                    it -> !isStartOrder(it) || !joined.contains(new Pair(it.source(), it.target())))
+                .flatMap(this::ofConnection),
             design.wiring().stream().flatMap(this::ofNeed),
             messages.stream())
         .flatMap(edges -> edges)
@@ -64,9 +74,15 @@ final class EdgeBuilder {
         .collect(Collectors.groupingBy(Edge::source));
   }
 
+  /** Between the ends of a message path, the messages explain such a link. */
+  private static boolean isStartOrder(DependencyLink link) {
+    return link.kind() == ConnectionKind.DEPENDENCY && link.protocol().isEmpty();
+  }
+
   /**
    * A need at the start, or of a probe, says nothing about the work itself, so the connection stays
-   * beside it. Nor does a message say anything about a direct connection to its consumer.
+   * beside it. Nor does a message say anything about a direct connection to its consumer, or about
+   * the data in a store that carries it.
    */
   private static Stream<Edge> bestEvidence(List<Edge> edges, Set<Edge> messages) {
     if (edges.stream().anyMatch(it -> it.basis() == Wiring.Basis.DECLARED)) {
@@ -92,7 +108,17 @@ final class EdgeBuilder {
             .filter(it -> !messages.contains(it))
             .anyMatch(it -> it.basis() == Wiring.Basis.FILES && it.type() != EdgeType.STARTUP);
     return edges.stream()
-        .filter(it -> !isTyped || it.basis() != Wiring.Basis.CONNECTION || it.forwards());
+        .filter(
+            it ->
+                !isTyped
+                    || it.basis() != Wiring.Basis.CONNECTION
+                    || it.forwards()
+                    || isPossibleNeed(it));
+  }
+
+  /** One route may use the target, which says nothing about the others. */
+  private static boolean isPossibleNeed(Edge edge) {
+    return !edge.route().isEmpty();
   }
 
   private Stream<Edge> ofConnection(DependencyLink link) {
@@ -142,10 +168,26 @@ final class EdgeBuilder {
   }
 
   private Stream<Edge> ofNeed(DetectedWiring detected) {
-    if (!(detected.wiring() instanceof Wiring.Need need)) {
+    return detected.wiring() instanceof Wiring.Need need
+        ? edges(need, graph.targets(need.source(), need.target()), detected)
+        : Stream.empty();
+  }
+
+  /** A job library's broker can be a store, such as Redis. */
+  private Stream<Edge> toStoreAsBroker(DetectedWiring detected) {
+    if (!(detected.wiring() instanceof Wiring.Need need)
+        || !need.target().equals(TECHNOLOGY + ComponentType.BROKER.word())
+        || !graph.targets(need.source(), need.target()).isEmpty()) {
       return Stream.empty();
     }
-    List<String> targets = graph.targets(need.source(), need.target());
+    String store = Broker.of(design, need.source(), need.target(), "").component();
+    return graph.usesBy(need.source()).stream().anyMatch(it -> it.target().equals(store))
+        ? edges(need, List.of(store), detected)
+        : Stream.empty();
+  }
+
+  private static Stream<Edge> edges(
+      Wiring.Need need, List<String> targets, DetectedWiring detected) {
     boolean certain = need.type() != EdgeType.UNKNOWN && targets.size() == 1;
     return targets.stream()
         .map(

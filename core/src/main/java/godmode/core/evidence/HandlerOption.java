@@ -69,6 +69,8 @@ public enum HandlerOption {
   ANNOUNCES,
   /** Whether an error handler of the application decides what a thrown error does. */
   ERROR_HANDLER,
+  /** The catalog id of the store that holds the results of tasks, which a call may use as well. */
+  RESULT_STORE,
   /** Seconds that a call waits for its answer, or {@code unlimited}. */
   TIMEOUT;
 

@@ -181,7 +181,10 @@ final class LimitReader {
   }
 
   private String text(Binding argument) {
-    return texts.exactly(argument.value()).orElse(Texts.GAP);
+    return texts
+        .exactly(argument.value())
+        .filter(unused -> !argument.isConditional())
+        .orElse(Texts.GAP);
   }
 
   private String sketch(Binding argument) {

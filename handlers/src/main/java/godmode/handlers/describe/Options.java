@@ -201,6 +201,9 @@ final class Options {
     Set<HandlerOption> decided = EnumSet.noneOf(HandlerOption.class);
     List<Setting> settings = new ArrayList<>();
     for (OptionRule rule : library.options()) {
+      if (!decided.contains(rule.option()) && isUndecidable(rule, use, sources)) {
+        decided.add(rule.option());
+      }
       if (decided.contains(rule.option()) || !applies(rule, use, sources)) {
         continue;
       }
@@ -217,6 +220,16 @@ final class Options {
       }
     }
     return new HandlerOptions(settings);
+  }
+
+  /** Whether it depends on a branch if the rule applies. */
+  private boolean isUndecidable(OptionRule rule, Use use, List<Arguments> sources) {
+    return !rule.when().isEmpty()
+        && !NAMES.contains(rule.option())
+        && isFor(rule, use)
+        && rule.when().keySet().stream()
+            .flatMap(name -> find(List.of(name), rule.option(), use, sources).stream())
+            .anyMatch(Binding::isConditional);
   }
 
   private static boolean isFor(OptionRule rule, Use use) {
@@ -310,7 +323,9 @@ final class Options {
     List<Optional<String>> meanings =
         given.stream().map(it -> meaning(rule, use, it.value())).distinct().toList();
     SourceLocation at = given.get(0).isSetByRule() ? use.at() : given.get(0).at();
-    return meanings.size() > 1
+    boolean mayBeUnset =
+        !NAMES.contains(rule.option()) && given.stream().anyMatch(Binding::isConditional);
+    return meanings.size() > 1 || mayBeUnset
         ? Optional.empty()
         : meanings.get(0).map(it -> new Setting(rule.option(), it, false, rule.change(), at));
   }

@@ -6,17 +6,26 @@ import godmode.core.fact.SourceLocation;
  * An argument or a field with its value.
  *
  * @param name empty if it is given by position
+ * @param isConditional whether it is set only on some paths, so that its value need not hold
  */
-public record Binding(String name, Value value, SourceLocation at) {
+public record Binding(String name, Value value, SourceLocation at, boolean isConditional) {
   /** The place of an argument that a library's rule sets, and that is written nowhere. */
   static final SourceLocation NOWHERE = SourceLocation.startOf("(library)");
+
+  public Binding(String name, Value value, SourceLocation at) {
+    this(name, value, at, false);
+  }
 
   public boolean isSetByRule() {
     return at.equals(NOWHERE);
   }
 
   Binding named(String newName) {
-    return new Binding(newName, value, at);
+    return new Binding(newName, value, at, isConditional);
+  }
+
+  Binding conditional() {
+    return new Binding(name, value, at, true);
   }
 
   boolean isPositional() {

@@ -44,7 +44,7 @@ final class BuiltInMethods {
       };
     }
     if (receiver instanceof Fields fields) {
-      return onCollection(fields, site);
+      return onCollection(fields, site, tracer.branches);
     }
     if (receiver instanceof Value.Variable section && tracer.language == Language.CSHARP) {
       Optional<Value> setting = tracer.boundSettings.call(section, site);
@@ -62,7 +62,7 @@ final class BuiltInMethods {
     return isText && KEEPS_TEXT.matcher(name).matches() ? Optional.of(receiver) : Optional.empty();
   }
 
-  private static Optional<Value> onCollection(Fields fields, CallSite site) {
+  private static Optional<Value> onCollection(Fields fields, CallSite site, Branches branches) {
     List<Binding> arguments = site.arguments();
     Optional<String> key =
         arguments.stream()
@@ -76,7 +76,8 @@ final class BuiltInMethods {
       return Optional.of(key.map(it -> fields.get(it).orElse(fallback)).orElseGet(fields::element));
     }
     if (ADDS.matcher(site.name()).matches() && !arguments.isEmpty()) {
-      fields.set(
+      branches.set(
+          fields,
           arguments.get(arguments.size() - 1).named(arguments.size() > 1 ? key.orElse("") : ""));
       return Optional.of(fields);
     }
@@ -89,7 +90,7 @@ final class BuiltInMethods {
                     argument.isPositional()
                         ? argument.named(Expression.Argument.SPREAD)
                         : argument);
-        entries.forEach(fields::set);
+        entries.forEach(it -> branches.set(fields, it));
       }
       return Optional.of(fields);
     }

@@ -144,7 +144,7 @@ final class Expressions {
       tracer.libraryCalls.configure(object, fields, frame.at(struct.line()));
       return object;
     }
-    return new Fields(fields);
+    return tracer.branches.made(new Fields(fields));
   }
 
   private Value element(Value source, Frame frame) {

@@ -33,6 +33,11 @@ public final class Fields implements Value {
     }
   }
 
+  /** Notes that an entry is set only on some paths. */
+  void doubt(Binding entry) {
+    entries.replaceAll(it -> it.equals(entry) ? it.conditional() : it);
+  }
+
   /** Any one of its values. */
   Value element() {
     return Values.anyOf(

@@ -124,7 +124,7 @@ final class LibraryCalls {
   }
 
   void configure(LibraryObject object, List<Binding> fields, SourceLocation at) {
-    fields.forEach(it -> object.configure(it.isPositional() ? it.named("*") : it));
+    fields.forEach(it -> tracer.branches.configure(object, it.isPositional() ? it.named("*") : it));
     tracer.noteConfiguring(
         new Use(
             Action.CONFIGURE,
@@ -179,7 +179,8 @@ final class LibraryCalls {
     CallRule rule = match.rule();
     boolean namesType = !rule.returns().isEmpty() && !rule.returns().startsWith("$");
     LibraryObject call =
-        receiver.result(namesType ? rule.returns() : name, rule, match.arguments());
+        tracer.branches.made(
+            receiver.result(namesType ? rule.returns() : name, rule, match.arguments()));
     call.isFromMessage |=
         rule.does() == Action.RECEIVE
             || (receiver.library().target().isEmpty() && site.getsMessage());

@@ -183,7 +183,7 @@ final class Members {
     } else if (object instanceof OwnType type) {
       write(type.statics, field);
     } else if (object instanceof Fields fields) {
-      fields.set(field);
+      tracer.branches.set(fields, field);
     } else if (object instanceof LibraryObject library) {
       tracer.libraryCalls.configure(library, List.of(field), field.at());
     } else if (object instanceof Value.Either either) {

@@ -75,7 +75,10 @@ final class Names {
           (name, line) ->
               constants.add(
                   new Binding(
-                      name, file.variables.getOrDefault(name, Value.UNKNOWN), file.at(line))));
+                      name,
+                      file.variables.getOrDefault(name, Value.UNKNOWN),
+                      file.at(line),
+                      file.conditional.contains(name))));
     }
     return constants;
   }
@@ -110,6 +113,9 @@ final class Names {
         name, value, (old, given) -> scope == frame.scope ? given : Values.merge(old, given));
     if (scope.parent == null) {
       scope.lines.put(name, line);
+      if (scope == frame.scope) {
+        tracer.branches.noteConstant(scope, name, value);
+      }
     }
   }
 

@@ -2,8 +2,10 @@ package godmode.handlers.trace;
 
 import godmode.core.fact.SourceLocation;
 import godmode.handlers.tree.FileTree;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The variables of one call, or of the top level of a file. */
@@ -14,6 +16,9 @@ public final class Scope {
 
   /** For the top level: the line at which each variable was last set. */
   final Map<String, Integer> lines = new LinkedHashMap<>(0);
+
+  /** For the top level: the variables that are set only on some paths. */
+  final Set<String> conditional = new HashSet<>(0);
 
   Scope(FileTree file, @Nullable Scope parent) {
     this.file = file;

@@ -37,6 +37,8 @@ import java.util.Set;
 
 /** Follows statements, and records their structure as steps. */
 final class Statements {
+  private static final List<Value> TRUE = List.of(new Value.Text("true"));
+
   private final Tracer tracer;
   private final IdentityHashMap<If, Condition> conditions = new IdentityHashMap<>();
 
@@ -163,17 +165,27 @@ final class Statements {
 
   /** Follows both branches from the same variables, and merges what they leave. */
   private void decide(If decision, Frame frame) {
-    tracer.expressions.evaluate(decision.condition(), frame);
+    List<Value> tested = new ArrayList<>();
+    test(decision.condition(), frame, tested);
     Map<String, Value> variables = frame.scope.variables;
     Map<String, Value> before = new HashMap<>(variables);
-    List<Step> then = record(decision.then(), frame);
+    List<Step> then = new ArrayList<>(0);
+    Branches.Branch first =
+        tracer.branches.follow(() -> then.addAll(record(decision.then(), frame)));
     Map<String, Value> afterThen = new HashMap<>(variables);
     before.forEach(
         (name, value) ->
             variables.put(
                 name,
                 value instanceof Value.Imported ? afterThen.getOrDefault(name, value) : value));
-    List<Step> otherwise = record(decision.otherwise(), frame);
+    List<Step> otherwise = new ArrayList<>(0);
+    Branches.Branch second =
+        tracer.branches.follow(() -> otherwise.addAll(record(decision.otherwise(), frame)));
+    boolean holds =
+        (tested.equals(TRUE) && !(decision.condition() instanceof Expression.Opaque))
+            || (frame.scope.parent == null && isMainGuard(decision));
+    tracer.branches.end(first, second, holds || leaves(decision.otherwise()), tested);
+    tracer.branches.end(second, first, leaves(decision.then()), tested);
     if (!leaves(decision.then())) {
       boolean otherwiseLeaves = leaves(decision.otherwise());
       afterThen.forEach(
@@ -190,6 +202,20 @@ final class Statements {
       tracer.recorder.add(
           new Choice(conditions.computeIfAbsent(decision, Statements::condition), then, otherwise));
     }
+  }
+
+  /** Evaluates a condition, and collects the values that it compares, except for literals. */
+  private void test(Expression condition, Frame frame, List<Value> tested) {
+    if (condition instanceof Expression.Opaque comparison) {
+      comparison.parts().forEach(it -> test(it, frame, tested));
+    } else if (!(condition instanceof Expression.Literal)) {
+      tested.add(tracer.expressions.evaluate(condition, frame));
+    }
+  }
+
+  private static boolean isMainGuard(If decision) {
+    return CodeFacts.mentionedIn(decision.condition()).stream()
+        .anyMatch(it -> Libraries.words().has("main-guards", it));
   }
 
   private static boolean leaves(List<Statement> block) {

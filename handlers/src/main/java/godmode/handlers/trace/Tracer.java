@@ -36,6 +36,7 @@ public final class Tracer {
   final Sources sources;
   final Language language;
   final Recorder recorder = new Recorder();
+  final Branches branches = new Branches();
   final Names names;
   final Types types = new Types(this);
   final Members members = new Members(this);
@@ -156,7 +157,7 @@ public final class Tracer {
     boolean wasQuiet = isQuiet;
     entryFile = at.file();
     isQuiet = false;
-    List<Step> steps = recorder.recordRun(code, at);
+    List<Step> steps = recorder.recordRun(() -> branches.followOutside(code), at);
     if (!steps.isEmpty()) {
       runs.add(new Run(Optional.empty(), List.of(), name, steps, entryFile, at));
     }
@@ -168,7 +169,7 @@ public final class Tracer {
   void quietly(SourceLocation at, Runnable code) {
     boolean wasQuiet = isQuiet;
     isQuiet = true;
-    recorder.recordRun(code, at);
+    recorder.recordRun(() -> branches.followOutside(code), at);
     isQuiet = wasQuiet;
   }
 

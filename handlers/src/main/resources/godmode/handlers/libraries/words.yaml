@@ -9,6 +9,9 @@ roots-python: ['@\w+\.(task|route|get|post|put|patch|delete)\b']
 # Functions that a runtime starts.
 programs: [main, Main, ConfigureServices, init]
 
+# Names in a condition that holds when its file is run as a program.
+main-guards: [__name__, main]
+
 # Fields of a Go struct whose function is started by a library such as Cobra or Fx.
 commands: ['(Persistent)?(Pre)?RunE?|Action|OnStart']
 

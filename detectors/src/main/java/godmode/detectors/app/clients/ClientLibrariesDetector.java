@@ -160,7 +160,10 @@ public final class ClientLibrariesDetector implements Detector {
             for (ConnectionKind kind : kinds(use.technology(), clients)) {
               Use shown =
                   clients.stream()
-                      .filter(it -> !ImportedPackages.isTraced(it.file()))
+                      .filter(
+                          it ->
+                              it.technology().type() != ComponentType.BROKER
+                                  || !ImportedPackages.isTraced(it.file()))
                       .filter(
                           it ->
                               PublishOrConsumeClassifier.kinds(it.technology(), it.text())

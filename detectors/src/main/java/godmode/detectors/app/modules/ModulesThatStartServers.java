@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Finds modules without an image or start script whose code starts a server. */
+/**
+ * Finds modules without an image or start script whose code starts a server. It is a text search
+ * that reads no arguments: it decides which folders are applications, and so are worth parsing.
+ */
 final class ModulesThatStartServers {
   /** Code that opens a port, by build tool. */
   private static final Map<BuildTool, Sign> SIGNS =

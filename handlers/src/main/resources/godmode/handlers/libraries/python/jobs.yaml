@@ -13,8 +13,12 @@
     - {name: apply_async|apply_async_on_commit, does: send, parameters: [args, kwargs]}
     - {name: send_task, distinct: true, does: send, parameters: [task]}
     - {name: retry, on: Task, does: requeue}
+    - {name: AsyncResult, does: read}
   options:
     - {option: channel, from: [task, name, function]}
+    # With Redis as the result backend, a send also subscribes to its result.
+    - {option: result-store, for: [send], from: [backend, result_backend, celery_result_backend], values: {"(rediss?|sentinel)://.*": redis}}
+    - {option: result-store, for: [read], default: redis}
     - {option: retried, for: [requeue], default: true}
     - {option: commit-hook, for: [delay_on_commit, apply_async_on_commit], default: true}
     - {option: confirmed, for: [send], from: [confirm_publish]}

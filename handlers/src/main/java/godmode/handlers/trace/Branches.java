@@ -1,0 +1,131 @@
+package godmode.handlers.trace;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the options that only one branch of a decision sets, or that the two set differently. Their
+ * bindings become {@linkplain Binding#isConditional conditional}.
+ */
+final class Branches {
+  /** The branch that is being followed; null outside all decisions. */
+  private @Nullable Branch current;
+
+  /** What one branch has set, and the objects that it has made. */
+  static final class Branch {
+    private final List<Write> writes = new ArrayList<>(0);
+    private final List<Value> made = new ArrayList<>(0);
+  }
+
+  /**
+   * A field that is set.
+   *
+   * @param owner the object or the file that has it
+   * @param name with its path in the owner
+   */
+  private record Write(Object owner, String name, Value value, Runnable doubt) {}
+
+  Branch follow(Runnable code) {
+    Branch branch = new Branch();
+    within(branch, code);
+    return branch;
+  }
+
+  /** Follows code that runs whichever branch has led to it, such as the top of an imported file. */
+  void followOutside(Runnable code) {
+    within(null, code);
+  }
+
+  private void within(@Nullable Branch branch, Runnable code) {
+    Branch outer = current;
+    current = branch;
+    code.run();
+    current = outer;
+  }
+
+  /** An object that a branch makes has the options of that branch wherever it exists. */
+  <T extends Value> T made(T object) {
+    if (current != null) {
+      current.made.add(object);
+    }
+    return object;
+  }
+
+  void set(Fields fields, Binding entry) {
+    fields.set(entry);
+    if (current != null && !entry.isPositional()) {
+      current.writes.add(new Write(fields, entry.name(), entry.value(), () -> fields.doubt(entry)));
+    }
+  }
+
+  void configure(LibraryObject object, Binding field) {
+    object.configure(field);
+    if (current != null) {
+      LibraryObject owner = object;
+      String path = field.name();
+      while (owner.origin() == LibraryObject.Origin.MEMBER && owner.parent().isPresent()) {
+        path = owner.type() + "." + path;
+        owner = owner.parent().get();
+      }
+      LibraryObject holder = owner;
+      Binding stored = field.named(path);
+      current.writes.add(
+          new Write(holder, path, field.value(), () -> holder.configure(stored.conditional())));
+    }
+  }
+
+  /** Notes that code at the top of a file has set one of its variables. */
+  void noteConstant(Scope file, String name, Value value) {
+    file.conditional.remove(name);
+    if (current != null) {
+      current.writes.add(new Write(file, name, value, () -> file.conditional.add(name)));
+    }
+  }
+
+  /**
+   * Ends one branch of a decision.
+   *
+   * @param isTaken whether the code after the decision is reached only through it
+   * @param tested the values in the condition. A test for the object that is set, or for the value
+   *     that it gets, only asks whether there is one
+   */
+  void end(Branch branch, Branch other, boolean isTaken, List<Value> tested) {
+    if (!branch.writes.isEmpty()) {
+      Set<Object> made = Collections.newSetFromMap(new IdentityHashMap<>());
+      made.addAll(branch.made);
+      for (Write write : branch.writes) {
+        if (made.contains(write.owner())) {
+          continue;
+        }
+        if (!isTaken
+            && tested.stream()
+                .noneMatch(it -> it.equals(write.owner()) || isSame(it, write.value()))
+            && other.writes.stream().noneMatch(it -> isSame(it, write))) {
+          write.doubt().run();
+        } else if (current != null) {
+          current.writes.add(write);
+        }
+      }
+    }
+    if (current != null) {
+      current.made.addAll(branch.made);
+    }
+  }
+
+  /** Two flags are often equal by chance. */
+  private static boolean isSame(Value tested, Value written) {
+    return tested.equals(written)
+        && !(tested instanceof Value.Unknown)
+        && !(tested instanceof Value.Text text && text.text().matches("true|false"));
+  }
+
+  private static boolean isSame(Write first, Write second) {
+    return first.owner().equals(second.owner())
+        && first.name().equals(second.name())
+        && first.value().equals(second.value());
+  }
+}
