@@ -37,7 +37,7 @@ public record FaultWords(
               "restart",
               "all",
               "restart",
-              "When its containers are recreated",
+              "When its containers are removed and recreated",
               "is recreated");
       case MAINTENANCE ->
           new FaultWords(

@@ -4,6 +4,7 @@ import godmode.core.delivery.Deliveries;
 import godmode.core.delivery.Delivery;
 import godmode.core.delivery.Hazard;
 import godmode.core.dependency.ChannelEnd;
+import godmode.core.dependency.DependencyGraph;
 import godmode.core.dependency.Reach;
 import godmode.core.dependency.Step;
 import godmode.core.design.Design;
@@ -53,7 +54,7 @@ final class BehaviorAnalysis {
     List<Delivery> carrying = deliveries.stream().filter(it -> carries(it, steps)).toList();
     List<StoreAnalysis> stores =
         needs.stream()
-            .filter(it -> it.effect() != ComponentNeed.Effect.DEGRADED)
+            .filter(it -> !function.isReadOnly() && it.effect() != ComponentNeed.Effect.DEGRADED)
             .filter(it -> it.step().previous() == null || it.step().previous().certain())
             .flatMap(it -> design.cluster(it.component()).stream())
             .filter(
@@ -63,7 +64,7 @@ final class BehaviorAnalysis {
             .toList();
     boolean isDurable =
         !(stores.isEmpty() && carrying.isEmpty())
-            && stores.stream().allMatch(BehaviorAnalysis::keepsItsData)
+            && stores.stream().allMatch(it -> keepsItsData(it) && isUseKnown(it, carrying))
             && carrying.stream().allMatch(it -> it.whole().unknowns().isEmpty());
     return new FunctionBehavior(
         function,
@@ -174,6 +175,14 @@ final class BehaviorAnalysis {
     return OrdinaryLosses.ofAllData(store)
         .or(() -> OrdinaryLosses.inFailover(store))
         .map(it -> new FunctionBehavior.StoreLoss(store.component(), it));
+  }
+
+  /** Whether a broker loses messages also depends on the code of its clients. */
+  private static boolean isUseKnown(StoreAnalysis store, List<Delivery> deliveries) {
+    return DependencyGraph.typeOf(store.subject()) != ComponentType.BROKER
+        || deliveries.stream()
+            .flatMap(it -> it.path().broker().stream())
+            .anyMatch(it -> it.id().equals(store.component()));
   }
 
   private static boolean keepsItsData(StoreAnalysis store) {

@@ -24,6 +24,13 @@ public record UserFunction(
     return members.stream().flatMap(it -> it.starts().stream()).toList();
   }
 
+  /**
+   * Whether all its routes use a safe HTTP method, so that it accepts no work that could be lost.
+   */
+  public boolean isReadOnly() {
+    return starts().stream().allMatch(it -> it.route().startsWith("GET "));
+  }
+
   /** Whether no caller waits for it: messages or a schedule start all of its work. */
   public boolean isBackgroundWork() {
     return starts().stream().noneMatch(it -> it.by() == SystemFunction.Cause.REQUEST);

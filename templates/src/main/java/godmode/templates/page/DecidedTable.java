@@ -63,9 +63,17 @@ final class DecidedTable {
   /** One value of the design record, in words. */
   private record Decision(String path, String words, Optional<SourceLocation> at) {}
 
-  /** A function, or the stores of a class of data, with all that is decided about it. */
+  /**
+   * A function, or the stores of a class of data, with all that is decided about it.
+   *
+   * @param isKept whether people only accepted the proposal to keep it as it is, which still holds
+   */
   private record Subject(
-      List<String> names, boolean isFunction, List<Decision> decisions, String reason) {}
+      List<String> names,
+      boolean isFunction,
+      List<Decision> decisions,
+      boolean isKept,
+      String reason) {}
 
   private final PageContext page;
   private final DeclaredValues declared;
@@ -123,12 +131,18 @@ final class DecidedTable {
     List<Decision> decisions = phrases.stream().flatMap(it -> decision(it, key).stream()).toList();
     boolean isKept =
         decisions.stream()
-            .allMatch(it -> DecisionOrigin.of(declared, it.path()) == DecisionOrigin.PROPOSAL);
+            .allMatch(
+                it ->
+                    DecisionOrigin.of(declared, it.path()) == DecisionOrigin.PROPOSAL
+                        && gap(it).isEmpty());
     return new Subject(
         names,
         reasonField.equals(DeclaredFunction.BECAUSE),
         decisions,
-        declared.text(DesignRecordKey.of(reasonField, key)).orElse(isKept ? "kept as it is" : ""));
+        isKept,
+        declared
+            .text(DesignRecordKey.of(reasonField, key))
+            .orElse(isKept ? DecisionOrigin.PROPOSAL.words() : ""));
   }
 
   private Optional<Decision> decision(Phrase phrase, String key) {
@@ -173,6 +187,9 @@ final class DecidedTable {
 
   private Statement decisions(Subject subject) {
     Sentence cell = about(subject);
+    if (subject.isKept()) {
+      return cell.text("no change is required").cell();
+    }
     String separator = "";
     for (Decision decision : subject.decisions()) {
       cell.text(separator + decision.words());
@@ -182,7 +199,7 @@ final class DecidedTable {
     return cell.cell();
   }
 
-  /** The worst gap between the decisions and the files, or that there is none. */
+  /** The worst gap between the decisions and the files. */
   Optional<Statement> verdict() {
     List<Requirement> gaps = requirements.stream().filter(it -> it.status().isGap()).toList();
     if (gaps.isEmpty()) {
@@ -191,7 +208,12 @@ final class DecidedTable {
     Requirement worst = gaps.get(0);
     return Optional.of(
         page.about(worst, worst.evidence(), worst.subject())
-            .text("We require that \"" + worst.subject() + "\" must " + worst.need() + ". That is ")
+            .text(
+                "The design record says that "
+                    + worst.label()
+                    + " must "
+                    + worst.need()
+                    + ". That is ")
             .bold(worst.status().word())
             .text(
                 gaps.size() == 1

@@ -1,0 +1,120 @@
+package godmode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.fact.SourceLocation;
+import godmode.core.report.ReviewSection;
+import godmode.core.review.Review;
+import godmode.interview.Reply;
+import godmode.templates.UntrustedTextEscaper;
+import godmode.templates.document.Document;
+import godmode.templates.document.DocumentRequest;
+import godmode.templates.document.Documents;
+import godmode.templates.page.Page;
+import godmode.templates.page.Statement;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What holds for the page of every repository, after a person has accepted all proposals. */
+class PagePropertiesTest {
+  private static final String FOLDER = "docs";
+  private static final Pattern LINK = Pattern.compile("]\\(\\.\\./([^)#]*)");
+  private static final Pattern WORD = Pattern.compile("\\p{L}+");
+
+  static LongStream seeds() {
+    return LongStream.range(0, Long.getLong("max", 30));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void the_page_says_only_what_its_deployment_shows(long seed, @TempDir Path folder)
+      throws IOException {
+    Shop shop = RandomRepository.in(folder, seed);
+    boolean isCompose = seed % 2 == 0;
+    Session session = shop.session("system.environment", isCompose ? "default" : "production");
+    Review before = session.review();
+
+    new Interview(session, List.of(ReviewSection.CAP), 30)
+        .run((question, progress) -> new Reply.Answered(RepliesToRecordValues.likely(question)));
+    DocumentRequest request = new DocumentRequest(FOLDER, List.of(ReviewSection.CAP), Set.of());
+    Review review = new SessionFiles(session, request, "team", Instant.EPOCH).write().review();
+    String text = shop.text(Documents.path(review.system(), Document.Kind.CAP_ANALYSIS, FOLDER));
+    Page page = Page.of(review, "../");
+
+    assertThat(review.isDefective()).as("%s", review.notices()).isFalse();
+    assertThat(identities(before)).as("findings").containsAll(identities(review));
+    assertThat(Page.words(text)).as(text).isLessThanOrEqualTo(Page.WORDS_MAX);
+    assertThat(wordsWithoutFact(text, page)).as(text).isEmpty();
+    for (Statement statement : page.statements()) {
+      assertThat(statement.places()).as(statement.markdown()).isNotEmpty();
+      assertThat(statement.places()).as(statement.markdown()).allMatch(it -> exists(folder, it));
+    }
+    String other = isCompose ? RandomRepository.MANIFESTS : RandomRepository.COMPOSE;
+    assertThat(citedFiles(text, page)).as(text).isNotEmpty().noneMatch(it -> it.startsWith(other));
+  }
+
+  private static List<String> identities(Review review) {
+    return review.findings().stream().map(it -> it.rule() + " " + it.subject()).toList();
+  }
+
+  /** What is left of the text without its statements, its names and the words of the template. */
+  private static Set<String> wordsWithoutFact(String text, Page page) throws IOException {
+    String rest = text.replaceAll("(?s)<!--.*?-->|```.*?```", "").replace(page.system() + ":", "");
+    List<String> rendered =
+        Stream.concat(
+                page.statements().stream().map(Statement::markdown),
+                Stream.of(page.outages(), page.stores(), page.tradeOffs(), page.decisions())
+                    .flatMap(it -> Stream.concat(Stream.of(it.title()), it.heads().stream()))
+                    .map(UntrustedTextEscaper::markdown))
+            .sorted(Comparator.comparingInt(it -> -it.length()))
+            .toList();
+    for (String statement : rendered) {
+      rest = rest.replaceAll("(?<!\\p{L})" + Pattern.quote(statement) + "(?!\\p{L})", "");
+    }
+    Set<String> words = words(rest);
+    try (InputStream template = Documents.class.getResourceAsStream("cap-analysis.ftl")) {
+      words.removeAll(words(new String(template.readAllBytes(), StandardCharsets.UTF_8)));
+    }
+    return words;
+  }
+
+  private static Set<String> words(String text) {
+    return WORD.matcher(text)
+        .results()
+        .map(it -> it.group())
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static boolean exists(Path root, SourceLocation place) {
+    Path file = root.resolve(place.file());
+    try {
+      return Files.isDirectory(file) || Files.readAllLines(file).size() >= place.line();
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
+  private static List<String> citedFiles(String text, Page page) {
+    return Stream.concat(
+            LINK.matcher(text).results().map(it -> it.group(1)),
+            page.statements().stream()
+                .flatMap(it -> it.places().stream())
+                .map(SourceLocation::file))
+        .toList();
+  }
+}
