@@ -323,7 +323,12 @@ class InterviewPropertiesTest {
                 .count())
         .as("errors of --cap for %s", setup)
         .isGreaterThanOrEqualTo(
-            rows.stream().filter(it -> it.status() == Requirement.Status.BROKEN).count());
+            rows.stream()
+                .filter(it -> it.status() == Requirement.Status.BROKEN)
+                // A function has one finding for all of its promises.
+                .map(it -> it.kind().isOfFunction() ? it.subject() : it.subject() + " " + it.kind())
+                .distinct()
+                .count());
   }
 
   private static void onlyChosenValuesAreAnswered(Setup setup, Review review, Person person) {
