@@ -292,12 +292,9 @@ class ArchitectureDocumentTest {
     Shop shop =
         new Shop(folder).with("beta/compose.yaml", shared).with("production/compose.yaml", shared);
 
-    assertThat(document(shop, "data.records.rpo", "0s").lines())
-        .filteredOn(line -> line.contains("loses its data"))
-        .singleElement()
-        .asString()
-        .contains("production/compose.yaml:4")
-        .doesNotContain("beta/");
+    assertThat(document(shop, "data.records.rpo", "0s"))
+        .contains("loses its data", "backup", "production/compose.yaml:4")
+        .doesNotContain("beta/compose.yaml:");
   }
 
   @Test

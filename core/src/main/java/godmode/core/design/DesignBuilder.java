@@ -1,5 +1,6 @@
 package godmode.core.design;
 
+import java.util.Set;
 import godmode.core.catalog.Technology;
 import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Component;
@@ -31,7 +32,6 @@ public final class DesignBuilder {
   private final RecordedStoreNameResolver names;
   private final ProposedDataClasses proposed;
   private final boolean hasManifests;
-  private final Map<Environment, Map<String, List<Installation>>> installations;
 
   public DesignBuilder(
       String system, Topology topology, DeclaredValues declarations, TechnologyLookup known) {
@@ -47,11 +47,6 @@ public final class DesignBuilder {
                 .filter(this::keepsState)
                 .filter(store -> declared.dataClassOf(names.of(store)).isEmpty())
                 .toList());
-    this.installations =
-        topology.installations().stream()
-            .collect(
-                Collectors.groupingBy(
-                    Installation::environment, Collectors.groupingBy(Installation::component)));
     this.hasManifests =
         topology.components().stream()
             .flatMap(component -> component.platforms().values().stream())
@@ -117,14 +112,13 @@ public final class DesignBuilder {
         declared.functions());
   }
 
-  /** An environment can hold several deployments, and each has only those of its components. */
-  private Map<String, List<Installation>> installations(Topology own, Environment environment) {
-    Map<String, List<Installation>> all = installations.getOrDefault(environment, Map.of());
-    return own.components().stream()
-        .map(Component::id)
-        .filter(all::containsKey)
-        .distinct()
-        .collect(Collectors.toMap(id -> id, id -> all.getOrDefault(id, List.of())));
+  /** An environment can hold several deployments, and each has only those of its own files. */
+  private static Map<String, List<Installation>> installations(
+      Topology own, Environment environment) {
+    Set<String> components = own.components().stream().map(Component::id).collect(Collectors.toSet());
+    return own.installations().stream()
+        .filter(it -> it.environment().equals(environment) && components.contains(it.component()))
+        .collect(Collectors.groupingBy(Installation::component));
   }
 
   /** A database's admin console has its own type, never that of the database. */

@@ -38,7 +38,7 @@ record DeploymentContents(Topology whole, Environment environment) {
         whole.chartValueOrigins(),
         List.of(),
         List.of(),
-        List.of(),
+        own.installations(),
         own.wiring().stream().map(it -> withWiringHere(it, byHand)).toList());
   }
 
