@@ -108,6 +108,7 @@ store "aws_db_instance" {
     replication-mode   = multi_az ? "synchronous" : length(replicas) > 0 ? "asynchronous" : null
     failover           = multi_az ? "automatic" : length(replicas) > 0 ? "manual" : "none"
     failover-time      = multi_az ? 120 : null
+    readable-replicas  = multi_az ? length(replicas) > 0 : null
     zones              = multi_az ? 2 : replica_zones
     zone-spread        = multi_az ? (length(replicas) > 0 ? "even" : "one-each") : replica_spread
     storage            = "network"

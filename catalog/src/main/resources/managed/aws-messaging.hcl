@@ -117,6 +117,7 @@ store "aws_mq_broker" {
     replication-family = members == 3 ? "consensus" : "primary-replica"
     replication-mode   = members > 1 ? "synchronous" : null
     failover           = members > 1 ? "automatic" : "none"
+    readable-replicas  = members == 2 ? false : null
     zones              = members
     zone-spread        = "even"
     storage            = is_rabbitmq || lower(or(storage_type, "efs")) == "ebs" ? "network" : "regional"

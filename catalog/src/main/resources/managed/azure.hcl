@@ -39,6 +39,7 @@ store "azurerm_postgresql_flexible_server" {
     replication-mode   = has_standby ? "synchronous" : length(replicas) > 0 ? "asynchronous" : null
     failover           = has_standby ? "automatic" : length(replicas) > 0 ? "manual" : "none"
     failover-time      = has_standby ? 120 : null
+    readable-replicas  = has_standby ? length(replicas) > 0 : null
     zones              = standby_mode == "ZoneRedundant" ? 2 : length(replicas) > 0 ? null : 1
     zone-spread        = standby_mode == "ZoneRedundant" ? (length(replicas) > 0 ? "even" : "one-each") : "none"
     members-per-zone   = standby_mode == "SameZone" && length(replicas) > 0 ? 2 : null
@@ -174,6 +175,7 @@ store "azurerm_redis_cache" {
     replication-family = "primary-replica"
     replication-mode   = replicas > 0 ? "asynchronous" : null
     failover           = replicas > 0 ? "automatic" : "none"
+    readable-replicas  = replicas > 0 ? false : null
     zones              = members == 1 ? 1 : listed_zones > 0 ? min(members, listed_zones) : null
     zone-spread        = members == 1 || listed_zones > 0 ? "even" : "preferred"
     storage            = has_snapshots || has_log ? "network" : "memory"

@@ -43,6 +43,7 @@ store "google_sql_database_instance" {
     replication-mode   = is_regional ? "synchronous" : length(replicas) > 0 ? "asynchronous" : null
     failover           = is_regional ? "automatic" : length(replicas) > 0 ? "manual" : "none"
     failover-time      = is_regional ? 60 : null
+    readable-replicas  = is_regional ? length(replicas) > 0 : null
     zones              = is_regional ? 2 : replica_zones
     zone-spread        = is_regional ? (length(replicas) > 0 ? "even" : "one-each") : replica_spread
     storage            = "network"
@@ -117,7 +118,8 @@ store "google_alloydb_cluster" {
 
   defaults {
     name      = cluster_id
-    primaries = [for one in children("google_alloydb_instance", "cluster") : one if one.instance_type != "READ_POOL"]
+    instances = children("google_alloydb_instance", "cluster")
+    primaries = [for one in instances : one if one.instance_type != "READ_POOL"]
     has_standby = (
       length(primaries) == 0 ? unknown("its primary instance is not in this root module") :
       alltrue([for one in primaries : or(one.availability_type, "REGIONAL") != "ZONAL"])
@@ -131,6 +133,7 @@ store "google_alloydb_cluster" {
     replication-family = "primary-replica"
     replication-mode   = "synchronous"
     failover           = has_standby ? "automatic" : "none"
+    readable-replicas  = has_standby ? length(primaries) < length(instances) : null
     zones              = has_standby ? 2 : 1
     zone-spread        = has_standby ? "one-each" : "none"
     storage            = "regional"
@@ -204,6 +207,7 @@ store "google_redis_instance" {
     replication-family = "primary-replica"
     replication-mode   = members > 1 ? "asynchronous" : null
     failover           = members > 1 ? "automatic" : "none"
+    readable-replicas  = members > 1 ? read_replicas_mode == "READ_REPLICAS_ENABLED" : null
     zones              = min(members, 3)
     zone-spread        = "even"
     storage            = has_snapshots ? "network" : "memory"

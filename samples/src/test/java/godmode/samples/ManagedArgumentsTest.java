@@ -119,6 +119,62 @@ class ManagedArgumentsTest {
   }
 
   @Test
+  void a_partition_makes_reads_stale_only_where_a_replica_serves_them() throws IOException {
+    Files.writeString(
+        folder.resolve("main.tf"),
+        """
+        resource "aws_db_instance" "standby" {
+          engine   = "postgres"
+          multi_az = true
+        }
+        resource "aws_db_instance" "replicated" {
+          engine   = "postgres"
+          multi_az = true
+        }
+        resource "aws_db_instance" "reader" { replicate_source_db = aws_db_instance.replicated.arn }
+        resource "aws_mq_broker" "pair" {
+          engine_type     = "ActiveMQ"
+          deployment_mode = "ACTIVE_STANDBY_MULTI_AZ"
+        }
+        resource "azurerm_postgresql_flexible_server" "azure" {
+          high_availability { mode = "ZoneRedundant" }
+        }
+        resource "azurerm_redis_cache" "standard" { sku_name = "Standard" }
+        resource "google_sql_database_instance" "regional" {
+          database_version = "POSTGRES_16"
+          settings { availability_type = "REGIONAL" }
+        }
+        resource "google_alloydb_cluster" "alloy" {}
+        resource "google_alloydb_instance" "primary" {
+          cluster       = google_alloydb_cluster.alloy.name
+          instance_type = "PRIMARY"
+        }
+        resource "google_redis_instance" "failover" { tier = "STANDARD_HA" }
+        resource "google_redis_instance" "scaled" {
+          tier               = "STANDARD_HA"
+          read_replicas_mode = "READ_REPLICAS_ENABLED"
+        }
+        """);
+
+    assertThat(
+            report(folder, "--failures")
+                .path("failures")
+                .valueStream()
+                .filter(row -> row.path("fault").asText().equals("partition"))
+                .map(row -> row.path("component").asText() + " " + row.path("reads").asText()))
+        .containsExactlyInAnyOrder(
+            "standby continue",
+            "replicated stale",
+            "pair unknown",
+            "azure continue",
+            "standard continue",
+            "regional continue",
+            "alloy continue",
+            "failover continue",
+            "scaled stale");
+  }
+
+  @Test
   void a_plan_supplies_the_standby_of_an_imported_instance() throws IOException {
     Files.writeString(
         folder.resolve("plan.json"),

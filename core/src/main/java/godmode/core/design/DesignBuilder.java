@@ -1,6 +1,5 @@
 package godmode.core.design;
 
-import java.util.Set;
 import godmode.core.catalog.Technology;
 import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Component;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -115,7 +115,8 @@ public final class DesignBuilder {
   /** An environment can hold several deployments, and each has only those of its own files. */
   private static Map<String, List<Installation>> installations(
       Topology own, Environment environment) {
-    Set<String> components = own.components().stream().map(Component::id).collect(Collectors.toSet());
+    Set<String> components =
+        own.components().stream().map(Component::id).collect(Collectors.toSet());
     return own.installations().stream()
         .filter(it -> it.environment().equals(environment) && components.contains(it.component()))
         .collect(Collectors.groupingBy(Installation::component));

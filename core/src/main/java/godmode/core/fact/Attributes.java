@@ -256,6 +256,10 @@ public final class Attributes {
   public static final Attribute<Duration> FAILOVER_TIME =
       Attribute.observable("failover-time", Duration.class);
 
+  /** Whether clients can read from any member besides the primary. If absent, they can. */
+  public static final Attribute<Boolean> READABLE_REPLICAS =
+      Attribute.observable("readable-replicas", Boolean.class);
+
   /** Whether a primary that is cut off stops accepting writes before another one takes over. */
   public static final Attribute<Boolean> FENCED = Attribute.observable("fenced", Boolean.class);
 

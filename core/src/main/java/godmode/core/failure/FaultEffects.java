@@ -185,7 +185,11 @@ final class FaultEffects {
     }
     durability.failover(others, 1);
     others.consider(fenced);
-    if (!fenced.is(true) || store.family().is(PRIMARY_REPLICA) || facts.has(Trait.LOCAL_READS)) {
+    DerivedValue<Boolean> readable = facts.most(Attributes.READABLE_REPLICAS).orElse(true);
+    boolean readsLocally = store.family().is(PRIMARY_REPLICA) || facts.has(Trait.LOCAL_READS);
+    if (readable.is(false) && !fenced.is(false)) {
+      others.reads(fenced.isKnown() ? Reads.CONTINUE : Reads.UNKNOWN);
+    } else if (!fenced.is(true) || readsLocally) {
       others.reads(others.writes == Writes.UNKNOWN ? Reads.UNKNOWN : Reads.STALE);
     }
     if (othersWrite && others.writes != Writes.UNKNOWN && fenced.is(false)) {
