@@ -7,8 +7,11 @@ import java.util.regex.Pattern;
 
 /** Builds the text of a {@link Statement}. All text that is added is escaped. */
 final class Sentence {
-  /** Text that means the same between backticks as escaped, also in a table. */
-  private static final Pattern SAFE_AS_CODE = Pattern.compile("[^`|\\\\\\p{C}]+");
+  /**
+   * Text that can stand between backticks, where nothing can be escaped. It cannot end a table cell
+   * or a line, nor look like the marker of a kept region.
+   */
+  private static final Pattern SAFE_AS_CODE = Pattern.compile("[^`|<\\\\\\p{C}\\p{Zl}\\p{Zp}]+");
 
   private static final int NAMES_MAX = 5;
 
@@ -44,7 +47,7 @@ final class Sentence {
     markdown.append(
         SAFE_AS_CODE.matcher(text).matches()
             ? "`" + text + "`"
-            : UntrustedTextEscaper.markdown(text));
+            : "<code>" + UntrustedTextEscaper.markdown(text) + "</code>");
     return this;
   }
 

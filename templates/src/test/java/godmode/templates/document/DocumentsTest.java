@@ -220,6 +220,7 @@ class DocumentsTest {
   private static List<String> shape(String text) {
     return text.lines()
         .map(line -> line.replaceAll("\\\\.", ""))
+        .map(line -> line.replaceAll("</?code>", "`"))
         .map(
             line ->
                 line.matches("\\s+(n\\d|subgraph).*") ? line.replaceAll("\"[^\"]*\"", "x") : line)
