@@ -1,9 +1,11 @@
 #!/bin/sh
+# godmode document format 2
 # Chaos experiments, written by godmode, which never runs them.
 #   sh THIS-FILE          list the experiments
 #   sh THIS-FILE NAME     run one, wait, and undo it, also after an interruption
 # NAMESPACE: Kubernetes namespace. COMPOSE_FILE: Compose file. NET_IMAGE: image with tc
-# and iptables. PROXY: Toxiproxy proxy.
+# and iptables. PROXY: Toxiproxy proxy. The command of a cloud provider takes the names of
+# its resources from CHAOS_ variables, and does not run until they are set.
 set -eu
 
 NAMESPACE=${NAMESPACE:-default}
