@@ -1,5 +1,7 @@
 package godmode.core.dependency;
 
+import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentHashMap;
 import godmode.core.design.Design;
 import godmode.core.evidence.DetectedWiring;
 import godmode.core.evidence.Wiring;
@@ -16,8 +18,16 @@ import java.util.Set;
 
 /** Finds what functions need, and the most harmful way to each such component. */
 public final class Reach {
+  /** What decides where the work goes on from a step. */
   private record State(
-      String component, String route, boolean isPassed, EdgeType type, boolean certain) {}
+      String component, String route, boolean isPassed, EdgeType type, boolean certain) {
+    static State of(Step step) {
+      return new State(step.component(), step.route(), step.isPassed(), step.type(), step.certain());
+    }
+  }
+
+  /** The edges that are followed from each state. The ways of many functions share their states. */
+  private final Map<State, List<Edge>> followedEdges = new ConcurrentHashMap<>();
 
   private final DependencyGraph graph;
   private final RequestRouter router;
@@ -65,11 +75,10 @@ public final class Reach {
     List<Step> steps = new ArrayList<>();
     while (!open.isEmpty()) {
       Step step = open.remove();
-      if (visited.add(
-          new State(
-              step.component(), step.route(), step.isPassed(), step.type(), step.certain()))) {
+      State state = State.of(step);
+if (visited.add(state)) {
         steps.add(step);
-        addNext(step, open);
+        addNext(step, state, open);
       }
     }
     return steps;
@@ -105,14 +114,23 @@ public final class Reach {
     return steps;
   }
 
-  private void addNext(Step step, Deque<Step> open) {
+  private void addNext(Step step, State state, Deque<Step> open) {
     if (step.type() == EdgeType.OPTIONAL && isTelemetry(step.component())) {
       return;
     }
-    boolean isKnown = router.isKnown(step);
     relays
         .getOrDefault(List.of(step.component(), step.route()), List.of())
         .forEach(schedule -> open.add(step.leftTo(schedule)));
+    for (Edge edge : followedEdges.computeIfAbsent(state, unused -> edgesAfter(step))) {
+      open.addAll(router.follow(step.along(edge)));
+    }
+  }
+
+  /** Of several edges that lead to the same state, only the first counts. */
+  private List<Edge> edgesAfter(Step step) {
+    boolean isKnown = router.isKnown(step);
+    Map<State, Edge> followed = new LinkedHashMap<>();
+    Consumer<Edge> follow = edge -> followed.putIfAbsent(State.of(step.along(edge)), edge);
     for (Edge edge : graph.edgesFrom(step.component())) {
       if (edge.type() == EdgeType.STARTUP
           || (edge.forwards() && (step.isPassed() || !step.route().isEmpty()))) {
@@ -123,15 +141,12 @@ public final class Reach {
         if (!isKnown
             || step.type() != EdgeType.WAITS
             || edge.type() != EdgeType.QUEUED
-            || edge.basis() != Wiring.Basis.CONNECTION) {
-          open.addAll(router.follow(step.along(edge)));
+            || edge.basis() != Wiring.Basis.CONNECTION) { follow.accept(edge);
         }
-      } else if (edge.route().equals(step.route())) {
-        open.addAll(router.follow(step.along(edge)));
+      } else if (edge.route().equals(step.route())) { follow.accept(edge);
       } else if (!isKnown && !step.isPassed()) {
-        open.addAll(router.follow(step.along(edge.ofSomeWork())));
-      }
-    }
+        follow.accept(edge.ofSomeWork()); } }
+return List.copyOf(followed.values());
   }
 
   /** What a monitoring tool needs in turn does not matter to the work that reports to it. */

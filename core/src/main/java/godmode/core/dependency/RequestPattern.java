@@ -21,7 +21,9 @@ public record RequestPattern(String verb, List<String> path) {
   private static final Pattern VERB = Pattern.compile("(?i)(get|post|put|patch|delete).*");
   private static final Pattern WRITTEN = Pattern.compile("(?:([A-Z]+) )?(/\\S*)");
 
-  public RequestPattern {
+  private static final Pattern HOST_OR_QUERY = Pattern.compile("^\\w+://[^/?]*|\\?.*$");
+
+public RequestPattern {
     path = List.copyOf(path);
   }
 
@@ -35,7 +37,7 @@ public record RequestPattern(String verb, List<String> path) {
     Matcher verb = VERB.matcher(name);
     return new RequestPattern(
         verb.matches() ? verb.group(1).toUpperCase(Locale.ROOT) : "",
-        Stream.of(address.replaceAll("^\\w+://[^/?]*|\\?.*$", "").split("/", -1))
+        Stream.of(HOST_OR_QUERY.matcher(address).replaceAll("").split("/", -1))
             .filter(part -> !part.isEmpty())
             .toList());
   }

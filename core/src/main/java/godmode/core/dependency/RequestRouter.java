@@ -1,5 +1,6 @@
 package godmode.core.dependency;
 
+import java.util.concurrent.ConcurrentHashMap;
 import godmode.core.design.Design;
 import godmode.core.evidence.DetectedWiring;
 import godmode.core.evidence.Wiring;
@@ -18,6 +19,17 @@ import java.util.function.Predicate;
 final class RequestRouter {
   /** A gateway passes the requests that match a pattern on to a handler. */
   private record Rule(RequestPattern pattern, String handler) {}
+
+  /**
+   * The way of a request from the component that gets it.
+   *
+   * @param forwards the edges along which proxies pass it on
+   * @param route the route that answers it; empty if unknown
+   */
+  private record Way(List<Edge> forwards, String route) {}
+
+  /** By component and request. */
+  private final Map<List<String>, Way> ways = new ConcurrentHashMap<>();
 
   private final DependencyGraph graph;
   private final Map<String, Set<String>> work = new HashMap<>();
@@ -60,28 +72,39 @@ final class RequestRouter {
    * passes, and one where it ends. That has no route if the files do not show which one answers.
    */
   List<Step> follow(Step first) {
-    Optional<RequestPattern> request = RequestPattern.parse(first.route());
-    if (request.isEmpty() || isKnown(first)) {
+    if (first.route().isEmpty() || isKnown(first)) {
       return List.of(first);
     }
+    Way way = ways.computeIfAbsent(List.of(first.component(), first.route()), unused -> way(first));
     List<Step> steps = new ArrayList<>();
-    Set<String> visited = new HashSet<>();
     Step step = first;
-    while (visited.add(step.component())) {
-      Optional<Edge> forward = forward(step.component(), request.get());
+    for (Edge forward : way.forwards()) {
+      steps.add(step.passed());
+      step = step.passed().forwardedAlong(forward);
+    }
+    steps.add(step.at(way.route()));
+    return steps;
+  }
+
+  private Way way(Step first) {
+    RequestPattern request = RequestPattern.parse(first.route()).orElse(null);
+    if (request == null) {
+      return new Way(List.of(), first.route());
+    }
+    List<Edge> forwards = new ArrayList<>();
+    Set<String> visited = new HashSet<>();
+    String end = first.component();
+    while (visited.add(end)) {
+      Optional<Edge> forward = forward(end, request);
       if (forward.isEmpty()) {
         break;
       }
-      steps.add(step.passed());
-      step = step.passed().forwardedAlong(forward.get());
+      forwards.add(forward.get());
+      end = forward.get().target();
     }
-    // The route of a proxy's own code must match in full, because its targets may have a longer
-    // one.
-    String end = step.component();
+    // A proxy's own route must match in full, because its targets may have a longer one.
     boolean isProxy = graph.edgesFrom(end).stream().anyMatch(Edge::forwards);
-    steps.add(
-        step.at((isProxy ? ownRoute(end, request.get()) : route(end, request.get())).orElse("")));
-    return steps;
+    return new Way(forwards, (isProxy ? ownRoute(end, request) : route(end, request)).orElse(""));
   }
 
   /** The edge along which a proxy passes a request on; empty if it answers, or that is unknown. */
