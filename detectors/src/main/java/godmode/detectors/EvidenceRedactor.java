@@ -1,5 +1,6 @@
 package godmode.detectors;
 
+import java.util.ArrayList;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.ObservedValue;
@@ -36,6 +37,9 @@ final class EvidenceRedactor {
   private final RepositorySecrets secrets;
   private final Map<String, String> redactedTexts = new HashMap<>();
 
+/** By file and text. The claims about a file repeat the same few texts. */
+private final Map<String, Map<String, String>> redactedInFiles = new HashMap<>();
+
   EvidenceRedactor(RepositorySnapshot snapshot) {
     this.secrets = new RepositorySecrets(snapshot);
   }
@@ -49,10 +53,14 @@ final class EvidenceRedactor {
   /** Walks the records of a claim by reflection, so that new kinds of claims are covered too. */
   private Object redact(Object value, String file) {
     if (value instanceof String text) {
-      return redactText(text, file);
+      return redactedInFiles
+.computeIfAbsent(file, unused -> new HashMap<>())
+.computeIfAbsent(text, unused -> redactText(text, file));
     }
     if (value instanceof List<?> list) {
-      return list.stream().map(item -> redact(item, file)).toList();
+      List<Object> items = new ArrayList<>(list.size());
+list.forEach(item -> items.add(redact(item, file)));
+return items.equals(list) ? list : List.copyOf(items);
     }
     if (value instanceof Optional<?> optional) {
       return optional.map(item -> redact(item, file));

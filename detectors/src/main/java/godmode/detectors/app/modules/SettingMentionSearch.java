@@ -46,8 +46,19 @@ public final class SettingMentionSearch {
   /** The text of a file, and its letters and digits in lower case. */
   private record Text(String written, String folded) {}
 
+/** The texts of some files. The same names are sought for every deployment. */
+private record Texts(List<Text> all, Map<String, Boolean> mentions) {
+boolean mention(String name) {
+return mentions.computeIfAbsent(fold(name), wanted -> all.stream().anyMatch(text -> text.folded.contains(wanted)));
+}
+
+boolean lack(String name) {
+return !all.isEmpty() && !mention(name);
+}
+}
+
   private final ParsedRepository units;
-  private final Map<String, List<Text>> texts = new ConcurrentHashMap<>();
+  private final Map<String, Texts> texts = new ConcurrentHashMap<>();
 
   private SettingMentionSearch(ParsedRepository units) {
     this.units = units;
@@ -65,12 +76,12 @@ public final class SettingMentionSearch {
    * @param except the file that sets it
    */
   public boolean isUnused(String folder, String name, String except) {
-    return isMissing(texts(folder, except, SOURCES), name);
+    return texts(folder, except, SOURCES).lack(name);
   }
 
   /** The same for code alone, because configuration is repeated for each environment. */
   public boolean isUnusedInCode(Collection<String> folders, String name) {
-    return folders.stream().allMatch(folder -> isMissing(texts(folder, "", CODE), name));
+    return folders.stream().allMatch(folder -> texts(folder, "", CODE).lack(name));
   }
 
   /**
@@ -84,12 +95,9 @@ public final class SettingMentionSearch {
     if (others.isEmpty() || FRAMEWORK.matcher(variable).matches()) {
       return false;
     }
-    List<Text> sources =
-        folders(module).stream()
-            .flatMap(folder -> texts(folder, except, READERS).stream())
-            .toList();
-    return isMissing(sources, variable)
-        && sources.stream().anyMatch(text -> others.stream().anyMatch(text.written()::contains));
+    List<Texts> sources = folders(module).stream().map(folder -> texts(folder, except, READERS)).toList();
+return sources.stream().noneMatch(it -> it.mention(variable))
+&& sources.stream().flatMap(it -> it.all().stream()).anyMatch(text -> others.stream().anyMatch(text.written()::contains));
   }
 
   /** The folders of a module and its libraries. */
@@ -99,14 +107,9 @@ public final class SettingMentionSearch {
         .toList();
   }
 
-  private static boolean isMissing(List<Text> sources, String name) {
-    String wanted = fold(name);
-    return !sources.isEmpty() && sources.stream().noneMatch(text -> text.folded.contains(wanted));
-  }
-
-  private List<Text> texts(String folder, String except, Pattern read) {
+  private Texts texts(String folder, String except, Pattern read) {
     return texts.computeIfAbsent(
-        String.join("\n", folder, except, read.pattern()), unused -> find(folder, except, read));
+        String.join("\n", folder, except, read.pattern()), unused -> new Texts(find(folder, except, read), new ConcurrentHashMap<>()));
   }
 
   /** Empty if the folder has no code, or too much. */
