@@ -20,7 +20,8 @@ final class Failures {
       List.of(Ending.FORWARDS, Ending.REQUEUES, Ending.THROWS);
 
   private final List<Step> steps;
-  private final Language language;
+  private final Nesting nesting;
+private final Language language;
   private final Walks.Budget budget;
   private final IdentityHashMap<Step, List<State>> walks = new IdentityHashMap<>();
   private final IdentityHashMap<Step, OnError> errors = new IdentityHashMap<>();
@@ -28,11 +29,12 @@ final class Failures {
   Failures(List<Step> steps, Language language, Walks.Budget budget) {
     this.budget = budget;
     this.steps = steps;
+this.nesting = new Nesting(steps);
     this.language = language;
   }
 
   private List<State> after(Step failing) {
-    return walks.computeIfAbsent(failing, it -> FailureWalk.after(it, steps, budget));
+    return walks.computeIfAbsent(failing, it -> FailureWalk.after(it, steps, nesting, budget));
   }
 
   OnError onError(Step failing) {

@@ -303,7 +303,11 @@ public final class ApplicationSources implements Sources {
   /** Parses a file, and returns what stores the result. */
   private Runnable read(SourceFile file) {
     try {
-      FileTree tree = file.parse(FileTree.class, text -> Parser.parse(file.path(), text));
+      FileTree tree;
+// Applications that share a file ask for it at the same time, and one parse is enough.
+synchronized (file) {
+tree = file.parse(FileTree.class, text -> Parser.parse(file.path(), text));
+}
       return () -> trees.put(file.path(), Optional.of(tree));
     } catch (UnparsableSourceException e) {
       return () -> {

@@ -46,11 +46,7 @@ record FileOutline(List<String> imports, boolean isProgram, boolean isGenerated)
             && (text.contains("build wireinject\n") || text.contains("build wireinject\r"));
     if (isMinified
         || isWireInput
-        || (!isWiring
-            && GENERATED_HEADER
-                .matcher(text)
-                .region(0, Math.min(text.length(), HEADER_LENGTH))
-                .find())) {
+        || (!isWiring && hasGeneratedHeader(text))) {
       return new FileOutline(List.of(), false, true);
     }
     List<String> imports =
@@ -63,6 +59,12 @@ record FileOutline(List<String> imports, boolean isProgram, boolean isGenerated)
           case CSHARP -> text.contains(" Main(");
         };
     return new FileOutline(imports, hasEntry || PROGRAM_NAME.matcher(name).matches(), false);
+  }
+
+  private static boolean hasGeneratedHeader(String text) {
+    String header = text.substring(0, Math.min(text.length(), HEADER_LENGTH));
+    // The pattern is slow, and few files have this word.
+    return header.contains("enerated") && GENERATED_HEADER.matcher(header).find();
   }
 
   private static boolean isMinified(String text) {

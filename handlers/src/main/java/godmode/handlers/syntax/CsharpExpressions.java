@@ -1,5 +1,6 @@
 package godmode.handlers.syntax;
 
+import java.util.regex.Pattern;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Expression.Argument;
 import godmode.handlers.tree.Expression.Await;
@@ -22,6 +23,9 @@ import java.util.Set;
 
 /** Translates the expressions and types of C#. */
 final class CsharpExpressions {
+private static final Pattern NUMBER_MARKS = Pattern.compile("(?i)_|[lufdm]+$");
+private static final Pattern QUOTES = Pattern.compile("^@?[\"']+|[\"']+$");
+
   /** Generic types that stand for their argument. */
   private static final Set<String> WRAPPERS =
       Set.of("IOptions", "IOptionsMonitor", "IOptionsSnapshot", "Lazy");
@@ -40,9 +44,9 @@ final class CsharpExpressions {
       case "null_literal" -> Expression.NULL;
       case "boolean_literal" -> new Literal(node.text());
       case "integer_literal", "real_literal" ->
-          new Literal(node.text().replaceAll("(?i)_|[lufdm]+$", ""));
+          new Literal(NUMBER_MARKS.matcher(node.text()).replaceAll(""));
       case "string_literal", "verbatim_string_literal", "raw_string_literal", "character_literal" ->
-          new Literal(node.text().replaceAll("^@?[\"']+|[\"']+$", ""));
+          new Literal(QUOTES.matcher(node.text()).replaceAll(""));
       case "interpolated_string_expression" -> interpolated(node);
       case "member_access_expression" -> member(field(node, "expression"), node);
       case "conditional_access_expression" ->
@@ -294,7 +298,9 @@ final class CsharpExpressions {
   }
 
   static String simpleName(Node node) {
-    return node.text().replaceAll("(?s)<.*", "").replaceAll("(?s)^.*[.:]", "");
+    String text = node.text();
+int end = text.indexOf('<') < 0 ? text.length() : text.indexOf('<');
+return text.substring(Math.max(text.lastIndexOf('.', end), text.lastIndexOf(':', end)) + 1, end);
   }
 
   static List<Node> children(Node node, String type) {

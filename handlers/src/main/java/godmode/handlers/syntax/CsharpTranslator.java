@@ -1,5 +1,6 @@
 package godmode.handlers.syntax;
 
+import java.util.regex.Pattern;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Expression.Argument;
 import godmode.handlers.tree.Expression.Call;
@@ -20,6 +21,9 @@ import java.util.Optional;
 
 /** Translates the declarations of a C# file to the common tree. Namespaces are flattened. */
 final class CsharpTranslator {
+private static final Pattern TASK = Pattern.compile("(?s)(Value)?Task(<.*)?");
+private static final Pattern EXTENSION_PARAMETERS = Pattern.compile("(?s)\\(\\s*(\\[[^]]*]\\s*)?this\\s.*");
+
   private final List<String> openImports = new ArrayList<>();
   private final List<Statement> types = new ArrayList<>();
   private final List<Node> program = new ArrayList<>();
@@ -135,7 +139,7 @@ final class CsharpTranslator {
       }
     }
     Optional<Node> result = node.field("returns").or(() -> node.field("type"));
-    Optional<Node> task = result.filter(it -> it.text().matches("(?s)(Value)?Task(<.*)?"));
+    Optional<Node> task = result.filter(it -> TASK.matcher(it.text()).matches());
     Optional<Expression> resultType =
         task.isPresent()
             ? CsharpExpressions.typeArguments(task.get()).stream().findFirst()
@@ -145,7 +149,7 @@ final class CsharpTranslator {
         .ifPresent(it -> body.addAll(new CsharpStatements().body(it)));
     List<Expression> decorators = new ArrayList<>(attributes(node));
     if (node.field("parameters")
-        .filter(it -> it.text().matches("(?s)\\(\\s*(\\[[^]]*]\\s*)?this\\s.*"))
+        .filter(it -> EXTENSION_PARAMETERS.matcher(it.text()).matches())
         .isPresent()) {
       decorators.add(new Name(FunctionTree.EXTENSION));
     }

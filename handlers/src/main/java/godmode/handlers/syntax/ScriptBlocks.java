@@ -1,5 +1,6 @@
 package godmode.handlers.syntax;
 
+import java.util.regex.Pattern;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Expression.Argument;
 import godmode.handlers.tree.Expression.Binary;
@@ -21,7 +22,10 @@ import java.util.Optional;
  * languages allow assignments and loops inside expressions.
  */
 final class ScriptBlocks {
-  private List<Statement> current = new ArrayList<>();
+  private static final Pattern INDEX = Pattern.compile("-?\\d+");
+private static final Pattern DECIMAL = Pattern.compile("\\d+(\\.\\d+)?");
+
+private List<Statement> current = new ArrayList<>();
   private int temporaries;
 
   /** The statements that are added while the translation runs. */
@@ -66,7 +70,7 @@ final class ScriptBlocks {
   /** {@code object[key]}. */
   static Expression indexed(Expression object, Expression key, int line) {
     if (key instanceof Literal literal) {
-      return literal.text().matches("-?\\d+")
+      return INDEX.matcher(literal.text()).matches()
           ? new Expression.Element(object)
           : new Member(object, literal.text());
     }
@@ -81,6 +85,6 @@ final class ScriptBlocks {
 
   static Expression number(String written) {
     String digits = written.replace("_", "");
-    return digits.matches("\\d+(\\.\\d+)?") ? new Literal(digits) : Expression.UNKNOWN;
+    return DECIMAL.matcher(digits).matches() ? new Literal(digits) : Expression.UNKNOWN;
   }
 }

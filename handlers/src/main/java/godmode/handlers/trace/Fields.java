@@ -21,7 +21,12 @@ public final class Fields implements Value {
   }
 
   Optional<Value> get(String name) {
-    return entries.stream().filter(it -> it.name().equals(name)).map(Binding::value).findFirst();
+    for (Binding entry : entries) {
+if (entry.name().equals(name)) {
+return Optional.of(entry.value());
+}
+}
+return Optional.empty();
   }
 
   void set(Binding entry) {

@@ -1,5 +1,7 @@
 package godmode.handlers.trace;
 
+import godmode.code.libraries.NamePattern;
+import java.util.ArrayList;
 import godmode.handlers.library.Action;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Language;
@@ -9,7 +11,9 @@ import java.util.Optional;
 
 /** Reads and sets the members of values. */
 final class Members {
-  private final Tracer tracer;
+  private static final NamePattern INDEX = NamePattern.of("\\d+");
+
+private final Tracer tracer;
 
   /** The declaration of a field, and where it stands. */
   private record Field(Statement.Assign assign, Scope scope) {}
@@ -28,7 +32,7 @@ final class Members {
 
   Value read(Value object, String name) {
     if (tracer.language == Language.CSHARP
-        && name.matches("(Full)?Name")
+        && (name.equals("Name") || name.equals("FullName"))
         && (object instanceof Value.Text
             || (object instanceof OwnType type && isUnset(ofInstance(type.statics, type, name))))) {
       return Reflection.nameOf(object);
@@ -37,7 +41,7 @@ final class Members {
       // The types that wrap options in C# are read as the options themselves.
       boolean unwraps =
           tracer.language == Language.CSHARP
-              && name.matches("(Current)?Value")
+              && (name.equals("Value") || name.equals("CurrentValue"))
               && !isOwnMember(instance, name);
       return unwraps ? instance : ofInstance(instance, instance, name);
     }
@@ -61,7 +65,7 @@ final class Members {
                       ? method.on(fields)
                       : it)
           .orElse(
-              name.matches("\\d+")
+              INDEX.matches(name)
                   ? fields.element()
                   : isOpen ? Values.unknownFrom(List.of(fields)) : Value.UNKNOWN);
     }
@@ -112,10 +116,7 @@ final class Members {
       tracer.ownCalls.runSetters(
           name,
           () ->
-              tracer.types.hierarchy(instance.type).stream()
-                  .flatMap(it -> it.methods().stream())
-                  .map(it -> it.on(self))
-                  .toList());
+              methodsOf(instance.type, self));
     }
     Value value = instance.fields.getOrDefault(name, Value.UNKNOWN);
     if (field.isEmpty() && stored == null && value.equals(Value.UNKNOWN)) {
@@ -129,7 +130,16 @@ final class Members {
         : instance.isFromMessage && value instanceof Value.Text ? unknown : value;
   }
 
-  private Value inherited(Instance instance, String name) {
+  private List<Closure> methodsOf(OwnType type, Value self) {
+List<Closure> methods = new ArrayList<>();
+for (OwnType declaring : tracer.types.hierarchy(type)) {
+methods.addAll(declaring.methods());
+}
+methods.replaceAll(it -> it.on(self));
+return methods;
+}
+
+private Value inherited(Instance instance, String name) {
     return tracer.types.libraryBases(instance.type).stream()
         .filter(it -> !it.library().target().isEmpty())
         .findFirst()

@@ -67,7 +67,11 @@ final class Statements {
             tracer.types.declare(declare.type(), frame.scope), declare.type(), frame.scope);
       }
     }
-    body.stream().filter(it -> !(it instanceof Declare)).forEach(it -> run(it, frame));
+    for (Statement statement : body) {
+if (!(statement instanceof Declare)) {
+run(statement, frame);
+}
+}
   }
 
   private void run(List<Statement> block, Frame frame) {
@@ -219,7 +223,12 @@ final class Statements {
   }
 
   private static boolean leaves(List<Statement> block) {
-    return block.stream().anyMatch(it -> it instanceof Return || it instanceof Throw);
+    for (Statement statement : block) {
+if (statement instanceof Return || statement instanceof Throw) {
+return true;
+}
+}
+return false;
   }
 
   private static Condition condition(If decision) {
