@@ -123,7 +123,8 @@ public final class Remedies {
   }
 
   private List<String> topics(Stream<Cause> causes) {
-    return causes.flatMap(this::topics).distinct().toList();
+    // The order of a set differs from run to run.
+    return causes.sorted().flatMap(this::topics).distinct().toList();
   }
 
   private Stream<String> topics(Cause cause) {
