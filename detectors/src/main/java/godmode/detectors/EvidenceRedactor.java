@@ -1,6 +1,5 @@
 package godmode.detectors;
 
-import java.util.ArrayList;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.Evidence;
 import godmode.core.evidence.ObservedValue;
@@ -11,6 +10,7 @@ import godmode.core.secret.RepositorySecrets;
 import godmode.core.secret.Secrets;
 import godmode.formats.RepositoryPath;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +37,8 @@ final class EvidenceRedactor {
   private final RepositorySecrets secrets;
   private final Map<String, String> redactedTexts = new HashMap<>();
 
-/** By file and text. The claims about a file repeat the same few texts. */
-private final Map<String, Map<String, String>> redactedInFiles = new HashMap<>();
+  /** By file and text. The claims about a file repeat the same few texts. */
+  private final Map<String, Map<String, String>> redactedInFiles = new HashMap<>();
 
   EvidenceRedactor(RepositorySnapshot snapshot) {
     this.secrets = new RepositorySecrets(snapshot);
@@ -54,13 +54,13 @@ private final Map<String, Map<String, String>> redactedInFiles = new HashMap<>()
   private Object redact(Object value, String file) {
     if (value instanceof String text) {
       return redactedInFiles
-.computeIfAbsent(file, unused -> new HashMap<>())
-.computeIfAbsent(text, unused -> redactText(text, file));
+          .computeIfAbsent(file, unused -> new HashMap<>())
+          .computeIfAbsent(text, unused -> redactText(text, file));
     }
     if (value instanceof List<?> list) {
       List<Object> items = new ArrayList<>(list.size());
-list.forEach(item -> items.add(redact(item, file)));
-return items.equals(list) ? list : List.copyOf(items);
+      list.forEach(item -> items.add(redact(item, file)));
+      return items.equals(list) ? list : List.copyOf(items);
     }
     if (value instanceof Optional<?> optional) {
       return optional.map(item -> redact(item, file));

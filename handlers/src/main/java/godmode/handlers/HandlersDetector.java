@@ -26,9 +26,9 @@ import godmode.handlers.describe.Walks;
 import godmode.handlers.library.Libraries;
 import godmode.handlers.library.Library;
 import godmode.handlers.sources.ApplicationSources;
-import godmode.handlers.trace.Trace;
 import godmode.handlers.trace.Tracer;
 import godmode.handlers.tree.Language;
+import godmode.handlers.tree.Sources;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ public final class HandlersDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    List<Supplier<Analyzed>> work = new ArrayList<>();
+    List<Supplier<List<Analyzed>>> work = new ArrayList<>();
     for (Language language : Language.values()) {
       List<SourceFile> files = repository.files().ending(language.extensions());
       if (!files.isEmpty()) {
@@ -74,8 +74,9 @@ public final class HandlersDetector implements Detector {
                     repository.files().ending("json", "mod", "csproj").stream()
                         .filter(it -> ApplicationSources.isProjectFile(it.name())))
                 .toList();
-        for (Application application : Applications.of(repository, catalog, language, files)) {
-          work.add(() -> analyze(application, shared, repository, catalog));
+        for (SiblingPrograms siblings :
+            SiblingPrograms.group(Applications.of(repository, catalog, language, files))) {
+          work.add(() -> analyze(siblings, shared, repository, catalog));
         }
       }
     }
@@ -83,9 +84,11 @@ public final class HandlersDetector implements Detector {
       return;
     }
     List<Deployed> all = new ArrayList<>();
-    for (Analyzed analyzed : ParallelExecutor.onAllCores().map(work, Supplier::get)) {
-      analyzed.evidence().forEach(sink::accept);
-      all.addAll(analyzed.deployed());
+    for (List<Analyzed> group : ParallelExecutor.onAllCores().map(work, Supplier::get)) {
+      for (Analyzed analyzed : group) {
+        analyzed.evidence().forEach(sink::accept);
+        all.addAll(analyzed.deployed());
+      }
     }
     UnusedSharedConsumers unused =
         new UnusedSharedConsumers(all.stream().flatMap(it -> it.handlers().stream()));
@@ -110,24 +113,49 @@ public final class HandlersDetector implements Detector {
     }
   }
 
-  private Analyzed analyze(
-      Application application,
+  private List<Analyzed> analyze(
+      SiblingPrograms siblings,
       List<SourceFile> shared,
       ParsedRepository repository,
       TechnologyLookup catalog) {
-    List<Evidence> evidence = new ArrayList<>();
-    EvidenceSink sink = evidence::add;
-    Trace trace = trace(application, shared, sink);
-    Operations.of(trace)
+    List<Analyzed> all = new ArrayList<>();
+    Walks common = null;
+    for (Application application : siblings.programs()) {
+      List<Evidence> evidence = new ArrayList<>();
+      EvidenceSink sink = evidence::add;
+      EvidenceSink.Scoped out = sink.of(id(), application.allOwners().get(0).source());
+      Sources sources = sources(application, shared, out);
+      boolean usesCommon = siblings.canShareTrace(application, sources);
+      if (usesCommon && common == null) {
+        common = new Walks(Tracer.traceWithout(sources, siblings.mainPaths(application)));
+      }
+      Walks walks = usesCommon && common != null ? common : new Walks(Tracer.trace(sources));
+      if (usesCommon || !walks.trace().isComplete()) {
+        out.stated(
+            Claim.Unreadable.advisory("its application is too large for all calls to be followed"),
+            SourceLocation.startOf(application.files().get(0).path()));
+      }
+      all.add(new Analyzed(analyze(application, walks, repository, catalog, sink), evidence));
+    }
+    return all;
+  }
+
+  private List<Deployed> analyze(
+      Application application,
+      Walks walks,
+      ParsedRepository repository,
+      TechnologyLookup catalog,
+      EvidenceSink sink) {
+    Operations.of(walks.trace())
         .forEach(it -> application.owners().forEach(owner -> it.report(owner, sink)));
-    List<Deployed> deployed = describe(application, trace, repository, catalog, sink);
+    List<Deployed> deployed = describe(application, walks, repository, catalog, sink);
     BrokerDirections directions = new BrokerDirections(application, repository, catalog);
     // What rests on a presumed owner must not change findings that need no opt-in.
     List<Deployed> certain =
         deployed.stream().filter(it -> !application.isPresumed(it.runner())).toList();
     certain.forEach(it -> directions.report(it.runner(), it.handlers(), sink));
     certain.forEach(it -> reportHeldTasks(it.runner(), deployed, sink));
-    return new Analyzed(deployed, evidence);
+    return deployed;
   }
 
   /** One component may delay the tasks that another runs, so all of a deployment are read. */
@@ -145,38 +173,30 @@ public final class HandlersDetector implements Detector {
     }
   }
 
-  private Trace trace(Application application, List<SourceFile> shared, EvidenceSink sink) {
+  private static Sources sources(
+      Application application, List<SourceFile> shared, EvidenceSink.Scoped out) {
     Libraries libraries = Libraries.of(application.language());
-    EvidenceSink.Scoped out = sink.of(id(), application.allOwners().get(0).source());
-    Trace trace =
-        Tracer.trace(
-            new ApplicationSources(
-                application.language(),
-                application.files(),
-                shared,
-                module -> libraries.containing(module).filter(Library::startsTracing).isPresent(),
-                libraries.rootWords()::occursIn,
-                (at, why) -> out.stated(Claim.Unreadable.advisory(why), at)));
-    if (!trace.isComplete()) {
-      out.stated(
-          Claim.Unreadable.advisory("its application is too large for all calls to be followed"),
-          SourceLocation.startOf(application.files().get(0).path()));
-    }
-    return trace;
+    return new ApplicationSources(
+        application.language(),
+        application.files(),
+        shared,
+        module -> libraries.containing(module).filter(Library::startsTracing).isPresent(),
+        libraries.rootWords()::occursIn,
+        (at, why) -> out.stated(Claim.Unreadable.advisory(why), at));
   }
 
   private static List<Deployed> describe(
       Application application,
-      Trace trace,
+      Walks walks,
       ParsedRepository repository,
       TechnologyLookup catalog,
       EvidenceSink sink) {
-    if (trace.runs().isEmpty()) {
+    if (walks.trace().runs().isEmpty()) {
       return List.of();
     }
     List<Runner> runners = Runner.of(application, repository, catalog);
     List<Deployed> deployed = new ArrayList<>();
-    Walks walks = new Walks(trace);
+
     Map<Library, Optional<String>> versions = new HashMap<>();
     for (Runner runner : runners) {
       Describer describer =

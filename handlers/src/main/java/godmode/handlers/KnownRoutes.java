@@ -1,12 +1,12 @@
 package godmode.handlers;
 
-import java.util.List;
 import godmode.core.evidence.Handler;
 import godmode.handlers.describe.DescribedHandler;
 import godmode.handlers.trace.Texts;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -15,24 +15,24 @@ import java.util.stream.IntStream;
 final class KnownRoutes {
   private final Map<String, Set<String>> byOwner = new HashMap<>();
 
-/** By target and request. Many handlers make the same request. */
-private final Map<List<String>, String> calledRoutes = new HashMap<>();
+  /** By target and request. Many handlers make the same request. */
+  private final Map<List<String>, String> calledRoutes = new HashMap<>();
 
   void add(DescribedHandler described) {
     if (described.kind() == Handler.TriggerKind.ROUTE) {
       byOwner
           .computeIfAbsent(described.handler().owner(), key -> new LinkedHashSet<>())
           .add(described.handler().trigger().function());
-calledRoutes.clear();
+      calledRoutes.clear();
     }
   }
 
   /** The name of the route that a request reaches; empty if that is not known. */
   String called(String target, String request) {
-return calledRoutes.computeIfAbsent(List.of(target, request), key -> find(target, request));
-}
+    return calledRoutes.computeIfAbsent(List.of(target, request), key -> find(target, request));
+  }
 
-private String find(String target, String request) {
+  private String find(String target, String request) {
     Set<String> routes = byOwner.get(target);
     if (routes == null) {
       return request.contains(Texts.GAP) ? "" : request;

@@ -1,7 +1,5 @@
 package godmode.core.dependency;
 
-import java.util.function.Consumer;
-import java.util.concurrent.ConcurrentHashMap;
 import godmode.core.design.Design;
 import godmode.core.evidence.DetectedWiring;
 import godmode.core.evidence.Wiring;
@@ -15,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Finds what functions need, and the most harmful way to each such component. */
 public final class Reach {
@@ -22,7 +22,8 @@ public final class Reach {
   private record State(
       String component, String route, boolean isPassed, EdgeType type, boolean certain) {
     static State of(Step step) {
-      return new State(step.component(), step.route(), step.isPassed(), step.type(), step.certain());
+      return new State(
+          step.component(), step.route(), step.isPassed(), step.type(), step.certain());
     }
   }
 
@@ -76,7 +77,7 @@ public final class Reach {
     while (!open.isEmpty()) {
       Step step = open.remove();
       State state = State.of(step);
-if (visited.add(state)) {
+      if (visited.add(state)) {
         steps.add(step);
         addNext(step, state, open);
       }
@@ -141,12 +142,16 @@ if (visited.add(state)) {
         if (!isKnown
             || step.type() != EdgeType.WAITS
             || edge.type() != EdgeType.QUEUED
-            || edge.basis() != Wiring.Basis.CONNECTION) { follow.accept(edge);
+            || edge.basis() != Wiring.Basis.CONNECTION) {
+          follow.accept(edge);
         }
-      } else if (edge.route().equals(step.route())) { follow.accept(edge);
+      } else if (edge.route().equals(step.route())) {
+        follow.accept(edge);
       } else if (!isKnown && !step.isPassed()) {
-        follow.accept(edge.ofSomeWork()); } }
-return List.copyOf(followed.values());
+        follow.accept(edge.ofSomeWork());
+      }
+    }
+    return List.copyOf(followed.values());
   }
 
   /** What a monitoring tool needs in turn does not matter to the work that reports to it. */

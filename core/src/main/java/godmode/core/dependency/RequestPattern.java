@@ -23,7 +23,7 @@ public record RequestPattern(String verb, List<String> path) {
 
   private static final Pattern HOST_OR_QUERY = Pattern.compile("^\\w+://[^/?]*|\\?.*$");
 
-public RequestPattern {
+  public RequestPattern {
     path = List.copyOf(path);
   }
 

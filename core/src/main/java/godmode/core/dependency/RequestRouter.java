@@ -1,6 +1,5 @@
 package godmode.core.dependency;
 
-import java.util.concurrent.ConcurrentHashMap;
 import godmode.core.design.Design;
 import godmode.core.evidence.DetectedWiring;
 import godmode.core.evidence.Wiring;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** Follows a request through gateways and proxies to the route that answers it. */

@@ -35,8 +35,8 @@ final class FailureWalk {
   private final Step failing;
   private final Walks.Budget budget;
 
-/** The steps that have the failing one inside them. */
-private final Set<Step> enclosing;
+  /** The steps that have the failing one inside them. */
+  private final Set<Step> enclosing;
 
   /** Without it, each level of nested decisions would multiply the work. */
   private final IdentityHashMap<Step, List<Outcome>> outcomes = new IdentityHashMap<>();
@@ -119,7 +119,7 @@ private final Set<Step> enclosing;
   }
 
   private FailureWalk(Step failing, Set<Step> enclosing, Walks.Budget budget) {
-this.enclosing = enclosing;
+    this.enclosing = enclosing;
     this.failing = failing;
     this.budget = budget;
   }
@@ -127,7 +127,9 @@ this.enclosing = enclosing;
   /** The ways in which some steps end if one of them fails; empty if the budget is too small. */
   static List<State> after(Step failing, List<Step> steps, Nesting nesting, Walks.Budget budget) {
     List<State> states =
-        budget.isSpent() ? List.of() : new FailureWalk(failing, nesting.around(failing), budget).from(steps, true);
+        budget.isSpent()
+            ? List.of()
+            : new FailureWalk(failing, nesting.around(failing), budget).from(steps, true);
     return budget.isSpent() ? List.of() : states;
   }
 
@@ -148,9 +150,10 @@ this.enclosing = enclosing;
       return List.of(new State(Flow.THROWS, "", Set.of(), Ending.UNKNOWN, Optional.empty()));
     }
     if (!enclosing.contains(step)) {
-return List.of();
-}
-if (step instanceof Guard guard) { List<State> states = from(guard.body(), false);
+      return List.of();
+    }
+    if (step instanceof Guard guard) {
+      List<State> states = from(guard.body(), false);
       return states.isEmpty() ? from(guard.cleanup(), false) : guarded(guard, states);
     }
     List<State> states = from(step.blocks());

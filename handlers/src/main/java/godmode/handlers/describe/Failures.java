@@ -21,7 +21,7 @@ final class Failures {
 
   private final List<Step> steps;
   private final Nesting nesting;
-private final Language language;
+  private final Language language;
   private final Walks.Budget budget;
   private final IdentityHashMap<Step, List<State>> walks = new IdentityHashMap<>();
   private final IdentityHashMap<Step, OnError> errors = new IdentityHashMap<>();
@@ -29,7 +29,7 @@ private final Language language;
   Failures(List<Step> steps, Language language, Walks.Budget budget) {
     this.budget = budget;
     this.steps = steps;
-this.nesting = new Nesting(steps);
+    this.nesting = new Nesting(steps);
     this.language = language;
   }
 

@@ -56,6 +56,10 @@ public final class Walks {
     this.trace = trace;
   }
 
+  public Trace trace() {
+    return trace;
+  }
+
   List<ReceiveLoops.Loop> loops(Run run, boolean mayRepeat) {
     return loops.computeIfAbsent(run, it -> ReceiveLoops.in(it.steps(), mayRepeat));
   }

@@ -304,10 +304,10 @@ public final class ApplicationSources implements Sources {
   private Runnable read(SourceFile file) {
     try {
       FileTree tree;
-// Applications that share a file ask for it at the same time, and one parse is enough.
-synchronized (file) {
-tree = file.parse(FileTree.class, text -> Parser.parse(file.path(), text));
-}
+      // Applications that share a file ask for it at the same time, and one parse is enough.
+      synchronized (file) {
+        tree = file.parse(FileTree.class, text -> Parser.parse(file.path(), text));
+      }
       return () -> trees.put(file.path(), Optional.of(tree));
     } catch (UnparsableSourceException e) {
       return () -> {

@@ -44,9 +44,7 @@ record FileOutline(List<String> imports, boolean isProgram, boolean isGenerated)
     boolean isWireInput =
         language == Language.GO
             && (text.contains("build wireinject\n") || text.contains("build wireinject\r"));
-    if (isMinified
-        || isWireInput
-        || (!isWiring && hasGeneratedHeader(text))) {
+    if (isMinified || isWireInput || (!isWiring && hasGeneratedHeader(text))) {
       return new FileOutline(List.of(), false, true);
     }
     List<String> imports =

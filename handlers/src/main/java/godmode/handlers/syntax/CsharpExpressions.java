@@ -1,6 +1,5 @@
 package godmode.handlers.syntax;
 
-import java.util.regex.Pattern;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Expression.Argument;
 import godmode.handlers.tree.Expression.Await;
@@ -20,11 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Translates the expressions and types of C#. */
 final class CsharpExpressions {
-private static final Pattern NUMBER_MARKS = Pattern.compile("(?i)_|[lufdm]+$");
-private static final Pattern QUOTES = Pattern.compile("^@?[\"']+|[\"']+$");
+  private static final Pattern NUMBER_MARKS = Pattern.compile("(?i)_|[lufdm]+$");
+  private static final Pattern QUOTES = Pattern.compile("^@?[\"']+|[\"']+$");
 
   /** Generic types that stand for their argument. */
   private static final Set<String> WRAPPERS =
@@ -299,8 +299,9 @@ private static final Pattern QUOTES = Pattern.compile("^@?[\"']+|[\"']+$");
 
   static String simpleName(Node node) {
     String text = node.text();
-int end = text.indexOf('<') < 0 ? text.length() : text.indexOf('<');
-return text.substring(Math.max(text.lastIndexOf('.', end), text.lastIndexOf(':', end)) + 1, end);
+    int end = text.indexOf('<') < 0 ? text.length() : text.indexOf('<');
+    return text.substring(
+        Math.max(text.lastIndexOf('.', end), text.lastIndexOf(':', end)) + 1, end);
   }
 
   static List<Node> children(Node node, String type) {

@@ -1,6 +1,5 @@
 package godmode.handlers.syntax;
 
-import java.util.regex.Pattern;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Expression.Argument;
 import godmode.handlers.tree.Expression.Call;
@@ -18,11 +17,13 @@ import godmode.handlers.tree.TypeTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Translates the declarations of a C# file to the common tree. Namespaces are flattened. */
 final class CsharpTranslator {
-private static final Pattern TASK = Pattern.compile("(?s)(Value)?Task(<.*)?");
-private static final Pattern EXTENSION_PARAMETERS = Pattern.compile("(?s)\\(\\s*(\\[[^]]*]\\s*)?this\\s.*");
+  private static final Pattern TASK = Pattern.compile("(?s)(Value)?Task(<.*)?");
+  private static final Pattern EXTENSION_PARAMETERS =
+      Pattern.compile("(?s)\\(\\s*(\\[[^]]*]\\s*)?this\\s.*");
 
   private final List<String> openImports = new ArrayList<>();
   private final List<Statement> types = new ArrayList<>();

@@ -1,6 +1,5 @@
 package godmode.handlers.syntax;
 
-import java.util.regex.Pattern;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Expression.Argument;
 import godmode.handlers.tree.Expression.Binary;
@@ -16,6 +15,7 @@ import godmode.handlers.tree.Statement.Assign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Collects the statements of Python and JavaScript. An expression can add some too, since these
@@ -23,9 +23,9 @@ import java.util.Optional;
  */
 final class ScriptBlocks {
   private static final Pattern INDEX = Pattern.compile("-?\\d+");
-private static final Pattern DECIMAL = Pattern.compile("\\d+(\\.\\d+)?");
+  private static final Pattern DECIMAL = Pattern.compile("\\d+(\\.\\d+)?");
 
-private List<Statement> current = new ArrayList<>();
+  private List<Statement> current = new ArrayList<>();
   private int temporaries;
 
   /** The statements that are added while the translation runs. */

@@ -22,11 +22,11 @@ public final class Fields implements Value {
 
   Optional<Value> get(String name) {
     for (Binding entry : entries) {
-if (entry.name().equals(name)) {
-return Optional.of(entry.value());
-}
-}
-return Optional.empty();
+      if (entry.name().equals(name)) {
+        return Optional.of(entry.value());
+      }
+    }
+    return Optional.empty();
   }
 
   void set(Binding entry) {

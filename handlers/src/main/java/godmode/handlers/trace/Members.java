@@ -1,11 +1,11 @@
 package godmode.handlers.trace;
 
 import godmode.code.libraries.NamePattern;
-import java.util.ArrayList;
 import godmode.handlers.library.Action;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Language;
 import godmode.handlers.tree.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
 final class Members {
   private static final NamePattern INDEX = NamePattern.of("\\d+");
 
-private final Tracer tracer;
+  private final Tracer tracer;
 
   /** The declaration of a field, and where it stands. */
   private record Field(Statement.Assign assign, Scope scope) {}
@@ -113,10 +113,7 @@ private final Tracer tracer;
           tracer.boundSettings.field(instance, field.get().assign(), field.get().scope(), initial));
     }
     if (!instance.isFromMessage && isUnset(instance.fields.getOrDefault(name, Value.UNKNOWN))) {
-      tracer.ownCalls.runSetters(
-          name,
-          () ->
-              methodsOf(instance.type, self));
+      tracer.ownCalls.runSetters(name, () -> methodsOf(instance.type, self));
     }
     Value value = instance.fields.getOrDefault(name, Value.UNKNOWN);
     if (field.isEmpty() && stored == null && value.equals(Value.UNKNOWN)) {
@@ -131,15 +128,15 @@ private final Tracer tracer;
   }
 
   private List<Closure> methodsOf(OwnType type, Value self) {
-List<Closure> methods = new ArrayList<>();
-for (OwnType declaring : tracer.types.hierarchy(type)) {
-methods.addAll(declaring.methods());
-}
-methods.replaceAll(it -> it.on(self));
-return methods;
-}
+    List<Closure> methods = new ArrayList<>();
+    for (OwnType declaring : tracer.types.hierarchy(type)) {
+      methods.addAll(declaring.methods());
+    }
+    methods.replaceAll(it -> it.on(self));
+    return methods;
+  }
 
-private Value inherited(Instance instance, String name) {
+  private Value inherited(Instance instance, String name) {
     return tracer.types.libraryBases(instance.type).stream()
         .filter(it -> !it.library().target().isEmpty())
         .findFirst()

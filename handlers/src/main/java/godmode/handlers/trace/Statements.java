@@ -68,10 +68,10 @@ final class Statements {
       }
     }
     for (Statement statement : body) {
-if (!(statement instanceof Declare)) {
-run(statement, frame);
-}
-}
+      if (!(statement instanceof Declare)) {
+        run(statement, frame);
+      }
+    }
   }
 
   private void run(List<Statement> block, Frame frame) {
@@ -224,11 +224,11 @@ run(statement, frame);
 
   private static boolean leaves(List<Statement> block) {
     for (Statement statement : block) {
-if (statement instanceof Return || statement instanceof Throw) {
-return true;
-}
-}
-return false;
+      if (statement instanceof Return || statement instanceof Throw) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static Condition condition(If decision) {

@@ -6,6 +6,7 @@ import godmode.handlers.library.Libraries;
 import godmode.handlers.trace.Frame.ResultUse;
 import godmode.handlers.trace.Step.Use;
 import godmode.handlers.trace.Trace.Run;
+import godmode.handlers.tree.FileTree;
 import godmode.handlers.tree.FunctionTree;
 import godmode.handlers.tree.Language;
 import godmode.handlers.tree.Sources;
@@ -73,11 +74,33 @@ public final class Tracer {
   }
 
   public static Trace trace(Sources sources) {
-    return new Tracer(sources).trace();
+    return traceWithout(sources, Set.of());
   }
 
-  private Trace trace() {
-    List<Scope> roots = sources.roots().stream().map(names::load).toList();
+  /** As {@link #trace(Sources)}, but nothing starts in the files with these paths. */
+  public static Trace traceWithout(Sources sources, Set<String> paths) {
+    return new Tracer(sources)
+        .follow(sources.roots().stream().filter(it -> !paths.contains(it.path())).toList());
+  }
+
+  /**
+   * Whether a program, or another function in one of some files, is seen to register a handler or
+   * to use a store, a broker or a service. No handler is followed.
+   */
+  public static boolean leadsToWork(Sources sources, Set<String> paths) {
+    Tracer tracer = new Tracer(sources);
+    tracer.startPrograms(sources.roots()).stream()
+        .filter(it -> paths.contains(it.scope.file.path()) && !tracer.ownCalls.wasReached(it))
+        .forEach(tracer::start);
+    return tracer.registrations > 0
+        || tracer.runs.stream()
+            .flatMap(it -> Step.flatten(it.steps()))
+            .anyMatch(it -> it instanceof Use use && use.action().needsTarget());
+  }
+
+  /** Returns all functions of the files. */
+  private List<Closure> startPrograms(List<FileTree> files) {
+    List<Scope> roots = files.stream().map(names::load).toList();
     List<Closure> functions = roots.stream().flatMap(it -> names.functionsOf(it).stream()).toList();
     functions.stream()
         .filter(it -> Libraries.words().has("programs", it.function.name()))
@@ -85,6 +108,11 @@ public final class Tracer {
     while (!commands.isEmpty()) {
       start(commands.remove());
     }
+    return functions;
+  }
+
+  private Trace follow(List<FileTree> roots) {
+    List<Closure> functions = startPrograms(roots);
     decorators.applyToClasses();
     runHandlers();
     // Functions that others call come last, so that they get their callers' arguments.

@@ -46,16 +46,17 @@ public final class SettingMentionSearch {
   /** The text of a file, and its letters and digits in lower case. */
   private record Text(String written, String folded) {}
 
-/** The texts of some files. The same names are sought for every deployment. */
-private record Texts(List<Text> all, Map<String, Boolean> mentions) {
-boolean mention(String name) {
-return mentions.computeIfAbsent(fold(name), wanted -> all.stream().anyMatch(text -> text.folded.contains(wanted)));
-}
+  /** The texts of some files. The same names are sought for every deployment. */
+  private record Texts(List<Text> all, Map<String, Boolean> mentions) {
+    boolean mention(String name) {
+      return mentions.computeIfAbsent(
+          fold(name), wanted -> all.stream().anyMatch(text -> text.folded.contains(wanted)));
+    }
 
-boolean lack(String name) {
-return !all.isEmpty() && !mention(name);
-}
-}
+    boolean lack(String name) {
+      return !all.isEmpty() && !mention(name);
+    }
+  }
 
   private final ParsedRepository units;
   private final Map<String, Texts> texts = new ConcurrentHashMap<>();
@@ -95,9 +96,12 @@ return !all.isEmpty() && !mention(name);
     if (others.isEmpty() || FRAMEWORK.matcher(variable).matches()) {
       return false;
     }
-    List<Texts> sources = folders(module).stream().map(folder -> texts(folder, except, READERS)).toList();
-return sources.stream().noneMatch(it -> it.mention(variable))
-&& sources.stream().flatMap(it -> it.all().stream()).anyMatch(text -> others.stream().anyMatch(text.written()::contains));
+    List<Texts> sources =
+        folders(module).stream().map(folder -> texts(folder, except, READERS)).toList();
+    return sources.stream().noneMatch(it -> it.mention(variable))
+        && sources.stream()
+            .flatMap(it -> it.all().stream())
+            .anyMatch(text -> others.stream().anyMatch(text.written()::contains));
   }
 
   /** The folders of a module and its libraries. */
@@ -109,7 +113,8 @@ return sources.stream().noneMatch(it -> it.mention(variable))
 
   private Texts texts(String folder, String except, Pattern read) {
     return texts.computeIfAbsent(
-        String.join("\n", folder, except, read.pattern()), unused -> new Texts(find(folder, except, read), new ConcurrentHashMap<>()));
+        String.join("\n", folder, except, read.pattern()),
+        unused -> new Texts(find(folder, except, read), new ConcurrentHashMap<>()));
   }
 
   /** Empty if the folder has no code, or too much. */
