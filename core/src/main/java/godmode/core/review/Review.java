@@ -81,16 +81,14 @@ public record Review(
 
   /**
    * The one deployment that reports for people and documents describe: the main one, or else the
-   * largest one outside of development.
+   * {@linkplain ProposedDeployment one that shows most of the system}.
    */
   public Design shownDesign() {
     Optional<Environment> main = mainDeployment().map(MainDeployment::environment);
-    return Collections.max(
-        designs,
-        Comparator.comparing((Design it) -> main.equals(Optional.of(it.environment())))
-            .thenComparing(it -> !it.environment().isForDevelopment())
-            .thenComparing(it -> !it.environment().isBeforeProduction())
-            .thenComparingInt(it -> it.clusters().size()));
+    return designs.stream()
+        .filter(it -> main.equals(Optional.of(it.environment())))
+        .findFirst()
+        .orElseGet(() -> ProposedDeployment.among(designs, topology));
   }
 
   /**

@@ -1,0 +1,73 @@
+package godmode.engine;
+
+import org.junit.jupiter.api.io.TempDir;
+import java.io.IOException;
+import godmode.core.evidence.Component;
+import godmode.core.review.Review;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Without a main deployment, the one that shows most of the system is described. */
+class ProposedDeploymentTest {
+  private static final String WHOLE =
+      """
+      services:
+        orders: {image: acme/orders:1, environment: {DATABASE_URL: "postgresql://db:5432/shop"}}
+        stock: {image: acme/stock:1, environment: {DATABASE_URL: "postgresql://db:5432/shop"}}
+        db: {image: "postgres:17"}
+      """;
+
+  @TempDir private Path folder;
+
+  private static String proposed(Shop shop) throws IOException {
+    Review review = shop.session().review();
+    assertThat(review.designs()).hasSizeGreaterThan(1);
+    assertThat(review.mainDeployment()).isEmpty();
+    return review.shownDesign().environment().name();
+  }
+
+  @Test
+  void applications_count_besides_stores() throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with("compose.dev.yaml", WHOLE)
+            .with(
+                "demo/compose.yaml", "services: {db: {image: 'postgres:17'}, cache: {image: 'redis:7'}}");
+
+    assertThat(proposed(shop)).isEqualTo("dev");
+  }
+
+  @Test
+  void a_fragment_is_passed_over_even_if_it_is_nearer_to_production() throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with("compose.dev.yaml", WHOLE)
+            .with("staging/compose.yaml", "services: {db: {image: 'postgres:17'}}")
+            .with("qa/compose.yaml", "services: {db: {image: 'postgres:17'}}");
+
+    assertThat(proposed(shop)).isEqualTo("dev");
+  }
+
+  @Test
+  void a_test_setup_comes_last_even_if_it_runs_a_little_more() throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with("compose.dev.yaml", WHOLE)
+            .with("compose.test.yaml", WHOLE + "  cache: {image: 'redis:7'}\n");
+
+    assertThat(proposed(shop)).isEqualTo("dev");
+  }
+
+  @Test
+  void the_commands_in_the_template_of_a_readme_deploy_nothing() throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with("compose.yaml", WHOLE)
+            .with("README.md.gotmpl", "helm upgrade crdb cockroachdb/cockroachdb --version 12.0.5\n");
+
+    assertThat(shop.session().review().topology().components())
+        .extracting(Component::id)
+        .containsExactly("db", "orders", "stock");
+  }
+}
