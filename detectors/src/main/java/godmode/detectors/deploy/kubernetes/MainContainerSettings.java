@@ -176,6 +176,7 @@ final class MainContainerSettings {
         variable.at("value").or(() -> referred(variable, "configMapKeyRef", "ConfigMap", cluster));
     value
         .or(() -> referred(variable, "secretKeyRef", "Secret", cluster))
+        .or(() -> fromOperator(variable, cluster))
         .filter(ConfigNode::isScalar)
         .ifPresent(
             found -> {
@@ -186,6 +187,15 @@ final class MainContainerSettings {
                     RawSettingParser.ofFile(name + ".yaml", found.written(), found.textPlace()));
               }
             });
+  }
+
+  private static Optional<ConfigNode> fromOperator(
+      ConfigNode variable, ObjectReferenceResolver cluster) {
+    String key = variable.text("valueFrom.secretKeyRef.key").orElse("");
+    return variable
+        .text("valueFrom.secretKeyRef.name")
+        .flatMap(secret -> cluster.addressInOperatedSecret(secret, key))
+        .map(address -> ConfigNode.scalar(variable.place(), address, true));
   }
 
   private static Optional<ConfigNode> referred(

@@ -27,6 +27,7 @@ final class ObjectIndex {
   private final Map<Map.Entry<String, String>, List<ServiceSelector>> services = new HashMap<>();
 
   private final Map<String, KubernetesObject> byOperatedService = new HashMap<>();
+  private final List<KubernetesObject> withSecrets = new ArrayList<>();
   private final Map<String, List<Workload>> byImportedConfigMap = new HashMap<>();
   private final Set<String> namespaces = new TreeSet<>();
 
@@ -46,6 +47,9 @@ final class ObjectIndex {
             .ifPresent(label -> listed(services, label).add(service));
       }
       namespaces.add(object.namespace());
+      if (OperatorProfile.of(object).filter(it -> !it.texts("secrets.names").isEmpty()).isPresent()) {
+        withSecrets.add(object);
+      }
       OperatorProfile.of(object)
           .ifPresent(
               profile ->
@@ -141,6 +145,11 @@ final class ObjectIndex {
   /** The resource whose operator creates a Service of that name. */
   Optional<KubernetesObject> operating(String service) {
     return Optional.ofNullable(byOperatedService.get(service));
+  }
+
+  /** The resources whose operators create Secrets with their addresses. */
+  List<KubernetesObject> withSecrets() {
+    return withSecrets;
   }
 
   boolean hasNamespace(String name) {

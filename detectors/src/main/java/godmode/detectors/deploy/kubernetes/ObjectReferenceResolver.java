@@ -281,6 +281,19 @@ final class ObjectReferenceResolver {
     return Optional.empty();
   }
 
+  /** The address under a key of a Secret that an operator creates in this namespace. */
+  Optional<String> addressInOperatedSecret(String secret, String key) {
+    return scopes.stream()
+        .flatMap(scope -> scope.withSecrets().stream())
+        .filter(resource -> isOwn(resource) || isIn(namespace, resource))
+        .flatMap(
+            resource ->
+                OperatorProfile.of(resource)
+                    .flatMap(profile -> profile.addressInSecret(resource.name(), secret, key))
+                    .stream())
+        .findFirst();
+  }
+
   /** Which members of a store a host leads to. */
   ClientFailover.Endpoint endpoint(String host, TechnologyLookup known) {
     String name = name(host);

@@ -76,6 +76,23 @@ record OperatorProfile(ConfigNode entry) {
     return services;
   }
 
+  /** The address under a key of a Secret, if the operator creates that Secret for the resource. */
+  Optional<String> addressInSecret(String name, String secret, String key) {
+    boolean createsIt =
+        texts("secrets.names").stream()
+            .map(pattern -> pattern.replace("{name}", name))
+            .anyMatch(
+                pattern ->
+                    pattern.endsWith("*")
+                        ? secret.startsWith(pattern.substring(0, pattern.length() - 1))
+                        : secret.equals(pattern));
+    return entry
+        .get("secrets.addresses")
+        .filter(unused -> createsIt)
+        .flatMap(addresses -> addresses.at(key))
+        .map(address -> address.written().replace("{name}", name));
+  }
+
   private static ConfigNode read() {
     try (InputStream in =
         Objects.requireNonNull(OperatorProfile.class.getResourceAsStream(FILE), FILE)) {

@@ -36,6 +36,7 @@
 #                   lower, and `fixed-class` says that it refuses another storage class.
 #
 # services          what the Services of the operator lead to: the `primary`, `any-member`, or `other`
+# secrets           the `names` of the Secrets that the operator creates for clients, where a final `*` is any text, and their `addresses` by key
 # coordinator       hosts of the ZooKeeper or Keeper that it uses
 
 postgresql.cnpg.io/Cluster:
@@ -76,6 +77,14 @@ postgresql.cnpg.io/Cluster:
     'affinity.topologyKey & affinity.podAntiAffinityType=required & !affinity.enablePodAntiAffinity=false & !affinity.topologyKey=kubernetes.io/hostname|{zone}':
       [zone-spread]
   services: {primary: '{name}-rw', any-member: '{name}-r', other: '{name}-ro'}
+  secrets:
+    names: ['{name}-app', '{name}-superuser']
+    addresses:
+      host: '{name}-rw'
+      uri: 'postgresql://{name}-rw:5432'
+      fqdn-uri: 'postgresql://{name}-rw:5432'
+      jdbc-uri: 'jdbc:postgresql://{name}-rw:5432'
+      fqdn-jdbc-uri: 'jdbc:postgresql://{name}-rw:5432'
   claims:
     deleted: true
     grows-only: [storage.size, storage.pvcTemplate.resources.requests.storage]
@@ -124,6 +133,15 @@ postgres-operator.crunchydata.com/PostgresCluster: &crunchy
     standby & !standby.enabled=false: [failover]
     patroni.dynamicConfiguration.pause: [failover]
   services: {primary: ['{name}-primary', '{name}-ha', '{name}-pgbouncer'], any-member: '{name}-pods', other: '{name}-replicas'}
+  secrets:
+    names: '{name}-pguser-*'
+    addresses:
+      host: '{name}-primary'
+      uri: 'postgresql://{name}-primary:5432'
+      jdbc-uri: 'jdbc:postgresql://{name}-primary:5432'
+      pgbouncer-host: '{name}-pgbouncer'
+      pgbouncer-uri: 'postgresql://{name}-pgbouncer:5432'
+      pgbouncer-jdbc-uri: 'jdbc:postgresql://{name}-pgbouncer:5432'
   claims: {deleted: true, prefilled: &data-source {dataSource: true, standby.enabled: true}}
 pgv2.percona.com/PerconaPGCluster:
   <<: *crunchy
@@ -531,7 +549,8 @@ rabbitmq.com/RabbitmqCluster:
     override.statefulSet.spec.updateStrategy.rollingUpdate.maxUnavailable & !override.statefulSet.spec.updateStrategy.rollingUpdate.maxUnavailable=1:
       [update-takes]
     rabbitmq.advancedConfig=(?s).*cluster_partition_handling.*: [partition-handling, fenced]
-  services: {other: '{name}-nodes'}
+  services: {other: ['{name}', '{name}-nodes']}
+  secrets: {names: '{name}-default-user', addresses: {host: '{name}', connection_string: 'amqp://{name}:5672'}}
   claims:
     deleted: {override.statefulSet.spec.persistentVolumeClaimRetentionPolicy.whenDeleted=Retain: false, else: true}
     grows-only: persistence.storage

@@ -63,7 +63,7 @@ class OperatorClusterFactsTest {
     String keys =
         "source members voters arbiters racks parts inherits size default-size independent-groups"
             + " storage-class pod pod-fields labels labels-from adds-selector budget budget-if"
-            + " zero-is-default default-budget one-budget group cluster unmodelled services coordinator"
+            + " zero-is-default default-budget one-budget group cluster unmodelled services secrets coordinator"
             + " claims";
     List<ConfigNode.Entry> rules = new ArrayList<>();
     for (ConfigNode.Entry kind : OperatorProfile.all()) {
