@@ -19,20 +19,26 @@ import java.util.stream.Stream;
 final class EnvExampleFile {
   private static final List<String> ENDINGS =
       List.of("example", "sample", "dist", "template", "default", "defaults");
+  private static final List<String> FOLDERS = List.of("conf", "config", "configs", "env", "envs");
 
   private EnvExampleFile() {}
 
-  /** The example of a file that is not there. */
+  /** The example of a file that is not there: beside it, or else in a folder for settings. */
   static Optional<SourceFile> of(RepositorySnapshot snapshot, String path) {
+    if (snapshot.file(path).isPresent()) {
+      return Optional.empty();
+    }
     String folder = RepositoryPath.folder(path);
-    String name = RepositoryPath.name(path);
-    return snapshot.file(path).isPresent()
-        ? Optional.empty()
-        : ENDINGS.stream()
-            .flatMap(
-                end -> Stream.of(name + "." + end, name + "-" + end, end + name, end + "." + name))
-            .flatMap(other -> snapshot.file(RepositoryPath.join(folder, other)).stream())
-            .findFirst();
+    return Stream.concat(
+            Stream.of(folder), FOLDERS.stream().map(it -> RepositoryPath.join(folder, it)))
+        .flatMap(place -> names(RepositoryPath.name(path)).map(it -> RepositoryPath.join(place, it)))
+        .flatMap(other -> snapshot.file(other).stream())
+        .findFirst();
+  }
+
+  private static Stream<String> names(String name) {
+    return ENDINGS.stream()
+        .flatMap(end -> Stream.of(name + "." + end, name + "-" + end, end + name, end + "." + name));
   }
 
   /** The variables of a file, else those of its example; none if neither exists. */

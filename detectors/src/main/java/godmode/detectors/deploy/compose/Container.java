@@ -88,6 +88,13 @@ record Container(
     return service.name();
   }
 
+  /** A program binds a variable such as {@code AIRFLOW__CELERY__BROKER_URL} without naming it. */
+  boolean isPrefixOf(String variable) {
+    int end = variable.indexOf("__");
+    return end > 0
+        && Stream.of(name().split("[-_.]", -1)).anyMatch(variable.substring(0, end)::equalsIgnoreCase);
+  }
+
   SourceLocation at() {
     return service.place();
   }

@@ -52,6 +52,7 @@ final class SharedVariableBlocks {
   boolean isOnlyVisible(Container container, AddressedHost target) {
     RawSetting setting = target.setting();
     if (project.identity(container).isKnown()
+        || container.isPrefixOf(setting.key())
         || programs.getOrDefault(setting.at(), Set.of()).size() < 2) {
       return false;
     }
