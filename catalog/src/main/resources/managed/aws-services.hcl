@@ -75,6 +75,16 @@ service "aws_ecs_service" {
   image  = ecr_image
   uses   = [task_definition, container_definitions]
 
+  # A secret is often given by its written name or ARN.
+  finds = [
+    for it in definitions : [
+      for secret in or(it.secrets, []) : {
+        types = ["aws_ssm_parameter", "aws_secretsmanager_secret"]
+        name  = or(secret.valueFrom, secret.value_from)
+      }
+    ]
+  ]
+
   runs = [
     for key, it in definitions : {
       name        = or(it.name, key)

@@ -1,12 +1,13 @@
 package godmode.engine;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import godmode.core.evidence.Component;
 import godmode.core.review.Review;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Without a main deployment, the one that shows most of the system is described. */
 class ProposedDeploymentTest {
@@ -33,7 +34,8 @@ class ProposedDeploymentTest {
         new Shop(folder)
             .with("compose.dev.yaml", WHOLE)
             .with(
-                "demo/compose.yaml", "services: {db: {image: 'postgres:17'}, cache: {image: 'redis:7'}}");
+                "demo/compose.yaml",
+                "services: {db: {image: 'postgres:17'}, cache: {image: 'redis:7'}}");
 
     assertThat(proposed(shop)).isEqualTo("dev");
   }
@@ -64,7 +66,8 @@ class ProposedDeploymentTest {
     Shop shop =
         new Shop(folder)
             .with("compose.yaml", WHOLE)
-            .with("README.md.gotmpl", "helm upgrade crdb cockroachdb/cockroachdb --version 12.0.5\n");
+            .with(
+                "README.md.gotmpl", "helm upgrade crdb cockroachdb/cockroachdb --version 12.0.5\n");
 
     assertThat(shop.session().review().topology().components())
         .extracting(Component::id)

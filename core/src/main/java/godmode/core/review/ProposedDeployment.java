@@ -1,10 +1,10 @@
 package godmode.core.review;
 
-import godmode.core.fact.Attributes;
-import godmode.core.design.Service;
 import godmode.core.design.Design;
+import godmode.core.design.Service;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Topology;
+import godmode.core.fact.Attributes;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -41,10 +41,14 @@ final class ProposedDeployment {
   /** A known product that is only pulled, such as an ingress controller, is somebody else's. */
   private static boolean isOwnApplication(Service service) {
     return service.type().answersRequests()
-        && (service.technology().isEmpty() || service.fact(Attributes.THIRD_PARTY_IMAGE).isAbsent());
+        && (service.technology().isEmpty()
+            || service.fact(Attributes.THIRD_PARTY_IMAGE).isAbsent());
   }
 
   private static boolean hasFiles(Design design, Topology topology) {
-    return topology.deployment(design.environment()).filter(it -> !it.files().isEmpty()).isPresent();
+    return topology
+        .deployment(design.environment())
+        .filter(it -> !it.files().isEmpty())
+        .isPresent();
   }
 }

@@ -7,7 +7,6 @@ import godmode.core.evidence.Topology;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.StoreAnalysis;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

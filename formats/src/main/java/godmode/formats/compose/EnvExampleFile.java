@@ -31,14 +31,16 @@ final class EnvExampleFile {
     String folder = RepositoryPath.folder(path);
     return Stream.concat(
             Stream.of(folder), FOLDERS.stream().map(it -> RepositoryPath.join(folder, it)))
-        .flatMap(place -> names(RepositoryPath.name(path)).map(it -> RepositoryPath.join(place, it)))
+        .flatMap(
+            place -> names(RepositoryPath.name(path)).map(it -> RepositoryPath.join(place, it)))
         .flatMap(other -> snapshot.file(other).stream())
         .findFirst();
   }
 
   private static Stream<String> names(String name) {
     return ENDINGS.stream()
-        .flatMap(end -> Stream.of(name + "." + end, name + "-" + end, end + name, end + "." + name));
+        .flatMap(
+            end -> Stream.of(name + "." + end, name + "-" + end, end + name, end + "." + name));
   }
 
   /** The variables of a file, else those of its example; none if neither exists. */

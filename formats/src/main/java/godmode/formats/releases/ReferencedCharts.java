@@ -25,7 +25,8 @@ public final class ReferencedCharts {
               + "|(.*/)?(\\.gitlab-ci[^/]*|\\.travis|\\.drone|azure-pipelines[^/]*"
               + "|bitbucket-pipelines|cloudbuild[^/]*|buildspec[^/]*|\\.woodpecker[^/]*)\\.ya?ml");
 
-  private static final Pattern INSTRUCTIONS = Pattern.compile("(?i)(.*/)?[^/]+\\.(md|adoc|txt)(\\.gotmpl)?");
+  private static final Pattern INSTRUCTIONS =
+      Pattern.compile("(?i)(.*/)?[^/]+\\.(md|adoc|txt)(\\.gotmpl)?");
   private static final Pattern YAML = Pattern.compile(".*\\.(?i:ya?ml)(\\.gotmpl)?");
 
   private static final Set<String> ENDINGS =

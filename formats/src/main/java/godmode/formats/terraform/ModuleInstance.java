@@ -110,6 +110,10 @@ final class ModuleInstance implements Scope {
                     () -> remoteModule(call, Span.at(call.at()))));
   }
 
+  Map<String, Value> allOutputs() {
+    return outputs(module.outputs.keySet(), Span.at(module.at)).entries();
+  }
+
   @Override
   public Found resolve(List<String> path, Span at) {
     String name = path.size() > 1 ? path.get(1) : "";
@@ -125,7 +129,22 @@ final class ModuleInstance implements Scope {
               name.matches("workspace|env") ? workspace(at) : resource(reference, at);
           default -> resource(reference, at);
         };
-    return new Found(value, names);
+    boolean isRemoteOutput =
+        reference.startsWith("data.terraform_remote_state.")
+            && path.size() > 4
+            && path.get(3).equals("outputs")
+            && value.isOfResource();
+    return isRemoteOutput
+        ? new Found(remoteOutput(value, path.get(4), at), 5)
+        : new Found(value, names);
+  }
+
+  /** Its value is unknown, but it refers to the output, which another root module may declare. */
+  private static Value remoteOutput(Value state, String output, Span at) {
+    Value value = state.get("outputs", at);
+    String address = state.references().iterator().next();
+    return value.derivedFrom(
+        List.of(value.ofResource(address + StateHandling.Shared.OUTPUT + output)));
   }
 
   private Value workspace(Span at) {

@@ -5,8 +5,10 @@ import godmode.formats.hcl.EvaluationBudget;
 import godmode.formats.hcl.Evaluator;
 import godmode.formats.hcl.Scope;
 import godmode.formats.hcl.Typing;
+import godmode.formats.hcl.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Evaluates each invocation of Terraform, once for each of its workspaces. */
@@ -14,6 +16,7 @@ final class StackEvaluator {
   private final TerraformFiles files;
   private final ModuleStore store;
   private final StackEvaluationBudgets budgets;
+  private final boolean areStatesRead;
 
   /** Installed modules have steps of their own, so that they cannot cost a stack its review. */
   private final StackEvaluationBudgets installedBudgets = new StackEvaluationBudgets(problem -> {});
@@ -24,6 +27,7 @@ final class StackEvaluator {
   StackEvaluator(TerraformFiles files, ModuleStore store) {
     this.files = files;
     this.store = store;
+    this.areStatesRead = files.mentions("terraform_remote_state");
     this.budgets = new StackEvaluationBudgets(files.problems());
   }
 
@@ -71,7 +75,7 @@ final class StackEvaluator {
         .orElse(stack);
   }
 
-  private static Stack evaluate(
+  private Stack evaluate(
       Invocation invocation,
       ModuleResolver resolver,
       Workspaces workspaces,
@@ -87,15 +91,17 @@ final class StackEvaluator {
             new ArrayList<>(),
             new ArrayList<>(),
             new StateBlocks());
-    new ModuleInstance(
-            run, invocation.root(), name -> invocation.inputs().get(name).map(constants::evaluate))
-        .evaluateAll();
+    ModuleInstance root =
+        new ModuleInstance(
+            run, invocation.root(), name -> invocation.inputs().get(name).map(constants::evaluate));
+    root.evaluateAll();
+    Map<String, Value> outputs = areStatesRead ? root.allOutputs() : Map.of();
     return new Stack(
         invocation.folder(),
         invocation.root().folder,
         invocation.environment(),
         run.resources(),
         run.disabled(),
-        run.state().result(invocation.root()));
+        run.state().result(invocation.root(), outputs));
   }
 }

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the {@code moved}, {@code removed}, {@code import} and backend blocks of a stack. */
 final class StateBlocks {
@@ -72,7 +74,7 @@ final class StateBlocks {
     block.body().blocks("workspaces").forEach(this::addBackend);
   }
 
-  StateHandling result(Module root) {
+  StateHandling result(Module root, Map<String, Value> outputs) {
     boolean namesState =
         backend.keySet().stream().anyMatch(STATE_NAMES::contains)
             && backend.values().stream().noneMatch(it -> it.isEmpty() || it.contains(Value.GAP));
@@ -86,7 +88,13 @@ final class StateBlocks {
         imported,
         calls,
         undetermined,
-        List.of());
+        List.of(),
+        new StateHandling.Shared(
+            STATE_NAMES.stream()
+                .flatMap(setting -> Stream.ofNullable(backend.get(setting)))
+                .filter(name -> !name.isEmpty() && !name.contains(Value.GAP))
+                .collect(Collectors.toSet()),
+            outputs));
   }
 
   /** Without a {@code lifecycle} block, OpenTofu forgets the resource and Terraform refuses. */

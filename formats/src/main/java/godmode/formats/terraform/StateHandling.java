@@ -1,8 +1,11 @@
 package godmode.formats.terraform;
 
 import godmode.core.fact.SourceLocation;
+import godmode.formats.hcl.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the files of a stack say about the resources that it has already created. All addresses
@@ -18,6 +21,7 @@ import java.util.Optional;
  * @param undetermined what may or may not exist, because something outside the files decides it;
  *     the empty address stands for everything
  * @param planned what a plan deletes or replaces
+ * @param shared what other root modules can read from it
  */
 public record StateHandling(
     Kind kind,
@@ -29,7 +33,8 @@ public record StateHandling(
     List<Address> imported,
     List<Address> calls,
     List<Address> undetermined,
-    List<PlannedDeletion> planned) {
+    List<PlannedDeletion> planned,
+    Shared shared) {
 
   /** What a stack was read from. */
   public enum Kind {
@@ -44,6 +49,19 @@ public record StateHandling(
 
   /** An address, and where it is written. */
   public record Address(String text, SourceLocation at) {}
+
+  /**
+   * What {@code terraform_remote_state} can read.
+   *
+   * @param names the written key, prefix or workspace name of the state
+   * @param outputs those of the root module; none if nothing in the repository reads a state
+   */
+  public record Shared(Set<String> names, Map<String, Value> outputs) {
+    /** Stands between the address of a remote state and an output, in a reference to the latter. */
+    public static final String OUTPUT = ".outputs.";
+
+    static final Shared NOTHING = new Shared(Set.of(), Map.of());
+  }
 
   /** A {@code moved} block. */
   public record Move(String from, String to, SourceLocation at) {}
@@ -81,6 +99,7 @@ public record StateHandling(
         List.of(),
         List.of(),
         undetermined,
-        planned);
+        planned,
+        Shared.NOTHING);
   }
 }

@@ -79,6 +79,7 @@ public final class CloudDetector implements Detector {
     }
     IdentityHashMap<Stack, ResourceGraph> graphs = ManagedUnits.graphs(units, known);
     Set<String> sharedBackends = CloudResources.sharedBackends(stacks);
+    NamedStores named = new NamedStores(units.of(Stack.class), graphs);
     for (Stack stack : stacks) {
       if (!stack.resources().isEmpty() || stack.state().kind() != StateHandling.Kind.OTHER) {
         EvidenceSink.Scoped out = sink.of(id(), inCluster.getOrDefault(stack, stack.source()));
@@ -87,7 +88,7 @@ public final class CloudDetector implements Detector {
               Objects.requireNonNullElseGet(
                   graphs.get(stack),
                   () -> new ResourceGraph(stack, ManagedServiceCatalog.shipped()));
-          detect(stack, graph, sharedBackends, units, known, out);
+          detect(stack, graph, named, sharedBackends, units, known, out);
         } catch (EvaluationBudget.Exceeded e) {
           String why = "this stack has too many references between its resources to read them all";
           out.stated(
@@ -123,6 +124,7 @@ public final class CloudDetector implements Detector {
   private static void detect(
       Stack stack,
       ResourceGraph graph,
+      NamedStores named,
       Set<String> sharedBackends,
       ParsedRepository units,
       TechnologyLookup known,
@@ -130,6 +132,11 @@ public final class CloudDetector implements Detector {
     ComponentNames names = new ComponentNames(stack, graph);
     ManagedConnections connections = new ManagedConnections(graph, names, known, out);
     connections.state();
+    for (ManagedResource service : graph.all(Role.SERVICE)) {
+      named
+          .usedBy(service, new NamedStores.Root(stack, graph, names))
+          .forEach(it -> connections.uses(service, it));
+    }
     for (ManagedResource resource : graph.all()) {
       if (resource.is(Role.STORE) || resource.is(Role.SERVICE)) {
         Optional<Technology> technology = ManagedConnections.technology(resource, known);

@@ -46,12 +46,24 @@ final class ManagedConnections {
   /** Connects a component with all that a value refers to. */
   void uses(String source, Value value, SourceLocation at) {
     for (ManagedResource target : graph.componentsBehind(value)) {
-      ConnectionKind kind =
-          technology(target, known)
-              .map(technology -> ConnectionKind.to(technology.type()))
-              .orElse(target.is(Role.STORE) ? ConnectionKind.DATA : ConnectionKind.CALL);
-      connect(source, target, kind, at);
+      connect(source, target, kindOfUse(target), at);
     }
+  }
+
+  /** Connects a service with a store that it finds by a name, which only suggests that store. */
+  void uses(ManagedResource service, NamedStores.Found store) {
+    ManagedResource target = store.resource();
+    String protocol = technology(target, known).map(Technology::id).orElse("");
+    out.inferred(
+        new Claim.ConnectionSeen(
+            names.of(service), store.name(), kindOfUse(target), protocol, List.of()),
+        service.resource.at());
+  }
+
+  private ConnectionKind kindOfUse(ManagedResource target) {
+    return technology(target, known)
+        .map(technology -> ConnectionKind.to(technology.type()))
+        .orElse(target.is(Role.STORE) ? ConnectionKind.DATA : ConnectionKind.CALL);
   }
 
   private void subscription(ManagedResource declaring, Map<String, Value> subscription) {

@@ -110,6 +110,10 @@ final class ManagedResource {
     return description.filter(one -> one.role() == role).isPresent();
   }
 
+  boolean isComponent() {
+    return is(Role.STORE) || is(Role.SERVICE);
+  }
+
   /** Whether it is a service whose description converts it to a deployed unit. */
   boolean runsContainers() {
     return description.flatMap(one -> one.attribute("runs")).isPresent();

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +47,10 @@ final class ResourceGraph {
 
   Collection<ManagedResource> all() {
     return byAddress.values();
+  }
+
+  List<ManagedResource> ofType(String type) {
+    return byType.getOrDefault(type, List.of());
   }
 
   List<ManagedResource> all(Role role) {
@@ -118,19 +122,19 @@ final class ResourceGraph {
 
   /** The stores and services that a value refers to, directly or through carriers. */
   List<ManagedResource> componentsBehind(Value value) {
-    List<ManagedResource> found = new ArrayList<>();
-    Set<ManagedResource> seen = new HashSet<>();
+    return behind(value).stream().filter(ManagedResource::isComponent).toList();
+  }
+
+  /** The same, with the carriers and other resources on the way. */
+  Set<ManagedResource> behind(Value value) {
+    Set<ManagedResource> seen = new LinkedHashSet<>();
     Deque<ManagedResource> open = new ArrayDeque<>(referencedBy(value));
     while (!open.isEmpty()) {
       ManagedResource next = open.remove();
-      if (seen.add(next)) {
-        if (next.is(Role.STORE) || next.is(Role.SERVICE)) {
-          found.add(next);
-        } else {
-          open.addAll(referencedBy(next.read("carries").value()));
-        }
+      if (seen.add(next) && !next.isComponent()) {
+        open.addAll(referencedBy(next.read("carries").value()));
       }
     }
-    return found;
+    return seen;
   }
 }

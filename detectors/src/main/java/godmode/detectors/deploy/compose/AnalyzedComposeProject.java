@@ -204,7 +204,9 @@ final class AnalyzedComposeProject {
     }
     return technology(container).isPresent()
         ? !isOfProduct(container, setting.key())
-        : !setting.key().startsWith("SPRING_") && !container.isPrefixOf(setting.key()) && isUnmentioned(container, setting);
+        : !setting.key().startsWith("SPRING_")
+            && !container.isPrefixOf(setting.key())
+            && isUnmentioned(container, setting);
   }
 
   /** Ready-made products name their variables after themselves: {@code KAFKA_ZOOKEEPER_CONNECT}. */

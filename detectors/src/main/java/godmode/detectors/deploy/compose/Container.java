@@ -92,7 +92,8 @@ record Container(
   boolean isPrefixOf(String variable) {
     int end = variable.indexOf("__");
     return end > 0
-        && Stream.of(name().split("[-_.]", -1)).anyMatch(variable.substring(0, end)::equalsIgnoreCase);
+        && Stream.of(name().split("[-_.]", -1))
+            .anyMatch(variable.substring(0, end)::equalsIgnoreCase);
   }
 
   SourceLocation at() {

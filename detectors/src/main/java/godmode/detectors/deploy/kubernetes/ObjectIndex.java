@@ -47,7 +47,9 @@ final class ObjectIndex {
             .ifPresent(label -> listed(services, label).add(service));
       }
       namespaces.add(object.namespace());
-      if (OperatorProfile.of(object).filter(it -> !it.texts("secrets.names").isEmpty()).isPresent()) {
+      if (OperatorProfile.of(object)
+          .filter(it -> !it.texts("secrets.names").isEmpty())
+          .isPresent()) {
         withSecrets.add(object);
       }
       OperatorProfile.of(object)
