@@ -1,5 +1,7 @@
 package godmode.cli;
 
+import godmode.core.dependency.SystemFunction;
+import godmode.core.design.FunctionPromise;
 import godmode.core.function.UserFunction;
 import godmode.core.vocabulary.SharedPhrases;
 import godmode.engine.FunctionEditor;
@@ -11,6 +13,7 @@ import java.util.stream.Stream;
 /** Lets the user rename, drop, merge and add the functions on the map. */
 final class FunctionPrompts {
   private static final int ENTRY_POINTS_SHOWN = 12;
+  private static final int MOVED_SHOWN = 3;
 
   private final FunctionEditor editor;
   private final CorrectionDialog dialog;
@@ -76,6 +79,15 @@ final class FunctionPrompts {
       throw new CorrectionDialog.Canceled();
     }
     editor.merge(function, into);
+    if (!function.promise().equals(FunctionPromise.NONE)
+        && !function.promise().equals(into.promise())) {
+      dialog.say(
+          "The decisions about '"
+              + function.name()
+              + "' are removed; those about '"
+              + into.name()
+              + "' apply.");
+    }
   }
 
   void add(String typed) throws CorrectionDialog.Canceled {
@@ -96,12 +108,46 @@ final class FunctionPrompts {
       Optional<String> unknown =
           texts.stream().filter(it -> editor.matching(it).isEmpty()).findFirst();
       if (unknown.isEmpty()) {
+        List<UserFunction> before = editor.functions();
         editor.add(
             name, texts.stream().flatMap(it -> editor.matching(it).stream()).distinct().toList());
+        before.forEach(it -> sayEffect(name, it));
         return;
       }
       dialog.say(
           "No entry point of this deployment matches '" + unknown.get() + "'. Enter cancels.");
     }
+  }
+
+  /** Says what a new function took from an earlier one, or shares with it. */
+  private void sayEffect(String added, UserFunction earlier) {
+    List<SystemFunction> now = members(earlier.name());
+    List<SystemFunction> moved =
+        earlier.members().stream().filter(it -> !now.contains(it)).toList();
+    List<SystemFunction> shared = members(added).stream().filter(now::contains).toList();
+    if (!moved.isEmpty()) {
+      dialog.say("Moved from '" + earlier.name() + "' to '" + added + "': " + names(moved) + ".");
+    }
+    if (!shared.isEmpty()) {
+      dialog.say(
+          "Both '"
+              + earlier.name()
+              + "' and '"
+              + added
+              + "' cover "
+              + names(shared)
+              + ". Use drop or merge if they are one function.");
+    }
+  }
+
+  private List<SystemFunction> members(String function) {
+    return editor.functions().stream()
+        .filter(it -> it.name().equals(function))
+        .flatMap(it -> it.members().stream())
+        .toList();
+  }
+
+  private static String names(List<SystemFunction> entryPoints) {
+    return SharedPhrases.some(entryPoints.stream().map(SystemFunction::name).toList(), MOVED_SHOWN);
   }
 }

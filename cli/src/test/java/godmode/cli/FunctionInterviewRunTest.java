@@ -74,7 +74,10 @@ class FunctionInterviewRunTest {
         typing("merge 2 into 1\nadd function read reports\nnowhere\nreports\n" + ENTERS, shop);
 
     assertThat(ran.everything())
-        .contains("orders, reports", "No entry point of this deployment matches 'nowhere'");
+        .contains(
+            "orders, reports",
+            "Moved from 'order' to 'read reports': reports.",
+            "No entry point of this deployment matches 'nowhere'");
     assertThat(shop.text(RECORD))
         .containsSubsequence("order:", "covers: [orders]", "read reports:", "covers: [reports]")
         .doesNotContain("  report:");
@@ -147,5 +150,18 @@ class FunctionInterviewRunTest {
         .contains("Which deployment of shop", "its name says that it is production");
     assertThat(shop.text(RECORD)).contains("environment: production", "survives: 1");
     assertThat(shop.validate().out()).doesNotContain("has no replica", "[unmet-");
+  }
+
+  @Test
+  void a_second_function_on_a_service_leaves_the_first_and_its_decisions() throws IOException {
+    Repository shop =
+        shop().with(RECORD, "schema: 1\nfunctions:\n  order: {covers: [orders], may-lose: true}\n");
+
+    TypedSession ran = typing("add function cancel\norders\n" + ENTERS, shop, "--restart");
+
+    assertThat(ran.everything()).contains("Both 'order' and 'cancel' cover orders.");
+    assertThat(shop.text(RECORD))
+        .containsSubsequence(
+            "order: {covers: [orders], may-lose: true}", "cancel:", "covers: [orders]");
   }
 }

@@ -118,15 +118,12 @@ public final class FunctionEditor {
             .toList());
   }
 
-  /** What it covers leaves the other functions, and those with nothing left are dropped. */
+  /** What it covers leaves the other functions, except those that would have nothing left. */
   public void add(String name, List<String> covers) {
     List<Entry> all = new ArrayList<>();
     for (Entry it : entries()) {
-      all.add(
-          new Entry(
-              it.name(),
-              it.name(),
-              it.covers().stream().filter(one -> !covers.contains(one)).toList()));
+      List<String> rest = it.covers().stream().filter(one -> !covers.contains(one)).toList();
+      all.add(rest.isEmpty() ? it : new Entry(it.name(), it.name(), rest));
     }
     all.add(new Entry(name, name, covers));
     record(all);
