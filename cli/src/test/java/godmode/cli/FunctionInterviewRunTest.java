@@ -164,4 +164,24 @@ class FunctionInterviewRunTest {
         .containsSubsequence(
             "order: {covers: [orders], may-lose: true}", "cancel:", "covers: [orders]");
   }
+
+  @Test
+  void an_option_changes_only_what_its_label_names_and_says_if_that_is_nothing()
+      throws IOException {
+    Repository shop =
+        shop()
+            .with(
+                "compose.yaml",
+                COMPOSE
+                    .replace("image: acme/orders:1", "image: acme/order-worker:1")
+                    .replace("orders:\n", "order-worker:\n")
+                    .replace("    ports: [\"8080:8080\"]\n", ""))
+            .with(RECORD, "schema: 1\nfunctions:\n  ship: {covers: [order-worker]}\n");
+
+    TypedSession ran = typing("\nonce\n" + ENTERS, shop);
+
+    assertThat(ran.everything())
+        .containsSubsequence("1 keep", "may be late", "2 durable", "the same as keep", "3 once");
+    assertThat(shop.text(RECORD)).contains("on-failure: may-be-late", "may-repeat: false");
+  }
 }

@@ -96,36 +96,42 @@ final class FunctionQuestions {
         .map(origin -> new SupportingFact(text, origin));
   }
 
-  /** A stricter option keeps what is good today, and accepts no harm that its label leaves out. */
+  /** Each option differs from today's behavior only in what its label names. */
   private List<Option> options() {
-    Optional<OnFailure> mayStop = Optional.of(OnFailure.MAY_STOP);
     Optional<Boolean> never = Optional.of(false);
-    Optional<Boolean> losesNothing = today.mayLose().filter(may -> !may);
-    Optional<Boolean> runsOnce = today.mayRepeat().filter(may -> !may);
+    // Work that runs at most once today is kept by sending it again.
+    boolean needsRepeats = today.mayRepeat().equals(never) && !today.mayLose().equals(never);
+    Optional<Boolean> repeats = needsRepeats ? Optional.of(true) : today.mayRepeat();
+    String price = needsRepeats ? ", but may run twice" : "";
     return List.of(
-        option(AnswerConsequences.KEEP, "keep it as it is", today),
+        new Option(
+            AnswerConsequences.KEEP, "keep it as it is", terms(today), today.values(names.get(0))),
         option(
             "durable",
-            "may stop, but must lose nothing",
-            new FunctionPromise(mayStop, today.unreachable(), never, Optional.of(true))),
+            "must lose nothing" + price,
+            new FunctionPromise(today.onFailure(), today.unreachable(), never, repeats)),
         option(
             "once",
-            "the same, and nothing may run twice",
-            new FunctionPromise(mayStop, today.unreachable(), never, never)),
+            "must lose nothing, and nothing may run twice",
+            new FunctionPromise(today.onFailure(), today.unreachable(), never, never)),
         option(
             "available",
             "must keep working when one instance fails",
             new FunctionPromise(
-                Optional.of(OnFailure.KEEPS_WORKING), today.unreachable(), losesNothing, runsOnce)),
+                Optional.of(OnFailure.KEEPS_WORKING),
+                today.unreachable(),
+                today.mayLose(),
+                today.mayRepeat())),
         option(
             "catch-up",
-            "must accept work while others are unreachable, and catch up",
+            "must accept work while cut off, and lose none" + price,
             new FunctionPromise(
-                today.onFailure(), Optional.of(WhenUnreachable.CONTINUE), never, runsOnce)));
+                today.onFailure(), Optional.of(WhenUnreachable.CONTINUE), never, repeats)));
   }
 
   private Option option(String name, String label, FunctionPromise promise) {
-    return new Option(name, label, terms(promise), promise.values(names.get(0)));
+    String terms = promise.equals(today) ? "the same as keep: it does that today" : terms(promise);
+    return new Option(name, label, terms, promise.values(names.get(0)));
   }
 
   private static String terms(FunctionPromise promise) {
