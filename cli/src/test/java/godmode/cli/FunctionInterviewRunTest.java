@@ -184,4 +184,34 @@ class FunctionInterviewRunTest {
         .containsSubsequence("1 keep", "may be late", "2 durable", "the same as keep", "3 once");
     assertThat(shop.text(RECORD)).contains("on-failure: may-be-late", "may-repeat: false");
   }
+
+  @Test
+  void the_map_warns_once_about_its_own_deployment_and_shortens_no_name() throws IOException {
+    String service = "orders-of-the-customers-in-all-regions-of-the-world";
+    String services =
+        """
+        services:
+          orders: {image: "acme/orders:1", env_file: [%1$s.env]}
+          reports: {image: "acme/reports:1", env_file: [%1$s.env]}
+        """;
+    Repository shop =
+        new Repository(folder.resolve("shop"))
+            .with("deploy/production/compose.yaml", services.formatted("live"))
+            .with("deploy/staging/compose.yaml", services.formatted("trial"));
+    Repository named =
+        new Repository(folder.resolve("named"))
+            .with("compose.yaml", COMPOSE.replace("  orders:", "  " + service + ":"))
+            .with(
+                RECORD,
+                "schema: 1\nfunctions:\n  place an order in any region: {covers: ["
+                    + service
+                    + "]}\n");
+
+    assertThat(typing("\nq\n", shop).everything())
+        .contains("- deploy/production/compose.yaml:2 and 1 other place: ")
+        .containsOnlyOnce("live.env")
+        .doesNotContain("trial.env");
+    assertThat(typing("q\n", named).everything())
+        .contains("place an order in any region  " + service);
+  }
 }

@@ -1,8 +1,10 @@
 package godmode.core.evidence;
 
+import godmode.core.fact.SourceLocation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The detected structure of the system across all environments.
@@ -120,6 +122,15 @@ public record Topology(
   /** The topology of one deployment; this one if it has none of its own. */
   public Topology of(Environment name) {
     return deployment(name).map(Deployment::topology).orElse(this);
+  }
+
+  /** Whether a place is in the files of other deployments only. */
+  public boolean isForeign(SourceLocation place, Environment name) {
+    Predicate<Deployment> holdsIt =
+        deployment ->
+            deployment.files().stream()
+                .anyMatch(it -> place.file().equals(it) || place.file().startsWith(it + "/"));
+    return deployment(name).filter(holdsIt).isEmpty() && deployments.stream().anyMatch(holdsIt);
   }
 
   /** Whether nothing at all was found to analyse. */

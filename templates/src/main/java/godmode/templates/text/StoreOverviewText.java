@@ -11,8 +11,14 @@ import godmode.core.role.StoreRole;
 import godmode.core.vocabulary.SharedPhrases;
 import godmode.templates.StoreProductAndUsers;
 import godmode.templates.ValueFormat;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The functions and the stores of one deployment, on one screen, for a person to confirm. */
@@ -50,7 +56,13 @@ public final class StoreOverviewText {
     if (stores.isEmpty()) {
       page.paragraph(2, "No store was found.");
     }
-    unread(review.topology().unread(), page);
+    unread(
+        review.topology().unread().stream()
+            .filter(
+                it ->
+                    !it.isLeftOut() && !review.topology().isForeign(it.at(), design.environment()))
+            .toList(),
+        page);
     return page.toString();
   }
 
@@ -71,14 +83,13 @@ public final class StoreOverviewText {
     page.painted(
         page.ink()::faint, "    " + WrappingTextBuilder.cell("function", name) + "  covers");
     for (int i = 0; i < functions.size(); i++) {
-      String start =
-          "  " + (i + 1) + " " + WrappingTextBuilder.cell(functions.get(i).name(), name) + "  ";
-      page.line(
-          start
-              + fitting(
-                  functions.get(i).covers(),
-                  "entry point",
-                  page.columns() - WrappingTextBuilder.width(start)));
+      String start = "  " + (i + 1) + " " + WrappingTextBuilder.cell(functions.get(i).name(), name);
+      int column = WrappingTextBuilder.width(start) + 2;
+      List<String> covers = functions.get(i).covers();
+      page.item(
+          start,
+          column,
+          fitting(covers, page.columns() - column).orElseGet(() -> first(covers, 1)));
     }
     page.blank();
   }
@@ -113,37 +124,48 @@ public final class StoreOverviewText {
   private static String users(StoreProductAndUsers it, int room) {
     List<String> users =
         Stream.concat(it.users().stream(), it.dependents().stream()).sorted().toList();
-    return fitting(users, "service", room);
+    return fitting(users, room)
+        .orElseGet(
+            () ->
+                WrappingTextBuilder.cell(
+                    users.isEmpty() ? "-" : ValueFormat.count(users.size(), "service"),
+                    Math.max(1, room)));
   }
 
-  /** As many names as fit, or else their number. */
-  private static String fitting(List<String> names, String noun, int room) {
-    for (int shown = names.size(); shown > 0; shown--) {
-      String more = shown == names.size() ? "" : " +" + (names.size() - shown);
-      String text = String.join(", ", names.subList(0, shown)) + more;
-      if (WrappingTextBuilder.width(text) <= room) {
-        return text;
-      }
-    }
-    return WrappingTextBuilder.cell(
-        names.isEmpty() ? "-" : ValueFormat.count(names.size(), noun), Math.max(1, room));
+  /** As many names as fit; empty if not even one does. */
+  private static Optional<String> fitting(List<String> names, int room) {
+    return IntStream.iterate(names.size(), shown -> shown > 0, shown -> shown - 1)
+        .mapToObj(shown -> first(names, shown))
+        .filter(text -> WrappingTextBuilder.width(text) <= room)
+        .findFirst();
   }
 
+  private static String first(List<String> names, int shown) {
+    return shown >= names.size()
+        ? String.join(", ", names)
+        : String.join(", ", names.subList(0, shown)) + " +" + (names.size() - shown);
+  }
+
+  /** Each reason once, and first those that may hide a component. */
   private static void unread(List<UnreadInput> unread, WrappingTextBuilder page) {
     if (unread.isEmpty()) {
       return;
     }
+    Collection<List<UnreadInput>> byReason =
+        unread.stream()
+            .sorted(Comparator.comparing(UnreadInput::isDetail))
+            .collect(
+                Collectors.groupingBy(UnreadInput::why, LinkedHashMap::new, Collectors.toList()))
+            .values();
     String more =
-        unread.size() > UNREAD_SHOWN
-            ? " (" + UNREAD_SHOWN + " of " + unread.size() + "; --topology lists all)"
+        byReason.size() > UNREAD_SHOWN
+            ? " (" + UNREAD_SHOWN + " of " + byReason.size() + "; --topology lists all)"
             : "";
     page.blank().painted(page.ink()::warn, "  Could not be read" + more + ":");
-    for (UnreadInput it : unread.subList(0, Math.min(UNREAD_SHOWN, unread.size()))) {
-      String place = "  " + WrappingTextBuilder.tail(it.at().toString(), page.columns() / 3) + "  ";
-      page.line(
-          place
-              + WrappingTextBuilder.cell(
-                  it.why(), page.columns() - WrappingTextBuilder.width(place)));
+    for (List<UnreadInput> equal : byReason.stream().limit(UNREAD_SHOWN).toList()) {
+      String others =
+          equal.size() > 1 ? " and " + ValueFormat.count(equal.size() - 1, "other place") : "";
+      page.item("  -", 4, equal.get(0).at() + others + ": " + equal.get(0).why());
     }
   }
 }
