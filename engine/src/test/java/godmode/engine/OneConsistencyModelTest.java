@@ -10,6 +10,7 @@ import godmode.core.consistency.ConflictingAnswers;
 import godmode.core.consistency.SystemConsistency;
 import godmode.core.design.DeclaredValues;
 import godmode.core.design.DeclaredValues.Declared;
+import godmode.core.design.Design;
 import godmode.core.design.DesignBuilder;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.Connection;
@@ -273,12 +274,18 @@ class OneConsistencyModelTest {
     return Optional.of(documented(one, shown, review, told));
   }
 
-  /** The CAP page names what the rules report, and promises nothing that they deny. */
+  /**
+   * The CAP page names what the rules report, and promises nothing that they deny. It leaves a store
+   * without application data to the architecture document.
+   */
   private static List<String> documented(Case one, Shown shown, Review review, String told) {
+    boolean isInternal = Design.isInternalStore(review.designs(), "store");
+    ReviewSection section = isInternal ? ReviewSection.LEADER : ReviewSection.CAP;
+    String decisions = isInternal ? "## Decisions" : "## Decided";
     String page =
         Documents.of(
                 review,
-                new DocumentRequest("docs", List.of(ReviewSection.CAP), Set.of()),
+                new DocumentRequest("docs", List.of(section), Set.of()),
                 path -> Optional.empty())
             .get(0)
             .text();
@@ -290,11 +297,9 @@ class OneConsistencyModelTest {
             .distinct()
             .toList();
 
-    assertThat(page).as(told).contains(cap.equals("-") ? "## Decisions" : "| " + cap);
+    assertThat(page).as(told).contains(cap.equals("-") ? decisions : "| " + cap);
     if (reported.contains("volatile-store")) {
-      assertThat(page)
-          .as("%s %s", one, shown)
-          .containsAnyOf("ts data is lost", "holds no application data");
+      assertThat(page).as("%s %s", one, shown).contains("store loses its data");
     }
     return reported;
   }

@@ -54,7 +54,7 @@ ${fix?counter}. ${fix.markdown?no_esc}
 
 ## Already sound
 
-<@say it.sound/>
+<@say it.sound/><#nt>
 </#if>
 <#if it.decisions.rows?has_content>
 
