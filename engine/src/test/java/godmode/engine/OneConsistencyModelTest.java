@@ -275,8 +275,8 @@ class OneConsistencyModelTest {
   }
 
   /**
-   * The CAP page names what the rules report, and promises nothing that they deny. It leaves a store
-   * without application data to the architecture document.
+   * The CAP page names what the rules report, and promises nothing that they deny. It leaves a
+   * store without application data to the architecture document.
    */
   private static List<String> documented(Case one, Shown shown, Review review, String told) {
     boolean isInternal = Design.isInternalStore(review.designs(), "store");

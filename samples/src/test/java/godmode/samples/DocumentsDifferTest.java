@@ -24,18 +24,25 @@ class DocumentsDifferTest {
   private static final List<String> SHARED =
       List.of(
           // how to read every document
-          "A row that names no data loss does not rule it out.",
-          "A running system can differ from its files, and a store can have more clients than are"
-              + " listed.",
-          "An arrow means that some file gives a component the address of a store.",
-          "Other connections are not shown.",
-          "These outcomes were computed from the files and product defaults, not tested.",
+          "Computed by godmode from the files and the design record;",
+          "this document has the details.",
+          "\"May\" marks what the files do not prove.",
+          "A dash means that no effect was found.",
+          "These outcomes follow from the files and product defaults.",
+          "A store can have more clients than are listed, and a row that names no data loss does"
+              + " not rule it out.",
+          // how to run the experiments
+          "Run them in a test environment first.",
+          "`godmode distributed --also-write experiments` writes the script next to this document.",
+          // both have a store that elects a leader, and an RTO of one minute
+          "acknowledged writes compared with the stored ones; time until there is a leader again",
+          "number of leader elections; whether there are two leaders",
+          "no acknowledged write is missing afterwards",
+          "back within 60s; no acknowledged write is lost beyond the RPO",
           // both have a store with a volume
           "Automatic. It is down until it has started.",
           "It starts again with the data on its disk.",
-          // both have a class of data that has to be consistent, and callers that retry
-          "Reads must return the latest acknowledged write; during a partition, the minority side"
-              + " must refuse requests",
+          // both have callers that retry
           "According to the design record, the caller sends an idempotency key. godmode does not"
               + " verify this in the code.");
 

@@ -37,7 +37,9 @@ final class DecidedTable {
           new Phrase("data.*.rpo", Map.of("0s", "must lose nothing", "*", "may lose %s of writes")),
           new Phrase("data.*.disposable", Map.of("true", "may lose everything")),
           new Phrase("data.*.rto", Map.of("*", "must be back within %s")),
-          new Phrase("data.*.partition", Map.of("refuse", "CP", "serve", "AP", "single-copy", "may run as a single copy")));
+          new Phrase(
+              "data.*.partition",
+              Map.of("refuse", "CP", "serve", "AP", "single-copy", "may run as a single copy")));
 
   private static final List<Phrase> ABOUT_FUNCTIONS =
       List.of(
