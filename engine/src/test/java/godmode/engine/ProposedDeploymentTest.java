@@ -52,6 +52,16 @@ class ProposedDeploymentTest {
   }
 
   @Test
+  void an_override_file_without_its_base_is_neither_main_nor_proposed() throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with("compose.dev.yaml", WHOLE)
+            .with("extras/pinned/compose.override.yaml", WHOLE);
+
+    assertThat(proposed(shop)).isEqualTo("dev");
+  }
+
+  @Test
   void a_test_setup_comes_last_even_if_it_runs_a_little_more() throws IOException {
     Shop shop =
         new Shop(folder)

@@ -35,6 +35,11 @@ public record Deployment(
     return name.selects(environment) || formerContents.containsKey(name);
   }
 
+  /** Whether it has only override files of Compose, which run nothing without their base. */
+  public boolean isOnlyOverride() {
+    return !files.isEmpty() && files.stream().allMatch(it -> it.matches(".*compose\\.override\\.ya?ml"));
+  }
+
   /** The same deployment with a corrected topology. */
   public Deployment with(Topology corrected) {
     return new Deployment(environment, files, appliedBy, corrected, shared, formerContents);

@@ -35,6 +35,7 @@ public record MainDeployment(Environment environment, String because) {
             candidates,
             it ->
                 !it.environment().isForDevelopment()
+                    && deployment(it, topology).filter(Deployment::isOnlyOverride).isEmpty()
                     && !Environment.CLUSTER_MODE.selects(it.environment()));
     List<Design> real = withoutTools(where(running, it -> !it.environment().isBeforeProduction()));
     List<Design> byFile = where(real, it -> hasProductionFile(it, topology));

@@ -22,7 +22,7 @@ final class ProposedDeployment {
     return Collections.max(
         designs,
         Comparator.comparing((Design it) -> 2 * size(it) > largest)
-            .thenComparing(it -> hasFiles(it, topology))
+            .thenComparing(it -> canBeStarted(it, topology))
             .thenComparing(it -> !it.environment().isForDevelopment())
             .thenComparing(it -> !it.environment().isBeforeProduction())
             .thenComparing(it -> !Environment.TEST.selects(it.environment()))
@@ -45,10 +45,10 @@ final class ProposedDeployment {
             || service.fact(Attributes.THIRD_PARTY_IMAGE).isAbsent());
   }
 
-  private static boolean hasFiles(Design design, Topology topology) {
+  private static boolean canBeStarted(Design design, Topology topology) {
     return topology
         .deployment(design.environment())
-        .filter(it -> !it.files().isEmpty())
+        .filter(it -> !it.files().isEmpty() && !it.isOnlyOverride())
         .isPresent();
   }
 }
