@@ -34,7 +34,8 @@ public record DataDirectory(String path, String declared) {
       int below,
       DataDirectory directory,
       List<String> settings,
-      List<String> refused) {
+      List<String> refused,
+      Optional<Pattern> given) {
     static Row of(String line) {
       String[] cells = line.split("\t", -1);
       return new Row(
@@ -43,7 +44,8 @@ public record DataDirectory(String path, String declared) {
           number(cells[2]),
           new DataDirectory(cells[3], cells[4].equals("-") ? "" : cells[4]),
           list(cells[5]),
-          list(cells[6]));
+          list(cells[6]),
+          Arrays.stream(cells).skip(8).findFirst().map(Pattern::compile));
     }
 
     private static List<String> list(String cell) {
@@ -52,6 +54,10 @@ public record DataDirectory(String path, String declared) {
 
     private static int number(String cell) {
       return cell.equals("-") ? ANY : Integer.parseInt(cell);
+    }
+
+    boolean isChosenBy(Map<String, String> environment) {
+      return given.filter(it -> environment.keySet().stream().anyMatch(it.asMatchPredicate())).isPresent();
     }
 
     boolean isFor(String image, int version) {
@@ -65,6 +71,13 @@ public record DataDirectory(String path, String declared) {
 
   private static final List<Row> KNOWN = read("data-directories.tsv");
 
+  /** The rows of an image. Variables can replace its configuration file, and its default with it. */
+  private static List<Row> rows(String image, Map<String, String> environment) {
+    List<Row> all = KNOWN.stream().filter(row -> row.images().contains(image)).toList();
+    List<Row> chosen = all.stream().filter(row -> row.isChosenBy(environment)).toList();
+    return chosen.isEmpty() ? all.stream().filter(row -> row.given().isEmpty()).toList() : chosen;
+  }
+
   /**
    * Where the data of a container is; empty where that is not known.
    *
@@ -76,7 +89,7 @@ public record DataDirectory(String path, String declared) {
       String image, Map<String, String> environment, List<String> command) {
     String name = name(image);
     int version = version(image);
-    return KNOWN.stream()
+    return rows(name, environment).stream()
         .filter(row -> row.isFor(name, version))
         .findFirst()
         .flatMap(row -> row.directory().with(row.settings(), environment, command));
@@ -105,7 +118,7 @@ public record DataDirectory(String path, String declared) {
       return new Candidates(of(image, environment, command).stream().toList(), true);
     }
     String name = name(image);
-    List<Row> rows = KNOWN.stream().filter(row -> row.images().contains(name)).toList();
+    List<Row> rows = rows(name, environment);
     return new Candidates(
         rows.stream()
             .filter(row -> row.refused().stream().noneMatch(mounted::contains))
