@@ -93,7 +93,7 @@ public final class MapQuestions {
         + review.topology().deployment(design.environment()).stream()
             .flatMap(it -> it.files().stream())
             .findFirst()
-            .map(file -> ", " + file)
+            .map(file -> ", " + SharedPhrases.path(file))
             .orElse("");
   }
 

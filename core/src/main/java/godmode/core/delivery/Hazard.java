@@ -2,6 +2,7 @@ package godmode.core.delivery;
 
 import godmode.core.evidence.HandlerOptions;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.SharedPhrases;
 import java.util.List;
 
 /** The ways in which a message is lost or repeated. */
@@ -140,7 +141,8 @@ public enum Hazard {
 
   /** This hazard in a component, with the general advice. */
   DeliveryCause in(String component, List<SourceLocation> evidence) {
-    return new DeliveryCause(this, component, when.replace("%s", component), change, evidence);
+    return new DeliveryCause(
+        this, component, when.replace("%s", SharedPhrases.component(component)), change, evidence);
   }
 
   /** This hazard as the result of an option, with the advice for its library if there is any. */

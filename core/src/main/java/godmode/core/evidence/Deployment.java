@@ -37,7 +37,8 @@ public record Deployment(
 
   /** Whether it has only override files of Compose, which run nothing without their base. */
   public boolean isOnlyOverride() {
-    return !files.isEmpty() && files.stream().allMatch(it -> it.matches(".*compose\\.override\\.ya?ml"));
+    return !files.isEmpty()
+        && files.stream().allMatch(it -> it.matches(".*compose\\.override\\.ya?ml"));
   }
 
   /** The same deployment with a corrected topology. */

@@ -10,6 +10,7 @@ import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.SharedPhrases;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -97,10 +98,19 @@ public final class JobQueues {
     if (named.value().isPresent()) {
       String library = named.value().get();
       return Optional.of(
-          new Sign(user.id() + " uses " + library, library, isLinked, places(named)));
+          new Sign(
+              SharedPhrases.component(user.id()) + " uses " + library,
+              library,
+              isLinked,
+              places(named)));
     }
     if (use.value().equals(Optional.of("queue"))) {
-      return Optional.of(new Sign(user.id() + " uses a job library", "", isLinked, places(use)));
+      return Optional.of(
+          new Sign(
+              SharedPhrases.component(user.id()) + " uses a job library",
+              "",
+              isLinked,
+              places(use)));
     }
     Matcher name = LIBRARY.matcher(user.id());
     return name.find()

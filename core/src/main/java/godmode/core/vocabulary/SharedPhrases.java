@@ -39,6 +39,18 @@ public final class SharedPhrases {
         : list(names);
   }
 
+  /**
+   * A component in a sentence or a label. An application without a name has its folder as its id.
+   */
+  public static String component(String id) {
+    return id.equals(".") ? "the root module" : id;
+  }
+
+  /** A file or folder of the repository in a sentence. */
+  public static String path(String path) {
+    return path.equals(".") ? "the root folder" : path;
+  }
+
   /** {@code 1 member}, {@code 3 members}. */
   public static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");

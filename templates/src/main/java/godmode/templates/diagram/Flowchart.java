@@ -1,5 +1,6 @@
 package godmode.templates.diagram;
 
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.templates.UntrustedTextEscaper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,6 +68,7 @@ final class Flowchart {
   private static String label(List<String> lines) {
     return lines.stream()
         .filter(line -> !line.isEmpty())
+        .map(SharedPhrases::component)
         .map(line -> escaped(UntrustedTextEscaper.clipped(line, LABEL_MAX)))
         .collect(Collectors.joining("<br/>"));
   }

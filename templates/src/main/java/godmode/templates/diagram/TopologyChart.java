@@ -4,6 +4,7 @@ import godmode.core.evidence.Component;
 import godmode.core.evidence.Connection;
 import godmode.core.evidence.ConnectionKind;
 import godmode.core.evidence.Topology;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.templates.ComponentGroup;
 import godmode.templates.UntrustedTextEscaper;
 import java.util.ArrayList;
@@ -109,7 +110,9 @@ public final class TopologyChart {
 
   private static String node(Component component) {
     return NodeShape.of(component.type())
-        .around(UntrustedTextEscaper.mermaid(component.id()) + detail(component));
+        .around(
+            UntrustedTextEscaper.mermaid(SharedPhrases.component(component.id()))
+                + detail(component));
   }
 
   private static String detail(Component component) {

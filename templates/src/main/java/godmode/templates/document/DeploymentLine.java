@@ -26,9 +26,7 @@ public record DeploymentLine(String name, String files, String size, long ownFin
         design.services().stream().filter(it -> it.type() != ComponentType.USER).count();
     return new DeploymentLine(
         design.environment().name(),
-        SharedPhrases.some(
-            files.stream().map(it -> it.equals(".") ? "the root folder" : it).toList(),
-            FILES_SHOWN),
+        SharedPhrases.some(files.stream().map(SharedPhrases::path).toList(), FILES_SHOWN),
         SharedPhrases.count(services, "service")
             + " and "
             + SharedPhrases.count(design.clusters().size(), "store"),

@@ -68,7 +68,7 @@ public record DeliveryRow(
         alike.stream()
             .map(Delivery::path)
             .map(part)
-            .map(it -> it.isEmpty() ? "?" : it)
+            .map(it -> it.isEmpty() ? "?" : SharedPhrases.component(it))
             .distinct()
             .toList();
     return SharedPhrases.atMost(names, NAMES_MAX);

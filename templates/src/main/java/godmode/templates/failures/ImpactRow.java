@@ -122,7 +122,7 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
         Stream.of(impact.because(), impact.fault().isPresent() ? impact.recovery().detail() : "")
             .filter(it -> !it.isEmpty())
             .collect(Collectors.joining("; "));
-    return String.join(" → ", impact.path())
+    return impact.path().stream().map(SharedPhrases::component).collect(Collectors.joining(" → "))
         + (reason.isEmpty() ? "" : ": " + reason)
         + impact.evidence().stream().findFirst().map(at -> " (" + at + ")").orElse("");
   }
@@ -150,7 +150,8 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
     return impact.effect() == Impact.Effect.UNKNOWN ? "" : ImpactWords.duration(impact.recovery());
   }
 
-  private static String down(List<String> components, boolean complete) {
+  private static String down(List<String> ids, boolean complete) {
+    List<String> components = ids.stream().map(SharedPhrases::component).toList();
     int last = components.size() - 1;
     if (!complete && components.size() > NAMES_MAX) {
       return String.join(", ", components.subList(0, NAMES_MAX - 1))

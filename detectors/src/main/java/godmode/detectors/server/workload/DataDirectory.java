@@ -57,7 +57,9 @@ public record DataDirectory(String path, String declared) {
     }
 
     boolean isChosenBy(Map<String, String> environment) {
-      return given.filter(it -> environment.keySet().stream().anyMatch(it.asMatchPredicate())).isPresent();
+      return given
+          .filter(it -> environment.keySet().stream().anyMatch(it.asMatchPredicate()))
+          .isPresent();
     }
 
     boolean isFor(String image, int version) {
@@ -71,7 +73,9 @@ public record DataDirectory(String path, String declared) {
 
   private static final List<Row> KNOWN = read("data-directories.tsv");
 
-  /** The rows of an image. Variables can replace its configuration file, and its default with it. */
+  /**
+   * The rows of an image. Variables can replace its configuration file, and its default with it.
+   */
   private static List<Row> rows(String image, Map<String, String> environment) {
     List<Row> all = KNOWN.stream().filter(row -> row.images().contains(image)).toList();
     List<Row> chosen = all.stream().filter(row -> row.isChosenBy(environment)).toList();

@@ -33,11 +33,13 @@ class DataDirectoryTest {
   @Test
   void a_server_setting_in_a_variable_replaces_the_default_file_of_kafka() {
     String image = "apache/kafka:3.8.1";
-    assertThat(path(image, Map.of("KAFKA_HEAP_OPTS", "-Xmx1g"))).contains("/tmp/kraft-combined-logs");
+    assertThat(path(image, Map.of("KAFKA_HEAP_OPTS", "-Xmx1g")))
+        .contains("/tmp/kraft-combined-logs");
     assertThat(path(image, Map.of("KAFKA_NODE_ID", "1"))).contains("/tmp/kafka-logs");
     assertThat(path(image, Map.of("KAFKA_LOG_DIRS", "/logs"))).contains("/logs");
     assertThat(
-            DataDirectory.candidates("apache/kafka", Map.of("KAFKA_NODE_ID", "1"), List.of(), List.of())
+            DataDirectory.candidates(
+                    "apache/kafka", Map.of("KAFKA_NODE_ID", "1"), List.of(), List.of())
                 .directories())
         .extracting(DataDirectory::path)
         .containsExactly("/tmp/kafka-logs");
