@@ -1,5 +1,7 @@
 package godmode.core.evidence;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,6 +15,9 @@ import java.util.TreeMap;
 final class ComponentDraftIndex {
   private final List<ComponentDraft> all = new ArrayList<>();
   private final SortedMap<ScopedComponentName, List<ComponentDraft>> byName = new TreeMap<>();
+
+/** The names to try for each host. Thousands of claims can name the same few. */
+private final Map<String, List<String>> candidates = new HashMap<>();
 
   /** One for each group of names with enough evidence for a component. */
   static ComponentDraftIndex of(
@@ -83,7 +88,8 @@ final class ComponentDraftIndex {
 
   /** The components that a host name or another name stands for, as this evidence means it. */
   List<ComponentDraft> addressed(String name, Evidence speaker, IndependentSystems systems) {
-    for (String candidate : HostNameClassifier.candidates(HostNameClassifier.withoutPort(name))) {
+    List<String> names = candidates.computeIfAbsent(name, host -> HostNameClassifier.candidates(HostNameClassifier.withoutPort(host)));
+for (String candidate : names) {
       List<ComponentDraft> found = named(systems.key(candidate, speaker));
       if (!found.isEmpty()) {
         return found;

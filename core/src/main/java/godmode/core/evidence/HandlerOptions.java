@@ -36,7 +36,12 @@ public record HandlerOptions(List<Setting> settings) {
   }
 
   public Optional<Setting> get(HandlerOption option) {
-    return settings.stream().filter(it -> it.option() == option).findFirst();
+    for (Setting setting : settings) {
+if (setting.option() == option) {
+return Optional.of(setting);
+}
+}
+return Optional.empty();
   }
 
   public Optional<String> text(HandlerOption option) {

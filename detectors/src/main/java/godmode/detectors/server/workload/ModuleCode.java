@@ -1,5 +1,6 @@
 package godmode.detectors.server.workload;
 
+import java.util.Locale;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
 import godmode.detectors.app.modules.Module;
@@ -27,7 +28,10 @@ public final class ModuleCode {
               + "|ismaster|is_?leader|leader.?elect|setnx|\\bnx\\s*[:=]\\s*true|acquire_?lock|filelock"
               + "|(env|environ|getenv)\\W{1,3}\\w*(cron|sched|worker|leader)\\w*");
 
-  private final Map<String, List<SourceFile>> byFolder = new HashMap<>();
+  /** Each match of {@link #GUARDED} has one of these, which are much faster to find. */
+private static final List<String> GUARD_WORDS = List.of("redlock","advisory","distributed","node_app_instance","instance_id","isprimary","ismaster","leader","nx","acquire","filelock","cron","sched","worker");
+
+private final Map<String, List<SourceFile>> byFolder = new HashMap<>();
 
   private ModuleCode(ParsedRepository repository) {
     Modules modules = Modules.of(repository);
@@ -56,8 +60,12 @@ public final class ModuleCode {
    */
   public static boolean mayGuardSchedule(Module module, ParsedRepository repository) {
     return filesOf(module, repository).stream()
-        .anyMatch(it -> GUARDED.matcher(it.text().orElse("")).find());
-  }
+        .anyMatch(it -> mentionsGuard(it.text().orElse("")));
+}
+
+private static boolean mentionsGuard(String text) {
+return GUARD_WORDS.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains) && GUARDED.matcher(text).find();
+}
 
   /** The place of a character in the text of a file. */
   public static SourceLocation place(SourceFile file, String text, int offset) {
