@@ -1,12 +1,12 @@
 package godmode.core.evidence;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,8 +16,8 @@ final class ComponentDraftIndex {
   private final List<ComponentDraft> all = new ArrayList<>();
   private final SortedMap<ScopedComponentName, List<ComponentDraft>> byName = new TreeMap<>();
 
-/** The names to try for each host. Thousands of claims can name the same few. */
-private final Map<String, List<String>> candidates = new HashMap<>();
+  /** The names to try for each host. Thousands of claims can name the same few. */
+  private final Map<String, List<String>> candidates = new HashMap<>();
 
   /** One for each group of names with enough evidence for a component. */
   static ComponentDraftIndex of(
@@ -88,8 +88,10 @@ private final Map<String, List<String>> candidates = new HashMap<>();
 
   /** The components that a host name or another name stands for, as this evidence means it. */
   List<ComponentDraft> addressed(String name, Evidence speaker, IndependentSystems systems) {
-    List<String> names = candidates.computeIfAbsent(name, host -> HostNameClassifier.candidates(HostNameClassifier.withoutPort(host)));
-for (String candidate : names) {
+    List<String> names =
+        candidates.computeIfAbsent(
+            name, host -> HostNameClassifier.candidates(HostNameClassifier.withoutPort(host)));
+    for (String candidate : names) {
       List<ComponentDraft> found = named(systems.key(candidate, speaker));
       if (!found.isEmpty()) {
         return found;

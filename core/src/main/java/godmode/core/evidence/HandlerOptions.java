@@ -37,11 +37,11 @@ public record HandlerOptions(List<Setting> settings) {
 
   public Optional<Setting> get(HandlerOption option) {
     for (Setting setting : settings) {
-if (setting.option() == option) {
-return Optional.of(setting);
-}
-}
-return Optional.empty();
+      if (setting.option() == option) {
+        return Optional.of(setting);
+      }
+    }
+    return Optional.empty();
   }
 
   public Optional<String> text(HandlerOption option) {

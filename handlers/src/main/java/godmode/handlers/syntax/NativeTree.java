@@ -79,9 +79,11 @@ final class NativeTree implements AutoCloseable {
   }
 
   private Node node(TSNode node, int field, int depth) {
-    int symbol = NativeCalls.symbol(node);
-    return new Node(
-        this, node, grammar.type(symbol), grammar.isNamed(symbol), grammar.field(field), depth);
+    return new Node(this, node, grammar.field(field), depth);
+  }
+
+  Grammar grammar() {
+    return grammar;
   }
 
   String text(int start, int end) {

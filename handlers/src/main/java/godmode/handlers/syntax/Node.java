@@ -11,28 +11,26 @@ import org.treesitter.TSNode;
 final class Node {
   private final NativeTree tree;
   private final TSNode node;
-  private final String type;
-  private final boolean isNamed;
+
   private final String fieldInParent;
   private final int depth;
+  private int symbol = -1;
   private int start = -1;
   private @Nullable String text;
   private @Nullable List<Node> allChildren;
   private @Nullable List<Node> namedChildren;
 
-  Node(
-      NativeTree tree, TSNode node, String type, boolean isNamed, String fieldInParent, int depth) {
+  Node(NativeTree tree, TSNode node, String fieldInParent, int depth) {
     this.tree = tree;
     this.node = node;
-    this.type = type;
-    this.isNamed = isNamed;
+
     this.fieldInParent = fieldInParent;
     this.depth = depth;
   }
 
   /** Its type in the grammar, such as {@code call_expression}. */
   String type() {
-    return type;
+    return tree.grammar().type(symbol());
   }
 
   String text() {
@@ -67,7 +65,7 @@ final class Node {
     if (namedChildren == null) {
       List<Node> named = new ArrayList<>();
       for (Node child : allChildren()) {
-        if (child.isNamed && !child.type.equals("comment")) {
+        if (tree.grammar().isNamed(child.symbol()) && !child.type().equals("comment")) {
           named.add(child);
         }
       }
@@ -79,11 +77,18 @@ final class Node {
   /** Whether a keyword or a sign, such as {@code async}, is one of its children. */
   boolean hasToken(String token) {
     for (Node child : allChildren()) {
-      if (child.type.equals(token)) {
+      if (child.type().equals(token)) {
         return true;
       }
     }
     return false;
+  }
+
+  private int symbol() {
+    if (symbol < 0) {
+      symbol = NativeCalls.symbol(node);
+    }
+    return symbol;
   }
 
   private int start() {

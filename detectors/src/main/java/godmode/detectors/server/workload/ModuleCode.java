@@ -1,6 +1,5 @@
 package godmode.detectors.server.workload;
 
-import java.util.Locale;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
 import godmode.detectors.app.modules.Module;
@@ -10,6 +9,7 @@ import godmode.formats.RepositoryPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -29,9 +29,24 @@ public final class ModuleCode {
               + "|(env|environ|getenv)\\W{1,3}\\w*(cron|sched|worker|leader)\\w*");
 
   /** Each match of {@link #GUARDED} has one of these, which are much faster to find. */
-private static final List<String> GUARD_WORDS = List.of("redlock","advisory","distributed","node_app_instance","instance_id","isprimary","ismaster","leader","nx","acquire","filelock","cron","sched","worker");
+  private static final List<String> GUARD_WORDS =
+      List.of(
+          "redlock",
+          "advisory",
+          "distributed",
+          "node_app_instance",
+          "instance_id",
+          "isprimary",
+          "ismaster",
+          "leader",
+          "nx",
+          "acquire",
+          "filelock",
+          "cron",
+          "sched",
+          "worker");
 
-private final Map<String, List<SourceFile>> byFolder = new HashMap<>();
+  private final Map<String, List<SourceFile>> byFolder = new HashMap<>();
 
   private ModuleCode(ParsedRepository repository) {
     Modules modules = Modules.of(repository);
@@ -59,13 +74,13 @@ private final Map<String, List<SourceFile>> byFolder = new HashMap<>();
    * search states no fact: it only keeps a scheduler from being reported.
    */
   public static boolean mayGuardSchedule(Module module, ParsedRepository repository) {
-    return filesOf(module, repository).stream()
-        .anyMatch(it -> mentionsGuard(it.text().orElse("")));
-}
+    return filesOf(module, repository).stream().anyMatch(it -> mentionsGuard(it.text().orElse("")));
+  }
 
-private static boolean mentionsGuard(String text) {
-return GUARD_WORDS.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains) && GUARDED.matcher(text).find();
-}
+  private static boolean mentionsGuard(String text) {
+    return GUARD_WORDS.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains)
+        && GUARDED.matcher(text).find();
+  }
 
   /** The place of a character in the text of a file. */
   public static SourceLocation place(SourceFile file, String text, int offset) {
