@@ -30,7 +30,7 @@ public enum Hazard {
   SENT_BEFORE_COMMIT(
       Harm.LOSS,
       "the message arrives before %s commits its data, or the commit fails",
-      "Send after the commit, or write the message to an outbox in the same transaction"),
+      "Write the message to an outbox in the same transaction. Sending after the commit also helps, but a crash in between then loses the message"),
   SENT_AFTER_COMMIT(
       Harm.LOSS,
       "%s stops between its commit and the send",

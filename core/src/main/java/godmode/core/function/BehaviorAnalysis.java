@@ -1,4 +1,5 @@
 package godmode.core.function;
+import godmode.core.dependency.SystemFunction;
 
 import godmode.core.delivery.Deliveries;
 import godmode.core.delivery.Delivery;
@@ -31,27 +32,24 @@ import java.util.stream.Stream;
 
 /** Computes the behavior of the functions of one deployment. */
 final class BehaviorAnalysis {
-  /** The consumer has given the message up when its work fails. */
-  private static final Set<Hazard> GIVING_UP =
-      EnumSet.of(
-          Hazard.DROPPED_AFTER_FAILURE, Hazard.SKIPPED_AFTER_FAILURE, Hazard.ATTEMPTS_EXHAUSTED);
-
   private final Design design;
   private final Reach reach;
   private final ImpactAnalysis impact;
-  private final List<Delivery> deliveries;
+  private final QueuedWork queued;
 
   BehaviorAnalysis(Design design) {
     this.design = design;
     this.reach = new Reach(design);
     this.impact = design.derived(ImpactAnalysis.class, ImpactAnalysis::new);
-    this.deliveries = Deliveries.of(design);
+    this.queued = new QueuedWork(design);
   }
 
   FunctionBehavior of(UserFunction function) {
     List<Step> steps = reach.steps(function.members());
-    List<ComponentNeed> needs = needs(function);
-    List<Delivery> carrying = deliveries.stream().filter(it -> carries(it, steps)).toList();
+    Map<Boolean, List<ComponentNeed>> byDistance =
+        needs(function).stream().collect(Collectors.partitioningBy(it -> isGuesswork(it.step())));
+    List<ComponentNeed> needs = byDistance.getOrDefault(false, List.of());
+    List<Delivery> carrying = queued.carrying(steps);
     List<StoreAnalysis> stores =
         needs.stream()
             .filter(it -> !function.isReadOnly() && it.effect() != ComponentNeed.Effect.DEGRADED)
@@ -69,13 +67,35 @@ final class BehaviorAnalysis {
     return new FunctionBehavior(
         function,
         needs,
+        byDistance.getOrDefault(true, List.of()).stream().map(ComponentNeed::component).collect(Collectors.toSet()),
         tradeOff(function, needs),
         impact.under(failure(), function.name(), steps),
         impact.faults().stream()
             .collect(Collectors.toMap(it -> it, it -> impact.under(it, function.name(), steps))),
         carrying,
         stores.stream().flatMap(it -> loss(it).stream()).toList(),
-        isDurable);
+        isDurable,
+        steps.stream().allMatch(BehaviorAnalysis::isTraced));
+  }
+
+  /**
+   * Behind an uncertain call, everything that the called service needs for any of its work would
+   * follow. Only its own stores are likely enough to count, unless the caller is a mere gateway.
+   */
+  private boolean isGuesswork(Step step) {
+    Step caller = step.previous();
+    if (caller == null || caller.certain()) {
+      return false;
+    }
+    Step lastCertain = caller.previous();
+    boolean isNear = lastCertain == null || (lastCertain.certain() && !lastCertain.isPassed());
+    return !isNear || (lastCertain != null && design.cluster(step.component()).isEmpty());
+  }
+
+  /** Whether the code of a handler is known; other steps do not count. */
+  private static boolean isTraced(Step step) {
+    boolean isHandler = !step.isPassed() && step.because().isEmpty();
+    return !isHandler || !step.route().isEmpty();
   }
 
   /** The unit whose failure the design record asks about. */
@@ -88,26 +108,31 @@ final class BehaviorAnalysis {
   }
 
   private List<ComponentNeed> needs(UserFunction function) {
-    List<Map<String, Step>> byMember =
-        function.members().stream().map(it -> reach.from(List.of(it))).toList();
-    return reach.from(function.members()).values().stream()
-        .map(
-            step -> {
-              if (isDatabaseOfWholeService(step)) {
-                return new ComponentNeed(
-                    effect(step), true, ComponentNeed.Extent.SOME_OR_ALL, step);
-              }
-              boolean isPartial =
-                  byMember.stream()
-                      .map(own -> own.get(step.component()))
-                      .anyMatch(own -> own == null || own.type() != step.type());
-              return new ComponentNeed(
-                  effect(step),
-                  step.certain(),
-                  isPartial ? ComponentNeed.Extent.SOME : ComponentNeed.Extent.ALL,
-                  step);
-            })
-        .toList();
+    // Work in the background is late at worst, so it does not make an outage a partial one.
+    List<Map<String, Step>> byRequest =
+        function.members().stream()
+            .flatMap(it -> it.starts().stream().map(start -> new SystemFunction(it.name(), List.of(start))))
+            .filter(it -> function.isBackgroundWork() || it.starts().get(0).by() == SystemFunction.Cause.REQUEST)
+            .map(it -> reach.from(List.of(it)))
+            .toList();
+    return reach.from(function.members()).values().stream().map(it -> need(it, byRequest)).toList();
+  }
+
+  /**
+   * @param byRequest what each way into the function needs
+   */
+  private ComponentNeed need(Step step, List<Map<String, Step>> byRequest) {
+    ComponentNeed.Effect effect = effect(step);
+    boolean isWhole = isDatabaseOfWholeService(step);
+    boolean certain =
+        (step.certain() || isWhole)
+            && (effect != ComponentNeed.Effect.LATE || queued.isConsumerKnown(step));
+    boolean isPartial =
+        byRequest.stream()
+            .map(own -> own.get(step.component()))
+            .anyMatch(own -> own == null || own.type() != step.type());
+    ComponentNeed.Extent extent = isPartial ? ComponentNeed.Extent.SOME : ComponentNeed.Extent.ALL;
+    return new ComponentNeed(effect, certain, isWhole ? ComponentNeed.Extent.SOME_OR_ALL : extent, step);
   }
 
   /**
@@ -128,47 +153,14 @@ final class BehaviorAnalysis {
   }
 
   private ComponentNeed.Effect effect(Step step) {
-    if (step.type() != EdgeType.WAITS
-        && receivedAt(step).anyMatch(it -> it.path().dropsWithoutConsumer())) {
+    if (step.type() != EdgeType.WAITS && queued.isLostWithout(step)) {
       return ComponentNeed.Effect.LOST;
     }
     return switch (step.type()) {
       case OPTIONAL -> ComponentNeed.Effect.DEGRADED;
-      case QUEUED -> isGivenUp(step) ? ComponentNeed.Effect.LOST : ComponentNeed.Effect.LATE;
+      case QUEUED -> ComponentNeed.Effect.LATE;
       default -> ComponentNeed.Effect.STOPS;
     };
-  }
-
-  /** Whether the step lies behind a consumer that gives up the messages on which it fails. */
-  private boolean isGivenUp(Step step) {
-    for (Step before = step.previous(); before != null; before = before.previous()) {
-      List<Delivery> received = receivedAt(before).toList();
-      if (!received.isEmpty()) {
-        return received.stream()
-            .filter(it -> it.path().broker().filter(b -> b.id().equals(step.component())).isEmpty())
-            .anyMatch(it -> GIVING_UP.stream().anyMatch(it.whole()::has));
-      }
-    }
-    return false;
-  }
-
-  private Stream<Delivery> receivedAt(Step step) {
-    return deliveries.stream()
-        .filter(it -> it.path().receiver().filter(end -> isAt(end, step)).isPresent());
-  }
-
-  private static boolean carries(Delivery delivery, List<Step> steps) {
-    return delivery.path().ends().stream()
-        .anyMatch(end -> steps.stream().anyMatch(step -> step.certain() && isAt(end, step)));
-  }
-
-  /** Where the route is unknown, a step stands for all the work of its component. */
-  private static boolean isAt(ChannelEnd end, Step step) {
-    return !step.isPassed()
-        && end.handler().owner().equals(step.component())
-        && (step.route().isEmpty()
-            ? end.send().isPresent() || step.type() == EdgeType.QUEUED
-            : end.handler().trigger().function().equals(step.route()));
   }
 
   private static Optional<FunctionBehavior.StoreLoss> loss(StoreAnalysis store) {
@@ -180,9 +172,7 @@ final class BehaviorAnalysis {
   /** Whether a broker loses messages also depends on the code of its clients. */
   private static boolean isUseKnown(StoreAnalysis store, List<Delivery> deliveries) {
     return DependencyGraph.typeOf(store.subject()) != ComponentType.BROKER
-        || deliveries.stream()
-            .flatMap(it -> it.path().broker().stream())
-            .anyMatch(it -> it.id().equals(store.component()));
+        || deliveries.stream().anyMatch(it -> QueuedWork.isBroker(it, store.component()));
   }
 
   private static boolean keepsItsData(StoreAnalysis store) {

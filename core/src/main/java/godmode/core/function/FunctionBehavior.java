@@ -1,4 +1,5 @@
 package godmode.core.function;
+import java.util.Set;
 
 import godmode.core.delivery.Delivery;
 import godmode.core.delivery.DeliveryCause;
@@ -16,24 +17,29 @@ import java.util.Optional;
  * What a function does today when something fails.
  *
  * @param needs the nearest component first
+ * @param unclear the components to which only a chain of uncertain edges leads
  * @param onFailure the worst that the failure of one instance does, or of the larger unit that the
  *     design record names
  * @param faults the effect of each fault that can hit the deployment as a whole
  * @param deliveries the message paths that carry its work
  * @param storeLosses the ordinary faults that lose data of the stores that it needs
  * @param isDurable whether evidence shows, for all its stores and paths, that they lose nothing
+ * @param isTraced whether its code was read; if not, it may need more than its settings show
  */
 public record FunctionBehavior(
     UserFunction function,
     List<ComponentNeed> needs,
+    Set<String> unclear,
     TradeOff tradeOff,
     Impact onFailure,
     Map<Fault, Impact> faults,
     List<Delivery> deliveries,
     List<StoreLoss> storeLosses,
-    boolean isDurable) {
+    boolean isDurable,
+    boolean isTraced) {
   public FunctionBehavior {
     needs = List.copyOf(needs);
+    unclear = Set.copyOf(unclear);
     faults = Map.copyOf(faults);
     deliveries = List.copyOf(deliveries);
     storeLosses = List.copyOf(storeLosses);

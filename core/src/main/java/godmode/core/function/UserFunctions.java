@@ -1,4 +1,8 @@
 package godmode.core.function;
+import java.util.stream.Collectors;
+import java.util.Set;
+import godmode.core.design.DeclaredFunction;
+import godmode.core.dependency.Cover;
 
 import godmode.core.dependency.DependencyGraph;
 import godmode.core.dependency.SystemFunction;
@@ -34,8 +38,22 @@ public final class UserFunctions {
                 new UserFunction(
                     it.name(),
                     it.covers(),
-                    detected.stream().filter(found -> found.isCoveredBy(it.covers())).toList(),
+                    members(it, design.functions(), detected),
                     it.promise()))
         .toList();
+  }
+
+  /** A function that covers a part of another one takes that part away from it. */
+  private static List<SystemFunction> members(
+      DeclaredFunction function, List<DeclaredFunction> all, List<SystemFunction> detected) {
+    List<SystemFunction> covered = Cover.members(function.covers(), detected);
+    Set<SystemFunction> taken =
+        all.stream()
+            .map(it -> Cover.members(it.covers(), detected))
+            .filter(it -> it.size() < covered.size() && covered.containsAll(it))
+            .flatMap(List::stream)
+            .collect(Collectors.toSet());
+    List<SystemFunction> rest = covered.stream().filter(it -> !taken.contains(it)).toList();
+    return rest.isEmpty() ? covered : rest;
   }
 }

@@ -114,7 +114,12 @@ final class DeliveryRisks {
     boolean isLoss = cause.hazard().harm() == Hazard.Harm.LOSS;
     String message =
         switch (cause.hazard().harm()) {
-          case LOSS -> "A message is lost if " + cause.when() + first.group.explanation;
+          case LOSS ->
+              (cause.hazard() == Hazard.SENT_BEFORE_COMMIT
+                      ? "A consumer does not find the data that a message announces if "
+                      : "A message is lost if ")
+                  + cause.when()
+                  + first.group.explanation;
           case REPEAT -> "Work runs twice if " + cause.when();
           case HARMFUL_REPEAT ->
               "A message arrives again if "

@@ -126,16 +126,27 @@ final class RecoveryRisks {
         .isPresent();
   }
 
+  private String whyNoBackup(List<StoreRecovery> stores) {
+    boolean isDeclared =
+        stores.stream()
+            .flatMap(it -> design.cluster(it.component()).stream())
+            .anyMatch(it -> it.fact(Attributes.NO_BACKUP).value().isPresent());
+    return isDeclared
+        ? "no backup is made"
+        : "backups are switched off"
+            + common(stores.stream().map(StoreRecovery::because))
+                .filter(it -> !it.contains("switched off"))
+                .map(it -> " (" + it + ")")
+                .orElse("");
+  }
+
   private Risk switchedOff(String platform, List<StoreRecovery> stores) {
     List<StoreRecovery> unprotected =
         stores.stream().filter(it -> deletionWithoutSnapshot(it).isPresent()).toList();
     String message =
         names(stores)
-            + " may be impossible to restore: backups are switched off"
-            + common(stores.stream().map(StoreRecovery::because))
-                .filter(it -> !it.contains("switched off"))
-                .map(it -> " (" + it + ")")
-                .orElse("")
+            + " may be impossible to restore: "
+            + whyNoBackup(stores)
             + (unprotected.size() < stores.size()
                 ? ""
                 : ", and nothing protects "

@@ -84,17 +84,17 @@ final class DecidedTable {
   DecidedTable(PageContext page) {
     this.page = page;
     this.declared = page.review().declared();
-    this.requirements =
-        Requirements.of(page.review()).stream()
-            .filter(it -> it.environment().equals(page.design().environment()))
-            .toList();
+    this.requirements = page.requirements();
   }
 
-  /** Subjects with the same decisions share a row, and those with a gap come first. */
+  /**
+   * Subjects with the same decisions share a row, and those with a gap come first. A proposal that
+   * was accepted without a reason only repeats the rest of the page.
+   */
   PageTable table(int rowsMax) {
     Map<List<Object>, List<Subject>> alike = new LinkedHashMap<>();
     Stream.concat(functions(), data())
-        .filter(it -> !it.decisions().isEmpty())
+        .filter(it -> !it.decisions().isEmpty() && (!it.isKept() || !it.reason().isBlank()))
         .sorted(
             Comparator.comparing(
                 it -> it.decisions().stream().noneMatch(one -> gap(one).isPresent())))
@@ -144,7 +144,7 @@ final class DecidedTable {
         isKept,
         declared
             .text(DesignRecordKey.of(reasonField, key))
-            .orElse(isKept ? DecisionOrigin.PROPOSAL.words() : ""));
+            .orElse(""));
   }
 
   private Optional<Decision> decision(Phrase phrase, String key) {
@@ -162,8 +162,13 @@ final class DecidedTable {
   }
 
   private Optional<Requirement> gap(Decision decision) {
+    return unmet(decision).filter(it -> it.status().isGap());
+  }
+
+  /** The requirement behind a decision, unless the files show that it is met. */
+  private Optional<Requirement> unmet(Decision decision) {
     return requirements.stream()
-        .filter(it -> it.path().equals(decision.path()) && it.status().isGap())
+        .filter(it -> it.path().equals(decision.path()) && it.status() != Requirement.Status.MET)
         .findFirst();
   }
 
@@ -189,13 +194,16 @@ final class DecidedTable {
 
   private Statement decisions(Subject subject) {
     Sentence cell = about(subject);
-    if (subject.isKept()) {
-      return cell.text("no change is required").cell();
-    }
     String separator = "";
     for (Decision decision : subject.decisions()) {
       cell.text(separator + decision.words());
-      gap(decision).ifPresent(it -> cell.text(" (").bold(it.status().word()).text(")"));
+      unmet(decision)
+          .ifPresent(
+              it ->
+                  (it.status().isGap()
+                          ? cell.text(" (").bold(it.status().word())
+                          : cell.text(" (not verified"))
+                      .text(")"));
       separator = "; ";
     }
     return cell.cell();
@@ -217,13 +225,7 @@ final class DecidedTable {
                     + worst.need()
                     + ". That is ")
             .bold(worst.status().word())
-            .text(
-                gaps.size() == 1
-                    ? ""
-                    : ", and "
-                        + ValueFormat.count(gaps.size() - 1, "other requirement")
-                        + (gaps.size() == 2 ? " has" : " have")
-                        + " a gap, too")
+            .text(gaps.size() == 1 ? "" : "; \"Decided\" below marks the other gaps")
             .end());
   }
 }

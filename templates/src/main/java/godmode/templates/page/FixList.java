@@ -1,4 +1,11 @@
 package godmode.templates.page;
+import godmode.core.review.Fix;
+import godmode.core.requirement.Requirement;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.stream.Stream;
+import godmode.core.delivery.DeliveryCause;
+import godmode.core.vocabulary.SharedPhrases;
 
 import godmode.core.risk.Risk;
 import java.util.ArrayList;
@@ -43,7 +50,32 @@ final class FixList {
   }
 
   List<Statement> statements(int max) {
-    return risks(max).stream().map(this::statement).toList();
+    return Stream.concat(gap(max).map(this::statement).stream(), risks(max).stream().map(this::statement))
+        .toList();
+  }
+
+  /** The worst requirement that is not met, unless a risk in the list has its fix or its place. */
+  private Optional<Requirement> gap(int max) {
+    return page.requirements().stream()
+        .filter(it -> it.status().isGap() && it.change().isPresent())
+        .findFirst()
+        .filter(gap -> risks(max).stream().noneMatch(risk -> isSettledBy(gap, risk)));
+  }
+
+  private static boolean isSettledBy(Requirement gap, Risk risk) {
+    return gap.change().orElseThrow().action().equals(risk.fix().action())
+        || !Collections.disjoint(gap.evidence(), risk.evidence());
+  }
+
+  private Statement statement(Requirement gap) {
+    Fix fix = gap.change().orElseThrow();
+    return page.about(gap, gap.evidence(), gap.subject())
+        .bold(gap.label() + " must " + gap.need() + ".")
+        .prose(" " + gap.have().replaceFirst("\\.$", ""))
+        .cited()
+        .prose(". " + fix.action())
+        .text(fix.steps().isEmpty() ? "" : " †")
+        .cell();
   }
 
   private Statement statement(Risk risk) {
@@ -55,13 +87,22 @@ final class FixList {
             .filter(it -> !risk.components().contains(it))
             .distinct()
             .toList();
+    List<String> channels =
+        page.analysis().deliveries().stream()
+            .filter(it -> it.causes().stream().anyMatch(cause -> isCauseOf(risk, cause)))
+            .map(it -> it.path().channel())
+            .filter(it -> !it.isEmpty())
+            .distinct()
+            .toList();
     // A message states the damage, and then its cause after a colon or in a further sentence.
     String[] parts = risk.message().split("(?=[:.] )", 2);
     return sentence
-        .bold(parts[0])
-        .text(parts.length > 1 ? parts[1] : "")
+        .bold(startsWithName(risk) ? parts[0] : SharedPhrases.capitalized(parts[0]))
+        .prose(parts.length > 1 ? parts[1] : "")
         .cited()
-        .text(". " + risk.fix().action())
+        .text(channels.isEmpty() ? "" : ". This concerns ")
+        .names(channels)
+        .prose(". " + risk.fix().action())
         .text(alike.isEmpty() ? "" : " Do the same for ")
         .names(alike)
         .text(alike.isEmpty() ? "" : ".")
@@ -69,9 +110,21 @@ final class FixList {
         .cell();
   }
 
+  private static boolean isCauseOf(Risk risk, DeliveryCause cause) {
+    return (risk.damage() == Risk.Damage.LOST_MESSAGES || risk.damage() == Risk.Damage.REPEATED_WORK)
+        && risk.components().contains(cause.component())
+        && cause.at().filter(risk.evidence()::contains).isPresent();
+  }
+
+  /** Names keep their spelling at the start of a sentence. */
+  private static boolean startsWithName(Risk risk) {
+    return !risk.message().startsWith("the ") && !risk.message().startsWith("a ");
+  }
+
   /** Whether a shown fix is not safe to apply as it stands. */
   boolean needsSteps(int max) {
-    return risks(max).stream().anyMatch(it -> !it.fix().steps().isEmpty());
+    return Stream.concat(gap(max).flatMap(Requirement::change).stream(), risks(max).stream().map(Risk::fix))
+        .anyMatch(it -> !it.steps().isEmpty());
   }
 
   /** How many risks the page leaves to the reports. */

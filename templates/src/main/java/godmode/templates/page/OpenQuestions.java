@@ -34,7 +34,7 @@ final class OpenQuestions {
 
   /** The most important first. */
   List<Statement> questions() {
-    return Stream.of(undecided(), unknownUsers(), unknownEdges(), unknownStores())
+    return Stream.of(undecided(), unknownRoutes(), unknownUsers(), unknownEdges(), unknownStores())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -98,6 +98,21 @@ final class OpenQuestions {
         .cluster(component)
         .filter(it -> it.type() == ComponentType.DATABASE)
         .isPresent();
+  }
+
+  /** A gateway whose routes lead to no function may stand before all of them. */
+  private Optional<Statement> unknownRoutes() {
+    return page.design().services().stream()
+        .filter(it -> it.type() == ComponentType.GATEWAY && page.isDeployed(it))
+        .filter(it -> !page.isNeeded(it.id()))
+        .findFirst()
+        .map(
+            it ->
+                page.about(it, page.definition(it.id()))
+                    .text("Which functions stop without ")
+                    .code(it.id())
+                    .text("? No route from it to them was found")
+                    .end());
   }
 
   /** Stores of record to which no connection was found, so that a dash may hide an outage. */
@@ -192,8 +207,10 @@ final class OpenQuestions {
         .map(
             first ->
                 page.about(first, List.of(first.at()))
-                    .text("Some input could not be read, such as ")
-                    .linked(first.at().toString())
+                    .text("Components may be missing, because ")
+ .text(unread.size() == 1 ? "one place" : unread.size() + " places")
+ .text(" in the files could not be read")
+ .cited()
                     .end());
   }
 }

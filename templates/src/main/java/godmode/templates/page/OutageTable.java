@@ -1,4 +1,5 @@
 package godmode.templates.page;
+import java.util.Collections;
 
 import godmode.core.failure.Fault;
 import godmode.core.function.ComponentNeed;
@@ -80,8 +81,15 @@ final class OutageTable {
     return Stream.concat(
             Stream.of(Optional.of(names)),
             page.functions().stream()
-                .map(it -> it.need(first).map(need -> cell(it.function(), need))))
+                .map(it -> it.need(first).map(need -> cell(it.function(), need)).or(() -> unknown(it, group))))
         .toList();
+  }
+
+  /** Where only settings are known, a missing connection is no evidence. */
+  private Optional<Statement> unknown(FunctionBehavior function, List<String> components) {
+    return function.isTraced() && Collections.disjoint(function.unclear(), components)
+        ? Optional.empty()
+        : Optional.of(page.about(function, page.definition(function.function())).text("?").cell());
   }
 
   /** A request has its answer before the work that it queues is late or lost. */

@@ -1,4 +1,6 @@
 package godmode.templates.page;
+import godmode.core.promise.Requirements;
+import godmode.core.requirement.Requirement;
 
 import godmode.core.design.CitedLocationChooser;
 import godmode.core.design.Cluster;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
 final class PageContext {
   private final Review review;
   private final SystemAnalysis analysis;
+  private final List<Requirement> requirements;
   private final String up;
 
   /**
@@ -34,6 +37,10 @@ final class PageContext {
   PageContext(Review review, String up) {
     this.review = review;
     this.analysis = ShownSystem.of(review).analysis();
+    this.requirements =
+        Requirements.of(review).stream()
+            .filter(it -> it.environment().equals(analysis.environment()))
+            .toList();
     this.up = up;
   }
 
@@ -51,6 +58,11 @@ final class PageContext {
 
   List<FunctionBehavior> functions() {
     return FunctionBehavior.allOf(design());
+  }
+
+  /** Those of this deployment, the worst first. */
+  List<Requirement> requirements() {
+    return requirements;
   }
 
   Optional<Deployment> deployment() {

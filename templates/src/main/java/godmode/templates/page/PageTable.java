@@ -17,6 +17,13 @@ public record PageTable(String title, List<String> heads, List<List<Optional<Sta
     rows = List.copyOf(rows);
   }
 
+  /** Whether a cell has these words, so that the legend has to explain them. */
+  public boolean has(String words) {
+    return rows.stream()
+        .flatMap(row -> row.stream().skip(1))
+        .anyMatch(cell -> cell.map(Statement::markdown).orElse("–").contains(words));
+  }
+
   Stream<Statement> statements() {
     return rows.stream().flatMap(List::stream).flatMap(Optional::stream);
   }

@@ -38,6 +38,21 @@ final class Sentence {
     return this;
   }
 
+  /** Text of a rule or the catalog, in which backticks mark code. */
+  Sentence prose(String text) {
+    String[] parts = text.split("`", -1);
+    if (parts.length % 2 == 0) {
+      return text(text);
+    }
+    for (int i = 0; i < parts.length; i += 2) {
+      text(parts[i]);
+      if (i + 1 < parts.length) {
+        code(parts[i + 1]);
+      }
+    }
+    return this;
+  }
+
   Sentence bold(String text) {
     markdown.append("**").append(UntrustedTextEscaper.markdown(text.strip())).append("**");
     return this;
@@ -77,7 +92,7 @@ final class Sentence {
 
   /** A link to a file or folder of the repository. */
   Sentence file(String path) {
-    return link(path, UntrustedTextEscaper.link(path));
+    return link(path.equals(".") ? "the root folder" : path, UntrustedTextEscaper.link(path));
   }
 
   private Sentence link(String text, String target) {

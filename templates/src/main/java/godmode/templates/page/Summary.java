@@ -118,11 +118,11 @@ final class Summary {
     return stores.stream()
         .findFirst()
         .filter(
-            unused -> stores.stream().allMatch(it -> it.backup() == StoreRecovery.Backup.NOT_FOUND))
+            unused -> stores.stream().allMatch(it -> it.made().isEmpty()))
         .map(
             first ->
                 page.about(first, first.evidence(), first.component())
-                    .text("No backup was found in this repository")
+                    .text(stores.stream().allMatch(it -> it.backup() == StoreRecovery.Backup.NONE) ? "No backup is made" : "No backup was found in this repository")
                     .end());
   }
 
