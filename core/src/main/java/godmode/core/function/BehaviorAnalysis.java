@@ -1,13 +1,10 @@
 package godmode.core.function;
-import godmode.core.dependency.SystemFunction;
 
-import godmode.core.delivery.Deliveries;
 import godmode.core.delivery.Delivery;
-import godmode.core.delivery.Hazard;
-import godmode.core.dependency.ChannelEnd;
 import godmode.core.dependency.DependencyGraph;
 import godmode.core.dependency.Reach;
 import godmode.core.dependency.Step;
+import godmode.core.dependency.SystemFunction;
 import godmode.core.design.Design;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
@@ -21,7 +18,6 @@ import godmode.core.failure.Writes;
 import godmode.core.impact.ImpactAnalysis;
 import godmode.core.vocabulary.EdgeType;
 import godmode.core.vocabulary.FailureDomain;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +63,9 @@ final class BehaviorAnalysis {
     return new FunctionBehavior(
         function,
         needs,
-        byDistance.getOrDefault(true, List.of()).stream().map(ComponentNeed::component).collect(Collectors.toSet()),
+        byDistance.getOrDefault(true, List.of()).stream()
+            .map(ComponentNeed::component)
+            .collect(Collectors.toSet()),
         tradeOff(function, needs),
         impact.under(failure(), function.name(), steps),
         impact.faults().stream()
@@ -84,8 +82,16 @@ final class BehaviorAnalysis {
    */
   private boolean isGuesswork(Step step) {
     Step caller = step.previous();
-    if (caller == null || caller.certain()) {
+    if (caller == null || step.certain()) {
       return false;
+    }
+    if (caller.certain()) {
+      // A gateway has the addresses of other applications in order to route other requests there.
+      return caller.isPassed()
+          && design
+              .service(step.component())
+              .filter(it -> it.type() == ComponentType.SERVICE)
+              .isPresent();
     }
     Step lastCertain = caller.previous();
     boolean isNear = lastCertain == null || (lastCertain.certain() && !lastCertain.isPassed());
@@ -111,8 +117,14 @@ final class BehaviorAnalysis {
     // Work in the background is late at worst, so it does not make an outage a partial one.
     List<Map<String, Step>> byRequest =
         function.members().stream()
-            .flatMap(it -> it.starts().stream().map(start -> new SystemFunction(it.name(), List.of(start))))
-            .filter(it -> function.isBackgroundWork() || it.starts().get(0).by() == SystemFunction.Cause.REQUEST)
+            .flatMap(
+                it ->
+                    it.starts().stream()
+                        .map(start -> new SystemFunction(it.name(), List.of(start))))
+            .filter(
+                it ->
+                    function.isBackgroundWork()
+                        || it.starts().get(0).by() == SystemFunction.Cause.REQUEST)
             .map(it -> reach.from(List.of(it)))
             .toList();
     return reach.from(function.members()).values().stream().map(it -> need(it, byRequest)).toList();
@@ -132,7 +144,8 @@ final class BehaviorAnalysis {
             .map(own -> own.get(step.component()))
             .anyMatch(own -> own == null || own.type() != step.type());
     ComponentNeed.Extent extent = isPartial ? ComponentNeed.Extent.SOME : ComponentNeed.Extent.ALL;
-    return new ComponentNeed(effect, certain, isWhole ? ComponentNeed.Extent.SOME_OR_ALL : extent, step);
+    return new ComponentNeed(
+        effect, certain, isWhole ? ComponentNeed.Extent.SOME_OR_ALL : extent, step);
   }
 
   /**

@@ -1,5 +1,4 @@
 package godmode.core.function;
-import java.util.Set;
 
 import godmode.core.delivery.Delivery;
 import godmode.core.delivery.DeliveryCause;
@@ -12,6 +11,7 @@ import godmode.core.impact.Impact;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a function does today when something fails.

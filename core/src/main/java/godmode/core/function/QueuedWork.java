@@ -31,7 +31,8 @@ final class QueuedWork {
         .filter(
             it ->
                 it.path().ends().stream()
-                    .anyMatch(end -> steps.stream().anyMatch(step -> step.certain() && isAt(end, step))))
+                    .anyMatch(
+                        end -> steps.stream().anyMatch(step -> step.certain() && isAt(end, step))))
         .toList();
   }
 

@@ -1,13 +1,13 @@
 package godmode.core.function;
-import java.util.stream.Collectors;
-import java.util.Set;
-import godmode.core.design.DeclaredFunction;
-import godmode.core.dependency.Cover;
 
+import godmode.core.dependency.Cover;
 import godmode.core.dependency.DependencyGraph;
 import godmode.core.dependency.SystemFunction;
+import godmode.core.design.DeclaredFunction;
 import godmode.core.design.Design;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The functions of a deployment: those that the design record names, or else proposed ones. */
 public final class UserFunctions {

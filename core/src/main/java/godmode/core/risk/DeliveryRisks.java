@@ -116,7 +116,7 @@ final class DeliveryRisks {
         switch (cause.hazard().harm()) {
           case LOSS ->
               (cause.hazard() == Hazard.SENT_BEFORE_COMMIT
-                      ? "A consumer does not find the data that a message announces if "
+                      ? "A consumer can miss the data of a message if "
                       : "A message is lost if ")
                   + cause.when()
                   + first.group.explanation;

@@ -9,9 +9,7 @@ import godmode.core.design.FunctionPromise;
 import godmode.core.fact.SourceLocation;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.function.FunctionBehavior;
-import godmode.core.promise.Requirements;
 import godmode.core.requirement.Requirement;
-import godmode.templates.ValueFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -142,9 +140,7 @@ final class DecidedTable {
         reasonField.equals(DeclaredFunction.BECAUSE),
         decisions,
         isKept,
-        declared
-            .text(DesignRecordKey.of(reasonField, key))
-            .orElse(""));
+        declared.text(DesignRecordKey.of(reasonField, key)).orElse(""));
   }
 
   private Optional<Decision> decision(Phrase phrase, String key) {

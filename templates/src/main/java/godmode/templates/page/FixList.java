@@ -1,17 +1,17 @@
 package godmode.templates.page;
-import godmode.core.review.Fix;
-import godmode.core.requirement.Requirement;
-import java.util.Collections;
-import java.util.Optional;
-import java.util.stream.Stream;
-import godmode.core.delivery.DeliveryCause;
-import godmode.core.vocabulary.SharedPhrases;
 
+import godmode.core.delivery.DeliveryCause;
+import godmode.core.requirement.Requirement;
+import godmode.core.review.Fix;
 import godmode.core.risk.Risk;
+import godmode.core.vocabulary.SharedPhrases;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The greatest risks, each with the change that removes it. */
 final class FixList {
@@ -50,7 +50,8 @@ final class FixList {
   }
 
   List<Statement> statements(int max) {
-    return Stream.concat(gap(max).map(this::statement).stream(), risks(max).stream().map(this::statement))
+    return Stream.concat(
+            gap(max).map(this::statement).stream(), risks(max).stream().map(this::statement))
         .toList();
   }
 
@@ -111,7 +112,8 @@ final class FixList {
   }
 
   private static boolean isCauseOf(Risk risk, DeliveryCause cause) {
-    return (risk.damage() == Risk.Damage.LOST_MESSAGES || risk.damage() == Risk.Damage.REPEATED_WORK)
+    return (risk.damage() == Risk.Damage.LOST_MESSAGES
+            || risk.damage() == Risk.Damage.REPEATED_WORK)
         && risk.components().contains(cause.component())
         && cause.at().filter(risk.evidence()::contains).isPresent();
   }
@@ -123,7 +125,8 @@ final class FixList {
 
   /** Whether a shown fix is not safe to apply as it stands. */
   boolean needsSteps(int max) {
-    return Stream.concat(gap(max).flatMap(Requirement::change).stream(), risks(max).stream().map(Risk::fix))
+    return Stream.concat(
+            gap(max).flatMap(Requirement::change).stream(), risks(max).stream().map(Risk::fix))
         .anyMatch(it -> !it.steps().isEmpty());
   }
 

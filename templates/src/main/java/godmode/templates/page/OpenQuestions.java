@@ -208,9 +208,9 @@ final class OpenQuestions {
             first ->
                 page.about(first, List.of(first.at()))
                     .text("Components may be missing, because ")
- .text(unread.size() == 1 ? "one place" : unread.size() + " places")
- .text(" in the files could not be read")
- .cited()
+                    .text(unread.size() == 1 ? "one place" : unread.size() + " places")
+                    .text(" in the files could not be read")
+                    .cited()
                     .end());
   }
 }

@@ -1,5 +1,4 @@
 package godmode.templates.page;
-import java.util.Collections;
 
 import godmode.core.failure.Fault;
 import godmode.core.function.ComponentNeed;
@@ -8,6 +7,7 @@ import godmode.core.function.UserFunction;
 import godmode.core.impact.Impact;
 import godmode.core.wording.ImpactWords;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,7 +81,11 @@ final class OutageTable {
     return Stream.concat(
             Stream.of(Optional.of(names)),
             page.functions().stream()
-                .map(it -> it.need(first).map(need -> cell(it.function(), need)).or(() -> unknown(it, group))))
+                .map(
+                    it ->
+                        it.need(first)
+                            .map(need -> cell(it.function(), need))
+                            .or(() -> unknown(it, group))))
         .toList();
   }
 

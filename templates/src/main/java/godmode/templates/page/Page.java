@@ -38,7 +38,7 @@ public record Page(
   public static final int WORDS_MAX = 600;
 
   /** The most that the headings and legends of the template add. */
-  private static final int FIXED_WORDS = 100;
+  private static final int FIXED_WORDS = 115;
 
   /** A word has a letter or a digit, unlike the markup of a table or a diagram. */
   private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\p{N}]\\S*");
@@ -48,6 +48,7 @@ public record Page(
 
   private static final List<Detail> MOST_FIRST =
       List.of(
+          new Detail(5, 14, 4, 3),
           new Detail(5, 10, 4, 3),
           new Detail(4, 10, 3, 3),
           new Detail(3, 10, 3, 3),

@@ -1,6 +1,4 @@
 package godmode.templates.page;
-import godmode.core.promise.Requirements;
-import godmode.core.requirement.Requirement;
 
 import godmode.core.design.CitedLocationChooser;
 import godmode.core.design.Cluster;
@@ -15,6 +13,8 @@ import godmode.core.failure.FailureModel;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.function.FunctionBehavior;
 import godmode.core.function.UserFunction;
+import godmode.core.promise.Requirements;
+import godmode.core.requirement.Requirement;
 import godmode.core.review.Review;
 import godmode.core.risk.SystemAnalysis;
 import godmode.core.vocabulary.Orchestrator;

@@ -117,12 +117,14 @@ final class Summary {
     List<StoreRecovery> stores = page.analysis().recovery();
     return stores.stream()
         .findFirst()
-        .filter(
-            unused -> stores.stream().allMatch(it -> it.made().isEmpty()))
+        .filter(unused -> stores.stream().allMatch(it -> it.made().isEmpty()))
         .map(
             first ->
                 page.about(first, first.evidence(), first.component())
-                    .text(stores.stream().allMatch(it -> it.backup() == StoreRecovery.Backup.NONE) ? "No backup is made" : "No backup was found in this repository")
+                    .text(
+                        stores.stream().allMatch(it -> it.backup() == StoreRecovery.Backup.NONE)
+                            ? "No backup is made"
+                            : "No backup was found in this repository")
                     .end());
   }
 

@@ -7,6 +7,16 @@
 |<#list row as cell> <#if cell.isPresent()>${cell.get().markdown?no_esc}<#else>–</#if> |</#list>
 </#list>
 </#macro>
+<#macro legend t>
+<#local notes = [] + t.has("may ")?then(['"May" marks what the files do not prove.'], [])
+  + t.has("follow-up")?then(["A follow-up is work that a request queues."], [])
+  + t.has("–")?then(["A dash means that the code shows no dependency."], [])
+  + t.has("?")?then(["A question mark means that the files do not tell."], [])>
+<#if notes?has_content>
+
+${notes?join(" ")}
+</#if>
+</#macro>
 # ${it.system}: what happens when something fails
 
 <#if it.subject?has_content><@say it.subject/> </#if>Computed by godmode from the files<#if it.isAnswered()> and the design record</#if>; nothing was run.
@@ -25,8 +35,7 @@ Dotted arrows carry messages.
 <#if it.outages.rows?has_content>
 
 <@table it.outages/>
-
-"May" marks what the files do not prove. A dash means that no effect was found.
+<@legend it.outages/>
 </#if>
 <#if it.stores.rows?has_content>
 
