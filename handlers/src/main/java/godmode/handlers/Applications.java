@@ -26,12 +26,14 @@ final class Applications {
   private final TechnologyLookup catalog;
   private final Language language;
   private final Modules modules;
+  private final ImageFolders imageFolders;
 
   private Applications(ParsedRepository repository, TechnologyLookup catalog, Language language) {
     this.repository = repository;
     this.catalog = catalog;
     this.language = language;
     this.modules = Modules.of(repository);
+    this.imageFolders = new ImageFolders(repository, catalog);
   }
 
   /** The applications of a repository. */
@@ -100,7 +102,7 @@ final class Applications {
                         .allMatch(runner -> runner.unit().isEmpty()))
             .toList();
     List<List<DeployedUnit>> units =
-        new PublishedImages(repository, catalog, language).unitsOf(undeployed);
+        new PublishedImages(repository, catalog, language, imageFolders).unitsOf(undeployed);
     for (int i = 0; i < undeployed.size(); i++) {
       // An application with an owner is a component already, and would be listed twice.
       for (DeployedUnit unit :
@@ -135,7 +137,7 @@ final class Applications {
 
   private String moduleFolder(SourceFile file) {
     String folder = file.folder();
-    while (!folder.isEmpty() && modules.in(folder).isEmpty()) {
+    while (!folder.isEmpty() && modules.in(folder).isEmpty() && !imageFolders.contains(folder)) {
       folder = RepositoryPath.folder(folder);
     }
     return folder;

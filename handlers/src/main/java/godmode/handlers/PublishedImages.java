@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the units that run code of the repository from a registry, where no build and no name ties
- * the image to a module. The evidence is that the code reads the variables of a unit, or else that
+ * the image to a module. The evidence is the folder of the image, or else that the code reads the variables of a unit, or else that
  * the image is named after the project.
  */
 final class PublishedImages {
@@ -31,8 +31,10 @@ final class PublishedImages {
   private final Map<String, List<DeployedUnit>> byImage = new LinkedHashMap<>();
 
   private final ParsedRepository repository;
+  private final ImageFolders folders;
 
-  PublishedImages(ParsedRepository repository, TechnologyLookup catalog, Language language) {
+  PublishedImages(ParsedRepository repository, TechnologyLookup catalog, Language language, ImageFolders folders) {
+    this.folders = folders;
     this.repository = repository;
     // The package of a front end often has the name of the project, and so of the server's image.
     Set<String> frontEnds =
@@ -63,8 +65,16 @@ final class PublishedImages {
     if (byImage.isEmpty()) {
       return found;
     }
-    List<Set<String>> variables = applications.stream().map(PublishedImages::variablesIn).toList();
+    List<Set<String>> variables = applications.stream().map(it -> folders.around(it).isPresent() ? Set.<String>of() : variablesIn(it)).toList();
     for (List<DeployedUnit> units : byImage.values()) {
+      if (folders.hasFolderOf(units.get(0))) {
+        for (int i = 0; i < applications.size(); i++) {
+          if (folders.builds(units.get(0), applications.get(i))) {
+            found.get(i).addAll(units);
+          }
+        }
+        continue;
+      }
       List<Integer> counts = variables.stream().map(read -> countRead(units, read)).toList();
       int most = counts.stream().max(Integer::compare).orElse(0);
       if (most > 0 && Collections.frequency(counts, most) == 1) {
@@ -73,7 +83,7 @@ final class PublishedImages {
     }
     if (applications.size() == 1 && found.get(0).isEmpty()) {
       byImage.values().stream()
-          .filter(units -> isNamedAfterProject(units.get(0)))
+          .filter(units -> !folders.hasFolderOf(units.get(0)) && isNamedAfterProject(units.get(0)))
           .forEach(found.get(0)::addAll);
     }
     return found;

@@ -40,6 +40,49 @@ class ApplicationsTest {
         .containsExactly("one");
   }
 
+  private static MemorySnapshot withImageFolders(String mailDockerfile) {
+    MemorySnapshot snapshot = new MemorySnapshot();
+    snapshot.with(
+        "compose.yaml",
+        """
+        x-variables: &variables {SHOP_BROKER: 'redis://redis', SHOP_REGION: eu}
+        services:
+          redis: {image: 'redis:7'}
+          sender: {image: acme/mail, environment: *variables}
+          shipper: {image: acme/shipping, environment: *variables}
+        """);
+    snapshot.with("images/mail/Dockerfile", mailDockerfile);
+    snapshot.with("images/mail/start.sh", "exec postfix start-fg");
+    return snapshot;
+  }
+
+  @Test
+  void the_code_in_the_folder_of_a_published_image_runs_only_in_that_image() {
+    MemorySnapshot snapshot = withImageFolders("FROM debian:12");
+    snapshot.with("images/shipping/Dockerfile", "FROM python:3.12\nCOPY tasks.py /app/");
+    snapshot.with("images/shipping/tasks.py", TASKS);
+
+    assertThat(Traced.of(snapshot).consumer().owner()).isEqualTo("shipper");
+  }
+
+  @Test
+  void an_image_with_its_own_folder_runs_no_code_from_outside_it() {
+    MemorySnapshot snapshot = withImageFolders("FROM debian:12\nCOPY start.sh /");
+    snapshot.with("server/tasks.py", TASKS);
+
+    assertThat(Traced.of(snapshot).consumer().owner()).isEqualTo("shipper");
+  }
+
+  @Test
+  void a_dockerfile_that_copies_from_another_context_does_not_confine_its_image() {
+    MemorySnapshot snapshot = withImageFolders("FROM python:3.12\nCOPY server /app");
+    snapshot.with("server/tasks.py", TASKS);
+
+    assertThat(Traced.of(snapshot).handlers())
+        .extracting(Handler::owner)
+        .containsOnly("sender", "shipper");
+  }
+
   @Test
   void a_program_without_an_image_runs_beside_the_deployed_stores() {
     assertThat(ownersWith("")).containsExactly("server");
