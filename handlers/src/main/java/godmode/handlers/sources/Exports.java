@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Knows which functions of its shared packages or projects a Go or C# application names. */
+/** Knows which functions of its shared code an application names. */
 final class Exports {
   private static final Pattern EXPORTED = Pattern.compile("[A-Z]\\w*");
   private static final Pattern SELECTOR = Pattern.compile("\\.\\s*+([A-Z]\\w*+)");
@@ -24,6 +24,8 @@ final class Exports {
   private final Collection<SourceFile> files;
   private final Map<String, Set<String>> foldersByName = new HashMap<>();
   private final Set<String> programFolders = new HashSet<>();
+  private final Set<String> programPaths = new HashSet<>();
+  private final UnusedMethods unusedMethods;
   private boolean isIndexed;
 
   /** The exported names that follow a dot in a file. */
@@ -44,6 +46,7 @@ final class Exports {
   Exports(Language language, Collection<SourceFile> files) {
     this.language = language;
     this.files = files;
+    this.unusedMethods = new UnusedMethods(files);
   }
 
   /**
@@ -51,8 +54,11 @@ final class Exports {
    */
   boolean mayBeCalled(String path, String function) {
     boolean isGo = language == Language.GO;
-    if ((!isGo && language != Language.CSHARP)
-        || !EXPORTED.matcher(function).matches()
+    if (!isGo && language != Language.CSHARP) {
+      index();
+      return programPaths.isEmpty() || programPaths.contains(path) || !unusedMethods.contains(path, function);
+    }
+    if (!EXPORTED.matcher(function).matches()
         || CALLBACK.matcher(function).matches()) {
       return true;
     }
@@ -77,10 +83,12 @@ final class Exports {
       String folder = file.folder();
       if (FileOutline.of(language, file).isProgram()) {
         programFolders.add(folder);
+        programPaths.add(file.path());
       }
+      if (language == Language.GO || language == Language.CSHARP) {
       for (String name : file.parse(Selectors.class, Selectors::in).names()) {
         foldersByName.computeIfAbsent(name, key -> new HashSet<>()).add(folder);
-      }
+      }}
     }
   }
 }

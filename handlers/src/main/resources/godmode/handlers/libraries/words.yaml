@@ -9,6 +9,16 @@ roots-python: ['@\w+\.(task|route|get|post|put|patch|delete)\b']
 # Functions that a runtime starts.
 programs: [main, Main, ConfigureServices, init]
 
+# Methods that frameworks call in Python and JavaScript, even in a class that inherits nothing from them.
+callbacks: ['constructor|__\w+__|(on|before|after|pre|post|handle|process|resolve|do|visit)([A-Z_]\w*)?|create\w+Options',
+  'main|run|start(up)?|stop|shutdown|close|init|setup|ready|boot|register|configure|execute|perform|consume|handler|dispatch|use|intercept|catch|transform|validate|canActivate',
+  'get|put|patch|delete|index|show|store|create|update|destroy|(open|close)_spider|model_post_init']
+
+# Base classes and decorators that call no other methods than these, and classes that are made to be combined with others.
+plain-bases: ['object|ABC|Generic|Protocol|BaseModel|OnModule(Init|Destroy)|(On|Before)Application(Bootstrap|Shutdown)']
+plain-decorators: ['(static|class|abstract)method|override']
+mixins: ['\w*Mixin']
+
 # Names in a condition that holds when its file is run as a program.
 main-guards: [__name__, main]
 

@@ -1,0 +1,178 @@
+package godmode.handlers.sources;
+
+import godmode.core.evidence.SourceFile;
+import godmode.handlers.library.Libraries;
+import godmode.handlers.syntax.Parser;
+import godmode.handlers.syntax.UnparsableSourceException;
+import godmode.handlers.tree.Expression;
+import godmode.handlers.tree.FileTree;
+import godmode.handlers.tree.Parts;
+import godmode.handlers.tree.Statement;
+import godmode.handlers.tree.TypeTree;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the methods that a Python or JavaScript application never calls. A method is unused if no
+ * framework can call it, and its name occurs only inside methods that are unused too.
+ */
+final class UnusedMethods {
+  /** A name in more files is taken as used, so that these need no parsing. */
+  private static final int FILES_WITH_NAME_MAX = 8;
+
+  private static final int BASES_DEPTH_MAX = 8;
+
+  private final Collection<SourceFile> files;
+  private final Map<String, List<SourceFile>> filesByWord = new HashMap<>();
+  private final Map<String, List<Method>> methodsByPath = new HashMap<>();
+  private final Map<String, Optional<Set<String>>> callersByName = new HashMap<>();
+
+  /** A method that only a use of its name can start, with its lines. */
+  private record Method(String name, int firstLine, int lastLine) {}
+
+  /** Takes the application's files, and all that they import. */
+  UnusedMethods(Collection<SourceFile> files) {
+    this.files = files;
+  }
+
+  /** Whether a file has a method of this name, and the application never calls it. */
+  boolean contains(String path, String name) {
+    List<SourceFile> naming = filesWith(name);
+    return naming.size() <= FILES_WITH_NAME_MAX
+        && naming.stream()
+            .filter(it -> it.path().equals(path))
+            .flatMap(it -> methodsOf(it).stream())
+            .anyMatch(it -> it.name().equals(name))
+        && !isUsed(name);
+  }
+
+  private boolean isUsed(String name) {
+    Set<String> seen = new HashSet<>(Set.of(name));
+    Deque<String> pending = new ArrayDeque<>(seen);
+    while (!pending.isEmpty()) {
+      Optional<Set<String>> callers = callersByName.computeIfAbsent(pending.remove(), this::callersOf);
+      if (callers.isEmpty()) {
+        return true;
+      }
+      callers.get().stream().filter(seen::add).forEach(pending::add);
+    }
+    return false;
+  }
+
+  /** The methods in which a name occurs; empty if it also occurs in code that may run anyway. */
+  private Optional<Set<String>> callersOf(String name) {
+    List<SourceFile> naming = filesWith(name);
+    if (naming.size() > FILES_WITH_NAME_MAX) {
+      return Optional.empty();
+    }
+    Pattern word = Pattern.compile("(?<![\\w$]|\\bdef )" + Pattern.quote(name) + "(?![\\w$])");
+    Set<String> callers = new HashSet<>();
+    for (SourceFile file : naming) {
+      List<String> lines = linesOf(file);
+      for (int i = 0; i < lines.size(); i++) {
+        if (lines.get(i).contains(name) && word.matcher(lines.get(i)).find()) {
+          int line = i + 1;
+          Optional<Method> around =
+              methodsOf(file).stream()
+                  .filter(it -> it.firstLine() <= line && line <= it.lastLine())
+                  .findFirst();
+          if (around.isEmpty()) {
+            return Optional.empty();
+          }
+          callers.add(around.get().name());
+        }
+      }
+    }
+    return Optional.of(callers);
+  }
+
+  private List<Method> methodsOf(SourceFile file) {
+    return methodsByPath.computeIfAbsent(
+        file.path(),
+        path -> {
+          List<String> lines = linesOf(file);
+          return typesOf(file)
+              .filter(it -> isPlain(it, 0))
+              .flatMap(it -> it.methods().stream())
+              .filter(it -> !Libraries.words().matches("callbacks", it.name()))
+              .filter(it -> it.decorators().stream().allMatch(UnusedMethods::isPlainDecorator))
+              .filter(it -> it.line() >= 1 && it.line() <= lines.size())
+              .map(it -> new Method(it.name(), it.line(), lastLine(lines, it.line())))
+              .toList();
+        });
+  }
+
+  private static boolean isPlainDecorator(Expression decorator) {
+    return Libraries.words().matches("plain-decorators", Parts.lastName(decorator));
+  }
+
+  /** Whether a class inherits from no class of a library that may call its methods. */
+  private boolean isPlain(TypeTree type, int depth) {
+    return depth < BASES_DEPTH_MAX
+        && !Libraries.words().matches("mixins", type.name())
+        && type.bases().stream()
+            .map(Parts::lastName)
+            .allMatch(it -> Libraries.words().matches("plain-bases", it) || isOwnPlain(it, depth));
+  }
+
+  private boolean isOwnPlain(String base, int depth) {
+    Pattern declaration = Pattern.compile("(?:class|interface) " + Pattern.quote(base) + "\\b");
+    List<TypeTree> declared =
+        filesWith(base).stream()
+            .filter(it -> declaration.matcher(it.text().orElse("")).find())
+            .flatMap(UnusedMethods::typesOf)
+            .filter(it -> it.name().equals(base))
+            .toList();
+    return declared.size() == 1 && isPlain(declared.get(0), depth + 1);
+  }
+
+  /** A method goes on while its lines are indented more deeply, or close a bracket. */
+  private static int lastLine(List<String> lines, int firstLine) {
+    int indentation = indentation(lines.get(firstLine - 1));
+    int last = firstLine;
+    while (last < lines.size()) {
+      String next = lines.get(last);
+      if (!next.isBlank()
+          && indentation(next) <= indentation
+          && !(indentation(next) == indentation && next.matches("\\s*[)}].*[:{]\\s*"))) {
+        break;
+      }
+      last++;
+    }
+    return last;
+  }
+
+  private static int indentation(String line) {
+    return line.length() - line.stripLeading().length();
+  }
+
+  private List<SourceFile> filesWith(String word) {
+    return filesByWord.computeIfAbsent(
+        word,
+        key -> files.stream().filter(it -> ExportedWords.of(it).words().contains(word)).toList());
+  }
+
+  private static List<String> linesOf(SourceFile file) {
+    return file.text().orElse("").lines().toList();
+  }
+
+  /** A file that cannot be parsed has no known methods, so all its names count as used. */
+  private static Stream<TypeTree> typesOf(SourceFile file) {
+    try {
+      return file.parse(FileTree.class, text -> Parser.parse(file.path(), text)).statements().stream()
+          .filter(Statement.Declare.class::isInstance)
+          .map(it -> ((Statement.Declare) it).type());
+    } catch (UnparsableSourceException e) {
+      return Stream.empty();
+    }
+  }
+}
