@@ -221,6 +221,7 @@ public final class HandlersDetector implements Detector {
       Map<List<Object>, Boolean> decided = new HashMap<>();
       List<DescribedHandler> running =
           handlers.stream()
+              .filter(it -> !BrowserCode.isTimer(it, repository))
               .filter(
                   it ->
                       decided.computeIfAbsent(

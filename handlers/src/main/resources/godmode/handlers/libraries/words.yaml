@@ -69,3 +69,8 @@ tools: ['(?i).*\b(flower|migrat\w*|seed\w*)\b.*']
 
 # Images that serve the user interface of a project.
 front-ends: ['(?i).*[-_:/](web|ui|front-?end|client|docs|nginx)\b.*']
+
+# Imports and members that show code for a browser, and imports of a server that renders pages or drives a browser.
+browser-modules: ['react|react-dom(/client)?|preact(/.*)?|vue|svelte(/store)?|solid-js|jquery|@angular/core']
+browser-members: ['document\.(getElements?By\w+|querySelector(All)?|createElement|addEventListener)', 'window\.(location|onload|addEventListener|setInterval|(local|session)Storage)']
+server-modules: ['express|fastify|koa|hono|@nestjs/.*|node:.*|fs|https?|.*/server(-renderer)?|puppeteer.*|playwright.*|jsdom|ink']

@@ -1,0 +1,38 @@
+package godmode.handlers;
+
+import godmode.code.libraries.LibraryNames;
+import godmode.core.evidence.Handler;
+import godmode.core.evidence.SourceFile;
+import godmode.detectors.app.imports.ImportLines;
+import godmode.formats.ParsedRepository;
+import godmode.handlers.describe.DescribedHandler;
+import godmode.handlers.library.Libraries;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes the timers of a web page, which the container only serves. */
+final class BrowserCode {
+  private static final Pattern MEMBER = Pattern.compile("\\b(?:window|document)\\.\\w+");
+
+  private BrowserCode() {}
+
+  /** Whether a handler is a schedule that code for a browser sets up. */
+  static boolean isTimer(DescribedHandler described, ParsedRepository repository) {
+    return described.kind() == Handler.TriggerKind.SCHEDULE
+        && Stream.of(described.entryFile(), described.handler().trigger().at().file())
+            .flatMap(path -> repository.snapshot().file(path).stream())
+            .anyMatch(BrowserCode::runsInBrowser);
+  }
+
+  private static boolean runsInBrowser(SourceFile file) {
+    LibraryNames words = Libraries.words();
+    List<String> imports = ImportLines.of(file).stream().map(ImportLines.Import::module).toList();
+    return imports.stream().noneMatch(it -> words.matches("server-modules", it))
+        && (imports.stream().anyMatch(it -> words.matches("browser-modules", it))
+            || MEMBER
+                .matcher(file.text().orElse(""))
+                .results()
+                .anyMatch(it -> words.matches("browser-members", it.group())));
+  }
+}
