@@ -166,7 +166,15 @@ final class CsharpStatements {
             .map(CsharpExpressions::simpleName)
             .filter(it -> !it.equals("Exception"))
             .toList();
-    return new Catch(types, field(node, "body"), node.line());
+    List<Statement> body = field(node, "body");
+    if (!CsharpExpressions.children(node, "catch_filter_clause").isEmpty()) {
+      // An error that the filter refuses goes on to the caller.
+      body =
+          List.of(
+              new If(
+                  Expression.UNKNOWN, body, List.of(new Throw(Expression.UNKNOWN, node.line()))));
+    }
+    return new Catch(types, body, node.line());
   }
 
   private List<Statement> breaking(boolean endsLoop, Supplier<List<Statement>> translation) {
