@@ -34,6 +34,12 @@
     - {name: Controller, parameters: [prefix]}
     - {name: "(?<method>Get|Post|Put|Patch|Delete)|All", does: route, parameters: [path], sets: {path: ""}}
 
+- library: nestjs-graphql
+  source: https://docs.nestjs.com/graphql/resolvers
+  imports: ["@nestjs/graphql"]
+  calls:
+    - {name: "(?<service>Query|Mutation)", does: route, handler: [handler], sets: {path: "[action]"}}
+
 - library: fetch
   source: https://nodejs.org/api/globals.html#fetch
   imports: [node-fetch, cross-fetch, undici]
