@@ -72,12 +72,16 @@ final class ImageFolders {
   /** The innermost of these folders that holds the code of an application. */
   Optional<String> around(Application application) {
     return folders.stream()
-        .filter(it -> application.files().stream().allMatch(file -> file.path().startsWith(it + "/")))
+        .filter(
+            it -> application.files().stream().allMatch(file -> file.path().startsWith(it + "/")))
         .max(Comparator.comparingInt(String::length));
   }
 
   /** Whether the image of a unit is built from the folder of an application. */
   boolean builds(DeployedUnit unit, Application application) {
-    return around(application).map(RepositoryPath::name).filter(imageName(unit)::equals).isPresent();
+    return around(application)
+        .map(RepositoryPath::name)
+        .filter(imageName(unit)::equals)
+        .isPresent();
   }
 }

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the units that run code of the repository from a registry, where no build and no name ties
- * the image to a module. The evidence is the folder of the image, or else that the code reads the variables of a unit, or else that
- * the image is named after the project.
+ * the image to a module. The evidence is the folder of the image, or else that the code reads the
+ * variables of a unit, or else that the image is named after the project.
  */
 final class PublishedImages {
   private static final int MIN_VARIABLES = 2;
@@ -33,7 +33,11 @@ final class PublishedImages {
   private final ParsedRepository repository;
   private final ImageFolders folders;
 
-  PublishedImages(ParsedRepository repository, TechnologyLookup catalog, Language language, ImageFolders folders) {
+  PublishedImages(
+      ParsedRepository repository,
+      TechnologyLookup catalog,
+      Language language,
+      ImageFolders folders) {
     this.folders = folders;
     this.repository = repository;
     // The package of a front end often has the name of the project, and so of the server's image.
@@ -65,7 +69,10 @@ final class PublishedImages {
     if (byImage.isEmpty()) {
       return found;
     }
-    List<Set<String>> variables = applications.stream().map(it -> folders.around(it).isPresent() ? Set.<String>of() : variablesIn(it)).toList();
+    List<Set<String>> variables =
+        applications.stream()
+            .map(it -> folders.around(it).isPresent() ? Set.<String>of() : variablesIn(it))
+            .toList();
     for (List<DeployedUnit> units : byImage.values()) {
       if (folders.hasFolderOf(units.get(0))) {
         for (int i = 0; i < applications.size(); i++) {

@@ -1,10 +1,11 @@
 package godmode.handlers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import godmode.core.evidence.Handler;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class UnusedMethodsTest {
   private static final String LISTS =

@@ -56,10 +56,11 @@ final class Exports {
     boolean isGo = language == Language.GO;
     if (!isGo && language != Language.CSHARP) {
       index();
-      return programPaths.isEmpty() || programPaths.contains(path) || !unusedMethods.contains(path, function);
+      return programPaths.isEmpty()
+          || programPaths.contains(path)
+          || !unusedMethods.contains(path, function);
     }
-    if (!EXPORTED.matcher(function).matches()
-        || CALLBACK.matcher(function).matches()) {
+    if (!EXPORTED.matcher(function).matches() || CALLBACK.matcher(function).matches()) {
       return true;
     }
     index();
@@ -86,9 +87,10 @@ final class Exports {
         programPaths.add(file.path());
       }
       if (language == Language.GO || language == Language.CSHARP) {
-      for (String name : file.parse(Selectors.class, Selectors::in).names()) {
-        foldersByName.computeIfAbsent(name, key -> new HashSet<>()).add(folder);
-      }}
+        for (String name : file.parse(Selectors.class, Selectors::in).names()) {
+          foldersByName.computeIfAbsent(name, key -> new HashSet<>()).add(folder);
+        }
+      }
     }
   }
 }

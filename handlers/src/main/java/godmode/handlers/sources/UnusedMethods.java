@@ -59,7 +59,8 @@ final class UnusedMethods {
     Set<String> seen = new HashSet<>(Set.of(name));
     Deque<String> pending = new ArrayDeque<>(seen);
     while (!pending.isEmpty()) {
-      Optional<Set<String>> callers = callersByName.computeIfAbsent(pending.remove(), this::callersOf);
+      Optional<Set<String>> callers =
+          callersByName.computeIfAbsent(pending.remove(), this::callersOf);
       if (callers.isEmpty()) {
         return true;
       }
@@ -168,7 +169,10 @@ final class UnusedMethods {
   /** A file that cannot be parsed has no known methods, so all its names count as used. */
   private static Stream<TypeTree> typesOf(SourceFile file) {
     try {
-      return file.parse(FileTree.class, text -> Parser.parse(file.path(), text)).statements().stream()
+      return file
+          .parse(FileTree.class, text -> Parser.parse(file.path(), text))
+          .statements()
+          .stream()
           .filter(Statement.Declare.class::isInstance)
           .map(it -> ((Statement.Declare) it).type());
     } catch (UnparsableSourceException e) {
