@@ -43,7 +43,8 @@ final class BehaviorAnalysis {
   FunctionBehavior of(UserFunction function) {
     List<Step> steps = reach.steps(function.members());
     Map<Boolean, List<ComponentNeed>> byDistance =
-        needs(function).stream().collect(Collectors.partitioningBy(it -> isGuesswork(it.step())));
+        needs(function, steps).stream()
+            .collect(Collectors.partitioningBy(it -> isGuesswork(it.step())));
     List<ComponentNeed> needs = byDistance.getOrDefault(false, List.of());
     List<Delivery> carrying = queued.carrying(steps);
     List<StoreAnalysis> stores =
@@ -113,7 +114,7 @@ final class BehaviorAnalysis {
     };
   }
 
-  private List<ComponentNeed> needs(UserFunction function) {
+  private List<ComponentNeed> needs(UserFunction function, List<Step> steps) {
     // Work in the background is late at worst, so it does not make an outage a partial one.
     List<Map<String, Step>> byRequest =
         function.members().stream()
@@ -127,14 +128,16 @@ final class BehaviorAnalysis {
                         || it.starts().get(0).by() == SystemFunction.Cause.REQUEST)
             .map(it -> reach.from(List.of(it)))
             .toList();
-    return reach.from(function.members()).values().stream().map(it -> need(it, byRequest)).toList();
+    return reach.from(function.members()).values().stream()
+        .map(it -> need(it, effect(it, steps), byRequest))
+        .toList();
   }
 
   /**
    * @param byRequest what each way into the function needs
    */
-  private ComponentNeed need(Step step, List<Map<String, Step>> byRequest) {
-    ComponentNeed.Effect effect = effect(step);
+  private ComponentNeed need(
+      Step step, ComponentNeed.Effect effect, List<Map<String, Step>> byRequest) {
     boolean isWhole = isDatabaseOfWholeService(step);
     boolean certain =
         (step.certain() || isWhole)
@@ -165,8 +168,12 @@ final class BehaviorAnalysis {
             .isPresent();
   }
 
-  private ComponentNeed.Effect effect(Step step) {
-    if (step.type() != EdgeType.WAITS && queued.isLostWithout(step)) {
+  /** Work is lost if any of the ways to a component loses it. */
+  private ComponentNeed.Effect effect(Step step, List<Step> all) {
+    if (step.type() != EdgeType.WAITS
+        && all.stream()
+            .filter(it -> it.component().equals(step.component()) && it.certain() == step.certain())
+            .anyMatch(queued::isLostWithout)) {
       return ComponentNeed.Effect.LOST;
     }
     return switch (step.type()) {

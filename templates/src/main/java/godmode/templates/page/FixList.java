@@ -6,7 +6,6 @@ import godmode.core.review.Fix;
 import godmode.core.risk.Risk;
 import godmode.core.vocabulary.SharedPhrases;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,7 @@ final class FixList {
         .toList();
   }
 
-  /** The worst requirement that is not met, unless a risk in the list has its fix or its place. */
+  /** The worst requirement that is not met, unless a risk in the list has its fix. */
   private Optional<Requirement> gap(int max) {
     return page.requirements().stream()
         .filter(it -> it.status().isGap() && it.change().isPresent())
@@ -64,8 +63,7 @@ final class FixList {
   }
 
   private static boolean isSettledBy(Requirement gap, Risk risk) {
-    return gap.change().orElseThrow().action().equals(risk.fix().action())
-        || !Collections.disjoint(gap.evidence(), risk.evidence());
+    return gap.change().orElseThrow().action().contains(risk.fix().action());
   }
 
   private Statement statement(Requirement gap) {

@@ -21,7 +21,6 @@ import godmode.core.vocabulary.Orchestrator;
 import godmode.templates.failures.ShownSystem;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The deployment that a page describes, and the start of each of its sentences. */
@@ -110,12 +109,7 @@ final class PageContext {
 
   /** Whether a place belongs only to other deployments. */
   boolean isForeign(SourceLocation place) {
-    Predicate<Deployment> holdsIt =
-        deployment ->
-            deployment.files().stream()
-                .anyMatch(it -> place.file().equals(it) || place.file().startsWith(it + "/"));
-    return deployment().filter(holdsIt).isEmpty()
-        && review.topology().deployments().stream().anyMatch(holdsIt);
+    return review.topology().isForeign(place, design().environment());
   }
 
   /** Whether a component only collects logs, metrics, traces or alarms. */

@@ -1,6 +1,7 @@
 package godmode.templates.page;
 
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.templates.UntrustedTextEscaper;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -59,6 +60,9 @@ final class Sentence {
   }
 
   Sentence code(String text) {
+    if (!SharedPhrases.component(text).equals(text)) {
+      return text(SharedPhrases.component(text));
+    }
     markdown.append(
         SAFE_AS_CODE.matcher(text).matches()
             ? "`" + text + "`"
@@ -92,7 +96,7 @@ final class Sentence {
 
   /** A link to a file or folder of the repository. */
   Sentence file(String path) {
-    return link(path.equals(".") ? "the root folder" : path, UntrustedTextEscaper.link(path));
+    return link(SharedPhrases.path(path), UntrustedTextEscaper.link(path));
   }
 
   private Sentence link(String text, String target) {

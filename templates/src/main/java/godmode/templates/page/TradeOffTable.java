@@ -67,8 +67,9 @@ final class TradeOffTable {
       return cell.text(
               switch (worst.effect()) {
                 case DEGRADED -> "goes on without it (AP)";
-                case LOST -> "does not hold up its senders, but can lose messages (AP)";
-                case LATE, STOPS -> "is done later (AP)";
+                case LOST -> (isRequest(function) ? "answers, but " : "") + "can lose work (AP)";
+                case LATE, STOPS ->
+                    (isRequest(function) ? "answers, and " : "") + "catches up later (AP)";
               })
           .cell();
     }
@@ -79,14 +80,18 @@ final class TradeOffTable {
     return cell.cell();
   }
 
+  private static boolean isRequest(FunctionBehavior function) {
+    return !function.function().isBackgroundWork();
+  }
+
   private Statement otherwise(FunctionBehavior function) {
     TradeOff choice = function.tradeOff();
     Sentence cell = about(function);
     if (choice.awaited().isEmpty()) {
-      boolean isQueued =
-          choice.deferred().stream().anyMatch(it -> it.effect() != ComponentNeed.Effect.DEGRADED);
       cell.text(
-          isQueued ? "runs in the background (EL)" : "prefers an answer to a complete one (EL)");
+          isRequest(function)
+              ? "answers without waiting for all of it (EL)"
+              : "runs in the background (EL)");
     } else {
       List<String> awaited =
           choice.awaited().stream()

@@ -1,0 +1,155 @@
+package godmode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.report.ReviewSection;
+import godmode.templates.document.DocumentRequest;
+import godmode.templates.document.Documents;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From files and decisions to the sentences of the CAP analysis. */
+class PageTest {
+  private static final String COMPOSE =
+      """
+      name: library
+      services:
+        loans:
+          build: ./loans
+          environment: {AMQP_URL: "amqp://queue:5672"}
+        mailer:
+          build: ./mailer
+          environment: {AMQP_URL: "amqp://queue:5672"}
+        catalog:
+          image: acme/catalog:1
+          environment: {DATABASE_URL: "postgresql://db:5432/catalog"}
+        queue: {image: "rabbitmq:4"}
+        db:
+          image: postgres:17
+          volumes: ["db:/var/lib/postgresql/data"]
+      volumes: {db: {}}
+      """;
+
+  private static final String CHANNEL =
+      """
+      import os
+      import pika
+
+      channel = pika.BlockingConnection(pika.URLParameters(os.environ["AMQP_URL"])).channel()
+      """;
+
+  private static final String SEND =
+      "channel.basic_publish(exchange=\"\", routing_key=\"reminders\", body=\"due\")";
+
+  @TempDir private Path folder;
+
+  /** The page without the targets of its links. */
+  private String page(String send, boolean isDurable, String... settings) throws IOException {
+    Shop library =
+        new Shop(folder)
+            .with("compose.yaml", COMPOSE)
+            .with("loans/requirements.txt", "flask\npika\n")
+            .with("mailer/requirements.txt", "pika\n")
+            .with(
+                "loans/app.py",
+                CHANNEL
+                    + """
+                    from flask import Flask
+                    app = Flask(__name__)
+
+                    @app.get("/loans")
+                    def show():
+                        return "none"
+
+                    @app.post("/loans")
+                    def lend():
+                        %s
+                        return ""
+                    """
+                        .formatted(send))
+            .with(
+                "mailer/main.py",
+                CHANNEL
+                    + """
+                    def remind(channel, method, properties, body):
+                        deliver(body)
+                        channel.basic_ack(method.delivery_tag)
+
+                    channel.queue_declare(queue="reminders", durable=%s)
+                    channel.basic_consume(queue="reminders", on_message_callback=remind)
+                    """
+                        .formatted(isDurable ? "True" : "False"));
+    String[] all =
+        Stream.concat(
+                Stream.of(
+                    "functions.borrow.covers", "POST /loans",
+                    "functions.see loans.covers", "loans",
+                    "functions.search.covers", "catalog"),
+                Stream.of(settings))
+            .toArray(String[]::new);
+    return Documents.of(
+            library.session(all).review(),
+            new DocumentRequest("docs", List.of(ReviewSection.CAP), Set.of()),
+            path -> Optional.empty())
+        .get(0)
+        .text()
+        .replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1");
+  }
+
+  @Test
+  void a_dash_needs_known_code_and_a_route_belongs_to_its_narrowest_function() throws IOException {
+    assertThat(page(SEND, true))
+        .contains(
+            "| when this is down | borrow | see loans | search |",
+            "| `loans` | **stops** | **stops** | ? |",
+            "| `queue` | **stops** | – | ? |",
+            "| `mailer` | follow-up is late | – | ? |",
+            "| `db` | – | – | **stops**, at least in part |",
+            "| borrow | fails (CP) | waits for `queue` (EC); a message can arrive twice |");
+  }
+
+  @Test
+  void a_send_whose_error_is_ignored_is_lost_and_not_late() throws IOException {
+    String send = "try:\n        " + SEND + "\n    except Exception:\n        pass";
+
+    assertThat(page(send, true)).contains("| `queue` | **follow-up can be lost** | – | ? |");
+  }
+
+  @Test
+  void a_named_queue_that_is_not_durable_may_still_outlive_its_consumer() throws IOException {
+    assertThat(page(SEND, false))
+        .contains("| `mailer` | follow-up may be late | – | ? |")
+        .doesNotContain("is disconnected");
+  }
+
+  @Test
+  void a_gap_is_in_the_summary_has_a_fix_and_is_marked_with_its_decision() throws IOException {
+    assertThat(
+            page(
+                SEND,
+                true,
+                "functions.search.on-failure",
+                "keeps-working",
+                "functions.search.because",
+                "readers come at night"))
+        .containsSubsequence(
+            "**Summary.**",
+            "\"search\" must keep working if one instance fails. That is **not met**.",
+            "## Fix, in this order",
+            "1. **\"search\" must keep working",
+            "| search | must keep working (**not met**) | readers come at night |");
+  }
+
+  @Test
+  void a_backup_that_people_call_missing_is_not_called_switched_off() throws IOException {
+    assertThat(page(SEND, true, "data.records.no-backup", "missing"))
+        .contains("No backup is made.", "db may be impossible to restore**: no backup is made")
+        .doesNotContain("switched off");
+  }
+}
