@@ -214,4 +214,20 @@ class FunctionInterviewRunTest {
     assertThat(typing("q\n", named).everything())
         .contains("place an order in any region  " + service);
   }
+
+  @Test
+  void the_last_screen_counts_requirements_alike_and_names_a_step_that_meets_them()
+      throws IOException {
+    Repository shop = shop().with(RECORD, "schema: 1\nfunctions:\n  find: {covers: [reports]}\n");
+
+    TypedSession ran = typing("\navailable\n\n" + ENTERS, shop);
+
+    assertThat(ran.everything()).contains("First step: Run 2 replicas of reports");
+    assertThat(ran.out().replace("\n  ", " "))
+        .contains(
+            "Consistency: no level is required",
+            "require less in the design record: 1 requirement is not met.\n",
+            "Exit code 1: 1 requirement is not met.")
+        .doesNotContain("--cap --no-input");
+  }
 }

@@ -35,11 +35,18 @@ final class OutageFixes {
     this.outage = outage;
   }
 
-  static Fix of(Design design, RuleSubject service, Orchestrator platform, FailureOutcome outage) {
-    return FixCompletion.of(new OutageFixes(service, platform, outage).fix(), service, design);
+  /** What a fix must achieve. */
+  enum Goal {
+    SHORTER_OUTAGE,
+    NO_OUTAGE
   }
 
-  private Fix fix() {
+  static Fix of(
+      Design design, RuleSubject service, Orchestrator platform, FailureOutcome outage, Goal goal) {
+    return FixCompletion.of(new OutageFixes(service, platform, outage).fix(goal), service, design);
+  }
+
+  private Fix fix(Goal goal) {
     if (outage.writes() != Writes.STOP) {
       return Fix.needsDecision("Check what is unknown about " + id() + " in the running system.");
     }
@@ -47,7 +54,9 @@ final class OutageFixes {
       return Fix.needsDecision(
           "Run the system on several hosts, or prepare a second host and rehearse the move to it.");
     }
-    if (platform == Orchestrator.COMPOSE && is(Attributes.RESTARTS, false)) {
+    if (goal == Goal.SHORTER_OUTAGE
+        && platform == Orchestrator.COMPOSE
+        && is(Attributes.RESTARTS, false)) {
       return Fix.of(
           "Set restart: unless-stopped for " + id() + ", so that it is back soon after a crash.");
     }

@@ -50,6 +50,12 @@ public final class Outages {
     return analyzed.outages.computeIfAbsent(fault, analyzed::outage);
   }
 
+  /** What prevents the outage of a component. The fix of its {@link Outage} may only shorten it. */
+  public synchronized Fix prevention(RuleSubject component, Fault fault) {
+    Component analyzed = component(component);
+    return analyzed.fix(analyzed.outcome(fault).orElseThrow(), OutageFixes.Goal.NO_OUTAGE);
+  }
+
   private Component component(RuleSubject subject) {
     Component known = components.computeIfAbsent(subject.id(), id -> new Component(subject));
     return known.subject.facts().equals(subject.facts()) ? known : new Component(subject);
@@ -71,7 +77,7 @@ public final class Outages {
       if (!placed.isDeployed()) {
         return Optional.empty();
       }
-      return (FailureModel.holdsState(subject) ? asStore(fault) : placed.outcome(fault))
+      return outcome(fault)
           .filter(it -> it.writes() == Writes.STOP || it.writes() == Writes.UNKNOWN)
           .map(
               it ->
@@ -79,8 +85,12 @@ public final class Outages {
                       likelihood(it),
                       RecoveryEstimate.of(design, subject, it),
                       because(it),
-                      fix(it),
+                      fix(it, OutageFixes.Goal.SHORTER_OUTAGE),
                       evidence(it)));
+    }
+
+    private Optional<FailureOutcome> outcome(Fault fault) {
+      return FailureModel.holdsState(subject) ? asStore(fault) : placed.outcome(fault);
     }
 
     /** The definition stands in where only defaults decide. */
@@ -118,7 +128,7 @@ public final class Outages {
           .or(() -> placed.outcome(fault));
     }
 
-    private Fix fix(FailureOutcome outcome) {
+    private Fix fix(FailureOutcome outcome, OutageFixes.Goal goal) {
       Orchestrator platform = placed.platform().orElse(Orchestrator.MACHINES);
       boolean isHostLost = platform == Orchestrator.COMPOSE && outcome.fault() != Fault.MEMBER;
       boolean replicates =
@@ -127,7 +137,7 @@ public final class Outages {
                   && !outcome.causes().contains(Cause.SINGLE_MEMBER));
       return replicates && !isHostLost && outcome.writes() == Writes.STOP
           ? Remedies.availability(design, store(), outcome)
-          : OutageFixes.of(design, subject, platform, outcome);
+          : OutageFixes.of(design, subject, platform, outcome, goal);
     }
   }
 

@@ -11,7 +11,7 @@ import godmode.core.function.ComponentNeed;
 import godmode.core.function.FunctionBehavior;
 import godmode.core.function.TradeOff;
 import godmode.core.impact.Impact;
-import godmode.core.impact.ImpactAnalysis;
+import godmode.core.impact.Outages;
 import godmode.core.requirement.Requirement;
 import godmode.core.review.Fix;
 import godmode.core.vocabulary.SharedPhrases;
@@ -82,11 +82,9 @@ final class AvailabilityCheck {
             .map(it -> Fix.needsDecision(it.fix().endsWith(".") ? it.fix() : it.fix() + "."))
             .orElseGet(
                 () ->
-                    design
-                        .derived(ImpactAnalysis.class, ImpactAnalysis::new)
-                        .outage(component, fault)
-                        .orElseThrow()
-                        .fix());
+                    new Outages(design)
+                        .prevention(
+                            DependencyGraph.of(design).node(component).orElseThrow(), fault));
     return Provision.gap(
         impact.certain(), opening + component + ": " + cause() + ".", fix, impact.evidence());
   }

@@ -15,12 +15,17 @@ import godmode.core.review.Verdict;
 import godmode.core.vocabulary.SharedPhrases;
 import godmode.templates.RequirementRow;
 import godmode.templates.ValueFormat;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Everything that keeps a design from the verdict {@code SOUND}, each with its command. */
+/**
+ * Everything that keeps a design from the verdict {@code SOUND}, each with its command, if it has
+ * one.
+ */
 final class RemainingText {
   private static final int NAMES_SHOWN = 4;
 
@@ -52,17 +57,33 @@ final class RemainingText {
     page.item("-", 2, what + ":").line("    " + command);
   }
 
+  /** No command meets a requirement, so these steps name none. */
   private void requirements() {
-    int unmet =
-        RequirementText.count(
-            RequirementRow.of(review), it -> it.isGap() || it == Requirement.Status.UNKNOWN);
-    if (unmet > 0) {
-      step(
-          "Meet "
-              + ValueFormat.count(unmet, "requirement")
-              + ", or require less in the design record",
-          "godmode distributed --cap --no-input");
+    List<RequirementRow> rows = RequirementRow.of(review);
+    String gaps = counts(rows, Requirement.Status::isGap);
+    if (!gaps.isEmpty()) {
+      page.item("-", 2, "Change the system, or require less in the design record: " + gaps + ".");
     }
+    String unknown = counts(rows, Requirement.Status.UNKNOWN::equals);
+    if (!unknown.isEmpty()) {
+      page.item(
+          "-", 2, "Add the missing facts to the files or the design record: " + unknown + ".");
+    }
+  }
+
+  /** Such as {@code 2 requirements are not met, and 1 requirement is at risk}. */
+  private static String counts(List<RequirementRow> rows, Predicate<Requirement.Status> isCounted) {
+    List<String> clauses = new ArrayList<>();
+    for (Requirement.Status status : Requirement.Status.values()) {
+      int count = RequirementText.count(rows, status::equals);
+      if (count > 0 && isCounted.test(status)) {
+        clauses.add(
+            ValueFormat.count(count, "requirement")
+                + (count == 1 ? " is " : " are ")
+                + status.word());
+      }
+    }
+    return String.join(", and ", clauses);
   }
 
   private void findings(ReportRequest request) {

@@ -20,12 +20,14 @@ import java.util.stream.Stream;
 
 /** The block at the end of a session, and the commit message that is suggested and never run. */
 public final class SessionSummary {
+  private static final String CONSISTENCY = "data\\..*\\.reads|operations\\..*\\.consistency";
+
   /** The fields that people decide, with a pattern for their paths in the design record. */
   private static final List<Map.Entry<String, String>> FIELDS =
       List.of(
           Map.entry("topology", "system\\.topology"),
           Map.entry("CAP choice", "data\\..*\\.partition"),
-          Map.entry("consistency", "data\\..*\\.reads|operations\\..*\\.consistency"),
+          Map.entry("consistency", CONSISTENCY),
           Map.entry("consensus", "consensus\\.protocol"),
           Map.entry("sharding", "sharding\\.strategy"),
           Map.entry("conflict resolution", "data\\..*\\.conflicts\\.strategy"));
@@ -40,20 +42,19 @@ public final class SessionSummary {
             ? ""
             : " (" + ValueFormat.count(head.operations(), "operation") + " documented)";
     WrappingTextBuilder page = WrappingTextBuilder.of(request);
-    page.paragraph(0, "DISTRIBUTED SYSTEM: " + head.system());
+    field(page, "DISTRIBUTED SYSTEM: " + head.system());
     line(page, "Topology", head.topology(), "Nodes", head.nodes());
     String pacelc =
         isSaid(head.pacelc()) && !head.pacelc().equals(ReviewHeadline.UNKNOWN)
             ? " | PACELC: " + head.pacelc()
             : "";
-    page.paragraph(
-        0, "CAP choice: " + choice(head.cap(), review) + unknownFunctions(review) + pacelc);
+    field(page, "CAP choice: " + choice(head.cap(), review) + unknownFunctions(review) + pacelc);
     String level =
         ConsistencyRequirement.of(review)
             .filter(unused -> !head.consistency().equals(ReviewHeadline.CONTRADICTION))
             .map(ConsistencyRequirement::phrase)
-            .orElse(head.consistency());
-    page.paragraph(0, "Consistency: " + level + operations);
+            .orElseGet(() -> withoutLevel(head, review));
+    field(page, "Consistency: " + level + operations);
     line(page, "Consensus", head.consensus(), "Quorum", head.quorum());
     line(page, "Sharding", head.sharding(), "Partition key", head.partitionKey());
     line(page, "Conflict resolution", head.conflicts(), "");
@@ -67,7 +68,7 @@ public final class SessionSummary {
             + head.applicable()
             + " checks)");
     if (!request.artifacts().isEmpty()) {
-      page.paragraph(0, "Artifacts: " + String.join(", ", folded(request.artifacts())));
+      field(page, "Artifacts: " + String.join(", ", folded(request.artifacts())));
     }
     List<String> proposals = new ArrayList<>(proposals(review.declared()));
     if (!isSaid(head.consistency())) {
@@ -78,6 +79,18 @@ public final class SessionSummary {
           page.ink()::faint, 0, "From accepted proposals: " + String.join(", ", proposals));
     }
     return page.toString();
+  }
+
+  /** A line of the block, whose continuation is indented. */
+  private static void field(WrappingTextBuilder page, String text) {
+    String[] words = text.split(" ", 2);
+    page.item(words[0], 2, words[1]);
+  }
+
+  /** A level is undecided only while a question about it is open. */
+  private static String withoutLevel(ReviewHeadline head, Review review) {
+    boolean isOpen = review.open().stream().anyMatch(it -> it.path().matches(CONSISTENCY));
+    return isOpen || isSaid(head.consistency()) ? head.consistency() : "no level is required";
   }
 
   /** The fields of the summary that rest on a proposal which was accepted as it was. */
@@ -96,7 +109,7 @@ public final class SessionSummary {
 
   private static void line(WrappingTextBuilder page, String label, String value, String after) {
     if (isSaid(value)) {
-      page.paragraph(0, label + ": " + value + after);
+      field(page, label + ": " + value + after);
     }
   }
 
@@ -111,7 +124,7 @@ public final class SessionSummary {
       given.add(second + ": " + otherValue);
     }
     if (!given.isEmpty()) {
-      page.paragraph(0, String.join(" | ", given));
+      field(page, String.join(" | ", given));
     }
   }
 
