@@ -114,8 +114,18 @@ final class FunctionPrompts {
         before.forEach(it -> sayEffect(name, it));
         return;
       }
+      List<String> several = editor.components(unknown.get());
       dialog.say(
-          "No entry point of this deployment matches '" + unknown.get() + "'. Enter cancels.");
+          (several.isEmpty()
+                  ? "No route, listener or service of this deployment matches '"
+                      + unknown.get()
+                      + "'."
+                  : "'"
+                      + unknown.get()
+                      + "' matches "
+                      + SharedPhrases.some(several, ENTRY_POINTS_SHOWN)
+                      + ". Type more of the name.")
+              + " Enter cancels.");
     }
   }
 

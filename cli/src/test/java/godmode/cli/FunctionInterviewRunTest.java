@@ -77,7 +77,7 @@ class FunctionInterviewRunTest {
         .contains(
             "orders, reports",
             "Moved from 'order' to 'read reports': reports.",
-            "No entry point of this deployment matches 'nowhere'");
+            "No route, listener or service of this deployment matches 'nowhere'");
     assertThat(shop.text(RECORD))
         .containsSubsequence("order:", "covers: [orders]", "read reports:", "covers: [reports]")
         .doesNotContain("  report:");
@@ -229,5 +229,18 @@ class FunctionInterviewRunTest {
             "require less in the design record: 1 requirement is not met.\n",
             "Exit code 1: 1 requirement is not met.")
         .doesNotContain("--cap --no-input");
+  }
+
+  @Test
+  void a_service_that_no_entry_point_leads_to_can_be_a_function() throws IOException {
+    Repository shop = shop().with(RECORD, TWO_FUNCTIONS);
+
+    TypedSession ran = typing("add find products\ns\nsear\n" + ENTERS, shop);
+
+    assertThat(ran.everything())
+        .contains("Type more of the name.", "If one instance of search fails, it stops");
+    assertThat(shop.text(RECORD))
+        .containsSubsequence("find products:", "covers: [search]", "on-failure: may-stop");
+    assertThat(shop.design("--cap", "--no-input").code()).isZero();
   }
 }

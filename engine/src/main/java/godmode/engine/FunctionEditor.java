@@ -1,9 +1,11 @@
 package godmode.engine;
 
+import godmode.core.dependency.Cover;
 import godmode.core.dependency.DependencyGraph;
 import godmode.core.dependency.SystemFunction;
 import godmode.core.design.DeclaredFunction;
 import godmode.core.design.DesignRecordKey;
+import godmode.core.design.RuleSubject;
 import godmode.core.function.UserFunction;
 import godmode.core.function.UserFunctions;
 import godmode.interview.MapQuestions;
@@ -56,24 +58,39 @@ public final class FunctionEditor {
         .toList();
   }
 
-  /** The entry point or service with this name; else all entry points whose names contain it. */
+  /**
+   * The entry point or component with this name; else all entry points whose names contain it; else
+   * the only such component.
+   */
   public List<String> matching(String text) {
     List<String> exact =
-        entryPoints().stream()
-            .flatMap(
-                it ->
-                    Stream.concat(
-                        Stream.of(it.name()),
-                        it.starts().stream().map(SystemFunction.Start::handler)))
+        Stream.concat(entryPoints().stream().map(SystemFunction::name), components(text).stream())
             .filter(text::equalsIgnoreCase)
             .limit(1)
             .toList();
-    return !exact.isEmpty() || text.isEmpty()
-        ? exact
-        : entryPoints().stream()
+    if (!exact.isEmpty() || text.isEmpty()) {
+      return exact;
+    }
+    List<String> components = components(text);
+    List<String> entries =
+        entryPoints().stream()
+            .filter(it -> contains(components.isEmpty() ? it.name() : Cover.entryOf(it), text))
             .map(SystemFunction::name)
-            .filter(it -> it.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)))
             .toList();
+    boolean namesComponents = components.containsAll(entries);
+    return !namesComponents ? entries : components.size() == 1 ? components : List.of();
+  }
+
+  /** The components whose names contain a text, whether or not an entry point leads to them. */
+  public List<String> components(String text) {
+    return DependencyGraph.of(session.review().shownDesign()).nodes().stream()
+        .map(RuleSubject::id)
+        .filter(it -> !text.isEmpty() && !it.contains(",") && contains(it, text))
+        .toList();
+  }
+
+  private static boolean contains(String name, String part) {
+    return name.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
   }
 
   /** What is wrong with a new name; empty if it may be recorded. */

@@ -81,9 +81,28 @@ final class FunctionFinder {
             it -> isApplication(it) && !needed.contains(it.id()) && (isDeployed(it) || !deploysAny))
         .sorted(Comparator.comparing(it -> is(it.id(), ServiceName::isTool)))
         .forEach(this::addUncalled);
+    addDeclaredServices();
+    return found();
+  }
+
+  private List<SystemFunction> found() {
     return starts.entrySet().stream()
         .map(it -> new SystemFunction(it.getKey(), List.copyOf(it.getValue())))
         .toList();
+  }
+
+  /** A service that a declared function names, and that no entry leads to, starts as a whole. */
+  private void addDeclaredServices() {
+    List<SystemFunction> detected = found();
+    design.functions().stream()
+        .flatMap(it -> it.covers().stream())
+        .distinct()
+        .filter(it -> graph.node(it).isPresent() && Cover.members(List.of(it), detected).isEmpty())
+        .forEach(
+            it ->
+                add(
+                    it,
+                    new SystemFunction.Start(List.of(), it, "", causeOfUncalled(it), List.of())));
   }
 
   /** A test runner or a base image is a function only in a deployment that has no other. */
