@@ -1,5 +1,7 @@
 package godmode.samples;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,6 +13,21 @@ import org.junit.jupiter.api.io.TempDir;
 /** What lies at the top of a repository has a dot as its id, which people do not get to read. */
 class RootModuleNameTest {
   @TempDir Path folder;
+
+  @Test
+  void the_page_calls_the_folder_of_a_root_module_the_root_folder() throws IOException {
+    Files.writeString(
+        folder.resolve("main.tf"), "resource \"aws_db_instance\" \"orders\" { engine = \"postgres\" }");
+
+    Run run = Run.of("distributed", "--cap", "--no-input", folder.toString());
+
+    try (Stream<Path> written = Files.walk(folder)) {
+      assertThat(written.filter(it -> it.toString().endsWith("-cap-analysis.md")))
+          .as(run.err())
+          .singleElement()
+          .satisfies(page -> assertThat(page).content(UTF_8).contains("Describes [the root folder]("));
+    }
+  }
 
   @Test
   void an_application_without_a_name_is_the_root_module_in_text_and_keeps_its_id()
