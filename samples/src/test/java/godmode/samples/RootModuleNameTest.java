@@ -1,12 +1,12 @@
 package godmode.samples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +17,8 @@ class RootModuleNameTest {
   @Test
   void the_page_calls_the_folder_of_a_root_module_the_root_folder() throws IOException {
     Files.writeString(
-        folder.resolve("main.tf"), "resource \"aws_db_instance\" \"orders\" { engine = \"postgres\" }");
+        folder.resolve("main.tf"),
+        "resource \"aws_db_instance\" \"orders\" { engine = \"postgres\" }");
 
     Run run = Run.of("distributed", "--cap", "--no-input", folder.toString());
 
@@ -25,7 +26,8 @@ class RootModuleNameTest {
       assertThat(written.filter(it -> it.toString().endsWith("-cap-analysis.md")))
           .as(run.err())
           .singleElement()
-          .satisfies(page -> assertThat(page).content(UTF_8).contains("Describes [the root folder]("));
+          .satisfies(
+              page -> assertThat(page).content(UTF_8).contains("Describes [the root folder]("));
     }
   }
 

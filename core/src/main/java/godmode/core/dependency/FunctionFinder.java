@@ -182,7 +182,8 @@ final class FunctionFinder {
   private void addPublic(DetectedWiring detected) {
     Wiring.Entry entry = entry(detected);
     List<String> way =
-        Stream.concat(entry.through().stream(), Stream.of(entry.handler()))
+        Stream.of(entry.through(), entry.gatekeepers(), List.of(entry.handler()))
+            .flatMap(List::stream)
             .filter(id -> graph.node(id).isPresent())
             .distinct()
             .toList();

@@ -16,11 +16,22 @@ public sealed interface Wiring permits Wiring.Entry, Wiring.Part, Wiring.Need, H
    *     Several handlers of one function may each be needed.
    * @param handler the component that does the work; empty if it is not in the repository
    * @param through the parts and components that a request passes first, the outermost first
+   * @param gatekeepers the components that must admit each request before it reaches the handler
    */
-  record Entry(String function, EntryKind kind, String handler, List<String> through)
+  record Entry(
+      String function,
+      EntryKind kind,
+      String handler,
+      List<String> through,
+      List<String> gatekeepers)
       implements Wiring {
     public Entry {
       through = List.copyOf(through);
+      gatekeepers = List.copyOf(gatekeepers);
+    }
+
+    public Entry(String function, EntryKind kind, String handler, List<String> through) {
+      this(function, kind, handler, through, List.of());
     }
   }
 

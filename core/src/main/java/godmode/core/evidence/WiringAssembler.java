@@ -40,10 +40,11 @@ final class WiringAssembler {
   private Stream<DetectedWiring> resolve(Evidence seen) {
     if (wiring(seen) instanceof Wiring.Entry entry) {
       List<String> through = entry.through().stream().map(name -> id(name, seen)).toList();
+      List<String> gatekeepers = entry.gatekeepers().stream().map(name -> id(name, seen)).toList();
       return perOwner(
           entry.handler(),
           seen,
-          id -> new Wiring.Entry(entry.function(), entry.kind(), id, through));
+          id -> new Wiring.Entry(entry.function(), entry.kind(), id, through, gatekeepers));
     }
     if (wiring(seen) instanceof Wiring.Need need) {
       String target = id(need.target(), seen);

@@ -7,6 +7,7 @@ import godmode.core.evidence.Claim;
 import godmode.core.evidence.EvidenceSink;
 import godmode.core.evidence.Wiring;
 import godmode.detectors.Detector;
+import godmode.detectors.app.address.AddressParser;
 import godmode.detectors.app.host.PublishedRoute;
 import godmode.detectors.deploy.unit.FunctionNames;
 import godmode.detectors.server.role.ProductFromNames;
@@ -52,7 +53,8 @@ public final class EntryDetector implements Detector {
                         .technology(cluster.name(it.backend()), known)
                         .filter(IngressControllers::isController)
                         .isEmpty())
-            .forEach(it -> state(it, List.of(tunnel.name()), cluster, known, out));
+            .forEach(
+                it -> state(it, List.of(tunnel.name()), Optional.empty(), cluster, known, out));
       }
     }
   }
@@ -74,13 +76,33 @@ public final class EntryDetector implements Detector {
                   it -> proxy.stream().anyMatch(name -> it.carries(route.host(), name, cluster)))
               .map(Tunnel::name)
               .limit(1);
-      state(route, Stream.concat(tunnel, proxy.stream()).toList(), cluster, known, out);
+      state(
+          route,
+          Stream.concat(tunnel, proxy.stream()).toList(),
+          gatekeeper(object, cluster),
+          cluster,
+          known,
+          out);
     }
+  }
+
+  /** The workload that ingress-nginx asks whether a request may pass. */
+  private static Optional<String> gatekeeper(
+      KubernetesObject ingress, ObjectReferenceResolver cluster) {
+    return ingress
+        .root()
+        .get("metadata.annotations")
+        .flatMap(annotations -> annotations.at("nginx.ingress.kubernetes.io/auth-url"))
+        .flatMap(ConfigNode::text)
+        .flatMap(url -> AddressParser.in(url).stream().findFirst())
+        .flatMap(address -> cluster.target(cluster.name(address.host())))
+        .map(Workload::name);
   }
 
   private static void state(
       PublishedRoute route,
       List<String> through,
+      Optional<String> gatekeeper,
       ObjectReferenceResolver cluster,
       TechnologyLookup known,
       EvidenceSink.Scoped out) {
@@ -96,7 +118,11 @@ public final class EntryDetector implements Detector {
         .map(
             handler ->
                 new Wiring.Entry(
-                    route.function(handler), Wiring.EntryKind.PUBLIC, handler, through))
+                    route.function(handler),
+                    Wiring.EntryKind.PUBLIC,
+                    handler,
+                    through,
+                    gatekeeper.filter(it -> !it.equals(handler)).stream().toList()))
         .filter(entry -> !FunctionNames.isOperational(entry.function()))
         .ifPresent(entry -> out.stated(new Claim.WiringSeen(entry), route.at()));
   }
