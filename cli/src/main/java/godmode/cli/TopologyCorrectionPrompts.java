@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /** Shows the functions and the stores of a deployment, and lets the user correct them. */
 final class TopologyCorrectionPrompts {
   private static final String HELP =
-      "Is this right? Enter accepts it. To change it, type rename, drop, merge or add for a function, or role, correct, remove, merge or add for a store.";
+      "Is this right? Enter accepts it. To change it, type rename, drop, merge or add for a function, or role, correct, remove, merge or add for a store. For a dependency, type 'A needs B'.";
 
   private final TopologyCorrectionEditor map;
   private final Prompt prompt;
@@ -70,7 +70,8 @@ final class TopologyCorrectionPrompts {
               say(
                   "Questions and documents are based on this map, and corrections apply to every later review. A function is something that users do."
                       + " A store keeps records, is a queue, or is a cache whose data can be made again; a question mark stands for a guess, which Enter does not record."
-                      + " Examples: 'rename 1 place an order', 'merge 3 into 2', 'drop 4', 'role redis queue'.");
+                      + " Examples: 'rename 1 place an order', 'merge 3 into 2', 'drop 4', 'role redis queue', 'gateway needs orders', 'orders needs search optional'."
+                      + " The type of a dependency is waits, unless you add optional, queued or startup.");
         }
       } else if (heard.text().matches("(?i)|y|yes|ok")) {
         map.functions().confirm();
@@ -104,8 +105,12 @@ final class TopologyCorrectionPrompts {
         case "role" -> role(words(typed));
         case "correct", "c" -> describe(store(words(typed), "Correct which store?"));
         default -> {
-          say(HELP);
-          return;
+          String[] words = typed.split("\\s+", 2);
+          if (!words[0].equalsIgnoreCase("needs")) {
+            say(HELP);
+            return;
+          }
+          new DependencyPrompts(map, dialog).declare(command, words.length > 1 ? words[1] : "");
         }
       }
     } catch (Canceled e) {

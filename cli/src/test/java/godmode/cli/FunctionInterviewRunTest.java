@@ -243,4 +243,39 @@ class FunctionInterviewRunTest {
         .containsSubsequence("find products:", "covers: [search]", "on-failure: may-stop");
     assertThat(shop.design("--cap", "--no-input").code()).isZero();
   }
+
+  @Test
+  void a_dependency_that_is_added_on_the_map_counts_in_the_questions() throws IOException {
+    Repository shop = shop().with(RECORD, TWO_FUNCTIONS);
+
+    TypedSession ran =
+        typing("reports needs nothing\n\nreports needs reports\nrep needs orders\n" + ENTERS, shop);
+
+    assertThat(ran.everything())
+        .containsSubsequence(
+            "matches 'nothing'",
+            "cannot need itself",
+            "without orders, the work of reports fails",
+            "report: reports",
+            "If orders");
+    assertThat(shop.text(RECORD)).containsSubsequence("needs:", "reports:", "waits: [orders]");
+  }
+
+  @Test
+  void a_corrected_dependency_leaves_the_list_of_its_former_type() throws IOException {
+    Repository shop =
+        shop()
+            .with(
+                RECORD,
+                TWO_FUNCTIONS + "needs:\n  orders: {waits: [search, db], startup: [jobs]}\n");
+
+    typing(
+        "orders needs search perhaps\noptional\norders needs jobs optional\nreports needs db\nreports needs db queued\n"
+            + ENTERS,
+        shop);
+
+    assertThat(shop.text(RECORD))
+        .contains("orders: {waits: [db], optional: [search, jobs]}", "queued: [db]")
+        .doesNotContain("startup", "none", "reports.waits");
+  }
 }

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -51,6 +52,7 @@ public final class Interview {
   private final Runnable kept;
   private final InterviewAgenda agenda;
   private final RejectedAnswers refusals;
+  private final Map<String, String> needsOnMap = new LinkedHashMap<>();
   private boolean isPastMap;
   private int discards;
   private int rounds;
@@ -210,11 +212,18 @@ public final class Interview {
 
   /** Asks until nothing is open, the person has had enough, or the rounds are spent. */
   public void run(AnswerSource people) {
+    noteNeedsOnMap();
     boolean going = true;
     while (going && rounds < roundsMax) {
       Optional<Question> next = agenda.next();
       going = next.isEmpty() ? discard(people) : put(next.get(), people);
     }
+  }
+
+  /** The map and the question about a connection write to the same lists. */
+  private void noteNeedsOnMap() {
+    needsOnMap.putAll(session.answers().answered());
+    needsOnMap.keySet().removeIf(path -> !path.startsWith("needs."));
   }
 
   private boolean put(Question question, AnswerSource people) {
@@ -231,6 +240,7 @@ public final class Interview {
     } else if (reply.equals(Reply.BACK)) {
       if (agenda.isAtStart(question)) {
         confirmMap(people, false);
+        noteNeedsOnMap();
         agenda.restart();
       } else {
         agenda.back(question);
@@ -327,7 +337,15 @@ public final class Interview {
   /** A new option replaces the one chosen before, including the values that only that one set. */
   private void withdraw(Question question, Set<String> kept) {
     if (!question.consequences().options().isEmpty()) {
-      session.answers().withdraw(path -> question.field(path).isPresent() && !kept.contains(path));
+      Predicate<String> isReplaced =
+          path -> question.field(path).isPresent() && !kept.contains(path);
+      session.answers().withdraw(isReplaced.and(path -> !needsOnMap.containsKey(path)));
+      needsOnMap.forEach(
+          (path, targets) -> {
+            if (isReplaced.test(path) && !targets.equals(session.answers().answered().get(path))) {
+              session.answers().answer(Map.of(path, targets), Map.of());
+            }
+          });
     }
   }
 

@@ -111,7 +111,7 @@ public final class SessionFiles {
     Review review = session.review();
     String path = session.project().recordPath(session.system());
     return DesignRecordWriter.stale(
-        DesignRecordWriter.withoutDroppedFunctions(after),
+        DesignRecordWriter.withoutDroppedEntries(after),
         StaleDecisions.of(
             DotGodmodeFolder.declarations(path, before, DesignRecord.Kind.PART),
             DotGodmodeFolder.declarations(path, after, DesignRecord.Kind.RECORD),

@@ -28,6 +28,11 @@ public final class TopologyCorrectionEditor {
     return new FunctionEditor(session, kept);
   }
 
+  /** Changes the dependencies between the components. */
+  public DependencyEditor dependencies() {
+    return new DependencyEditor(session, kept);
+  }
+
   /** The review with all corrections so far. */
   public Review review() {
     return session.review();

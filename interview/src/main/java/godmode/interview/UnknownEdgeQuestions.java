@@ -3,6 +3,7 @@ package godmode.interview;
 import godmode.core.dependency.DependencyGraph;
 import godmode.core.dependency.Edge;
 import godmode.core.dependency.Step;
+import godmode.core.design.DeclaredValues;
 import godmode.core.design.DesignRecordKey;
 import godmode.core.fact.FactOrigin;
 import godmode.core.fact.InferenceLevel;
@@ -95,6 +96,7 @@ final class UnknownEdgeQuestions {
   private String withTarget(EdgeType type) {
     return Stream.concat(
             context.review().declared().list(path(type)).stream(), Stream.of(edge.target()))
+        .filter(it -> !it.equals(DeclaredValues.NO_NEEDS))
         .distinct()
         .collect(Collectors.joining(", "));
   }

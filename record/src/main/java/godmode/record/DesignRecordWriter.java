@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Puts values into the text of a design record. Comments, order, blank lines and the way the rest
@@ -100,33 +101,47 @@ public final class DesignRecordWriter {
   }
 
   /**
-   * The text without the functions that cover {@link DeclaredFunction#DROPPED}, and without their
-   * origins.
+   * The text without the functions that cover {@link DeclaredFunction#DROPPED}, the lists of {@link
+   * DeclaredValues#NO_NEEDS}, and their origins.
    */
-  public static String withoutDroppedFunctions(String text) {
+  public static String withoutDroppedEntries(String text) {
     DesignRecordWriter writer = new DesignRecordWriter(text, Optional.empty(), Map.of());
     DeclaredValues declared = DesignRecord.read("the record", text, Kind.PART).declarations();
     for (String name : declared.keys("functions")) {
       if (declared
           .list(DesignRecordKey.of(DeclaredFunction.COVERS, name))
           .equals(List.of(DeclaredFunction.DROPPED))) {
-        writer.remove("functions", name);
+        writer.remove(List.of("functions", name));
         declared.keys("decided").stream()
             .filter(path -> path.startsWith(DesignRecordKey.of("functions.*.", name)))
-            .forEach(path -> writer.remove("decided", path));
+            .forEach(path -> writer.remove(List.of("decided", path)));
+      }
+    }
+    for (String source : declared.keys("needs")) {
+      for (String type : declared.keys(DesignRecordKey.of("needs.*", source))) {
+        String path = DesignRecordKey.of("needs.*." + type, source);
+        if (declared.list(path).equals(List.of(DeclaredValues.NO_NEEDS))) {
+          writer.remove(List.of("needs", source, type));
+          if (declared.keys("decided").contains(path)) {
+            writer.remove(List.of("decided", path));
+          }
+        }
       }
     }
     return writer.edit.text();
   }
 
-  /** Removes an entry, and its section if that has no other. */
-  private void remove(String section, String name) {
-    boolean isLast =
-        DesignRecord.read("the record", edit.text(), Kind.PART).declarations().keys(section).size()
-            == 1;
-    edit =
-        DesignRecordSchema.shape()
-            .editor(edit.removed(isLast ? List.of(section) : List.of(section, name)));
+  /** Removes an entry, and the entries around it that have no other. */
+  private void remove(List<String> names) {
+    List<String> parent = names.subList(0, names.size() - 1);
+    String path = parent.stream().map(DesignRecordKey::key).collect(Collectors.joining("."));
+    if (!parent.isEmpty()
+        && DesignRecord.read("the record", edit.text(), Kind.PART).declarations().keys(path).size()
+            == 1) {
+      remove(parent);
+    } else {
+      edit = DesignRecordSchema.shape().editor(edit.removed(names));
+    }
   }
 
   /**

@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  * empty text: {@code operations.reserve-stock}.
  */
 public final class DeclaredValues {
+  /** As the only item of a list under {@code needs}, this word removes the list from the record. */
+  public static final String NO_NEEDS = "none";
+
   /** Nothing declared. */
   public static final DeclaredValues NONE = new DeclaredValues(Map.of());
 

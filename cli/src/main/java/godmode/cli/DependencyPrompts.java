@@ -1,0 +1,82 @@
+package godmode.cli;
+
+import godmode.cli.CorrectionDialog.Canceled;
+import godmode.core.vocabulary.EdgeType;
+import godmode.core.vocabulary.SharedPhrases;
+import godmode.engine.DependencyEditor;
+import godmode.engine.TopologyCorrectionEditor;
+import java.util.List;
+import java.util.Optional;
+
+/** Lets the user add or correct a dependency, as in {@code gateway needs orders optional}. */
+final class DependencyPrompts {
+  private static final int NAMES_SHOWN = 12;
+
+  private final TopologyCorrectionEditor map;
+  private final CorrectionDialog dialog;
+
+  DependencyPrompts(TopologyCorrectionEditor map, CorrectionDialog dialog) {
+    this.map = map;
+    this.dialog = dialog;
+  }
+
+  /**
+   * @param rest what stands behind {@code needs}: the target, and perhaps a type
+   */
+  void declare(String typedSource, String rest) throws Canceled {
+    String[] words = rest.split("\\s+", 2);
+    String source = component(typedSource, "Which service has the dependency?");
+    String target = component(words[0], "What does " + source + " need?");
+    if (source.equals(target)) {
+      dialog.say("A component cannot need itself.");
+      throw new Canceled();
+    }
+    EdgeType type = words.length > 1 ? type(words[1]) : EdgeType.WAITS;
+    map.dependencies().declare(source, target, type);
+    dialog.say("Recorded: without " + target + ", " + effect(source, type) + " (" + type + ").");
+  }
+
+  private static String effect(String source, EdgeType type) {
+    return switch (type) {
+      case WAITS, UNKNOWN -> "the work of " + source + " fails";
+      case OPTIONAL -> "the work of " + source + " succeeds";
+      case QUEUED -> "the work of " + source + " is done later";
+      case STARTUP -> "new instances of " + source + " cannot start";
+    };
+  }
+
+  private String component(String typed, String question) throws Canceled {
+    String text = typed.isEmpty() ? dialog.required(question) : typed;
+    while (true) {
+      List<String> found = map.functions().components(text);
+      Optional<String> exact = found.stream().filter(text::equalsIgnoreCase).findFirst();
+      if (exact.isPresent() || found.size() == 1) {
+        return exact.orElse(found.get(0));
+      }
+      dialog.say(
+          (found.isEmpty()
+                  ? "No service or store of this deployment matches '" + text + "'."
+                  : "'"
+                      + text
+                      + "' matches "
+                      + SharedPhrases.some(found, NAMES_SHOWN)
+                      + ". Type more of the name.")
+              + " Enter cancels.");
+      text = dialog.required(question);
+    }
+  }
+
+  private EdgeType type(String typed) throws Canceled {
+    String text = typed;
+    while (true) {
+      for (EdgeType type : DependencyEditor.TYPES) {
+        if (type.toString().equalsIgnoreCase(text)) {
+          return type;
+        }
+      }
+      text =
+          dialog.required(
+              "Type waits (the work fails), optional (it succeeds), queued (it is done later) or startup (new instances cannot start). Enter cancels.");
+    }
+  }
+}
