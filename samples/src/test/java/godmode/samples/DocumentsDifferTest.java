@@ -27,9 +27,6 @@ class DocumentsDifferTest {
           "Computed by godmode from the files and the design record;",
           "this document has the details.",
           "\"May\" marks what the files do not prove.",
-          "A follow-up is work that a request queues.",
-          "A dash means that the code shows no dependency.",
-          "A question mark means that the files do not tell.",
           "These outcomes follow from the files and product defaults.",
           "A store can have more clients than are listed, and a row that names no data loss does"
               + " not rule it out.",
