@@ -221,7 +221,7 @@ final class DecidedTable {
                     + worst.need()
                     + ". That is ")
             .bold(worst.status().word())
-            .text(gaps.size() == 1 ? "" : "; \"Decided\" below marks the other gaps")
+            .text(gaps.size() == 1 ? "" : ", and it is the worst of " + gaps.size() + " gaps")
             .end());
   }
 }

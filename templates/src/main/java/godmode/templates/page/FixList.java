@@ -6,6 +6,7 @@ import godmode.core.review.Fix;
 import godmode.core.risk.Risk;
 import godmode.core.vocabulary.SharedPhrases;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,9 @@ final class FixList {
   }
 
   private static boolean isSettledBy(Requirement gap, Risk risk) {
-    return gap.change().orElseThrow().action().contains(risk.fix().action());
+    Fix needed = gap.change().orElseThrow();
+    return needed.action().contains(risk.fix().action())
+        || !Collections.disjoint(needed.changes(), risk.fix().changes());
   }
 
   private Statement statement(Requirement gap) {
