@@ -1,6 +1,8 @@
 package godmode.core.dependency;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One item of {@code covers} in the design record: a service, or an entry such as {@code POST
@@ -22,6 +24,24 @@ public record Cover(String text) {
   public static List<SystemFunction> members(List<String> items, List<SystemFunction> functions) {
     List<Cover> covers = items.stream().map(it -> new Cover(it.replace(",", ""))).toList();
     return functions.stream().filter(it -> covers.stream().anyMatch(c -> c.has(it))).toList();
+  }
+
+  /**
+   * The members that the items keep: a list that covers only a part of them takes that part away.
+   *
+   * @param all the items of each function of the users
+   */
+  public static List<SystemFunction> ownMembers(
+      List<String> items, List<List<String>> all, List<SystemFunction> functions) {
+    List<SystemFunction> covered = members(items, functions);
+    Set<SystemFunction> taken =
+        all.stream()
+            .map(it -> members(it, functions))
+            .filter(it -> it.size() < covered.size() && covered.containsAll(it))
+            .flatMap(List::stream)
+            .collect(Collectors.toSet());
+    List<SystemFunction> rest = covered.stream().filter(it -> !taken.contains(it)).toList();
+    return rest.isEmpty() ? covered : rest;
   }
 
   /** The name of a function without the service that tells it apart from an equal one. */

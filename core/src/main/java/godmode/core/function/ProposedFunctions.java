@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Groups and names the entry points of a deployment, for people to confirm. It takes one function
@@ -40,17 +41,23 @@ public final class ProposedFunctions {
   public static List<UserFunction> of(Design design) {
     List<SystemFunction> all = DependencyGraph.of(design).functions();
     FunctionNeeds needs = new FunctionNeeds(design);
-    return new ProposedFunctions(needs)
-        .choose(new Candidates(design, needs).of(all)).stream()
-            .sorted(
-                Comparator.comparing(Candidate::isBackground).thenComparing(it -> !it.isAskedFor()))
-            .map(
-                it -> {
-                  List<String> covers = ShortestCovers.of(it, all);
-                  return new UserFunction(
-                      it.name().text(), covers, Cover.members(covers, all), FunctionPromise.NONE);
-                })
-            .toList();
+    List<Candidate> chosen =
+        new ProposedFunctions(needs)
+            .choose(new Candidates(design, needs).of(all)).stream()
+                .sorted(
+                    Comparator.comparing(Candidate::isBackground)
+                        .thenComparing(it -> !it.isAskedFor()))
+                .toList();
+    List<List<String>> covers = chosen.stream().map(it -> ShortestCovers.of(it, all)).toList();
+    return IntStream.range(0, chosen.size())
+        .mapToObj(
+            i ->
+                new UserFunction(
+                    chosen.get(i).name().text(),
+                    covers.get(i),
+                    Cover.ownMembers(covers.get(i), covers, all),
+                    FunctionPromise.NONE))
+        .toList();
   }
 
   private List<Candidate> choose(List<Candidate> candidates) {

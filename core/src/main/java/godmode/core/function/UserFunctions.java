@@ -6,8 +6,6 @@ import godmode.core.dependency.SystemFunction;
 import godmode.core.design.DeclaredFunction;
 import godmode.core.design.Design;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The functions of a deployment: those that the design record names, or else proposed ones. */
 public final class UserFunctions {
@@ -32,28 +30,15 @@ public final class UserFunctions {
       return List.of();
     }
     List<SystemFunction> detected = DependencyGraph.of(design).functions();
+    List<List<String>> covers = design.functions().stream().map(DeclaredFunction::covers).toList();
     return design.functions().stream()
         .map(
             it ->
                 new UserFunction(
                     it.name(),
                     it.covers(),
-                    members(it, design.functions(), detected),
+                    Cover.ownMembers(it.covers(), covers, detected),
                     it.promise()))
         .toList();
-  }
-
-  /** A function that covers a part of another one takes that part away from it. */
-  private static List<SystemFunction> members(
-      DeclaredFunction function, List<DeclaredFunction> all, List<SystemFunction> detected) {
-    List<SystemFunction> covered = Cover.members(function.covers(), detected);
-    Set<SystemFunction> taken =
-        all.stream()
-            .map(it -> Cover.members(it.covers(), detected))
-            .filter(it -> it.size() < covered.size() && covered.containsAll(it))
-            .flatMap(List::stream)
-            .collect(Collectors.toSet());
-    List<SystemFunction> rest = covered.stream().filter(it -> !taken.contains(it)).toList();
-    return rest.isEmpty() ? covered : rest;
   }
 }
