@@ -6,17 +6,22 @@ import godmode.core.review.Fix;
 import godmode.core.risk.Risk;
 import godmode.core.vocabulary.SharedPhrases;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The greatest risks, each with the change that removes it. */
 final class FixList {
   /** Further risks of one kind would hide the other kinds. */
   private static final int OF_ONE_KIND_MAX = 2;
+
+  /** These risks cite the definition of a component, and no setting that a gap could share. */
+  private static final Set<Risk.Damage> OF_WHOLE_COMPONENT =
+      EnumSet.of(Risk.Damage.NO_RESTART, Risk.Damage.NO_BACKUP_FOUND);
 
   private final PageContext page;
 
@@ -55,7 +60,10 @@ final class FixList {
         .toList();
   }
 
-  /** The worst requirement that is not met, unless a risk in the list has its fix. */
+  /**
+   * The worst requirement that is not met, unless a risk in the list has its fix or cites its
+   * setting.
+   */
   private Optional<Requirement> gap(int max) {
     return page.requirements().stream()
         .filter(it -> it.status().isGap() && it.change().isPresent())
@@ -66,7 +74,9 @@ final class FixList {
   private static boolean isSettledBy(Requirement gap, Risk risk) {
     Fix needed = gap.change().orElseThrow();
     return needed.action().contains(risk.fix().action())
-        || !Collections.disjoint(needed.changes(), risk.fix().changes());
+        || (risk.components().contains(gap.subject())
+            && !OF_WHOLE_COMPONENT.contains(risk.damage())
+            && gap.evidence().stream().limit(1).anyMatch(risk.evidence()::contains));
   }
 
   private Statement statement(Requirement gap) {
