@@ -58,7 +58,7 @@ class HtmlPageTest {
     Path root = folder.resolve("system");
     String database = "{name: DATABASE_URL, value: 'postgres://app:hunter2@db:5432/app'}";
     workload(root, "production", "api", "acme/api:1", database, 8080);
-    workload(root, "production", "docs", "acme/docs:1", "", 8080);
+    workload(root, "production", "forum", "acme/forum:1", "", 8080);
     workload(root, "production", "db", "postgres:17", "", 5432);
     workload(root, "staging", "api", "acme/api:1", "", 8080);
     workload(root, "staging", "db", "postgres:17", "", 5432);
@@ -200,7 +200,7 @@ class HtmlPageTest {
     assertThat(browser.driver().switchTo().activeElement()).isEqualTo(at("#card"));
     assertThat(at("#card .outcome").getText()).isEqualTo("2 of 2 functions stop.");
     assertThat(highlighted())
-        .containsExactly("api: down", "api: stops", "db: down", "docs: down", "docs: stops");
+        .containsExactly("api: down", "api: stops", "db: down", "forum: down", "forum: stops");
 
     at("#card").sendKeys(Keys.ESCAPE);
     assertThat(browser.driver().switchTo().activeElement()).isEqualTo(node);
