@@ -57,6 +57,8 @@ class PagePropertiesTest {
     Page page = Page.of(review, "../");
 
     assertThat(review.isDefective()).as("%s", review.notices()).isFalse();
+    assertThat(review.design().functions()).as("recorded functions").isNotEmpty();
+    assertThat(review.declared().all().keySet()).anyMatch(it -> it.endsWith(".on-failure"));
     assertThat(identities(before)).as("findings").containsAll(identities(review));
     assertThat(Page.words(text)).as(text).isLessThanOrEqualTo(Page.WORDS_MAX);
     assertThat(wordsWithoutFact(text, page)).as(text).isEmpty();
