@@ -1,6 +1,6 @@
 package godmode.cli;
 
-import godmode.engine.BufferedStandardInput;
+import godmode.engine.files.BufferedStandardInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

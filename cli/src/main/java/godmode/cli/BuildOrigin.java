@@ -1,6 +1,6 @@
 package godmode.cli;
 
-import godmode.engine.PinnedRelease;
+import godmode.engine.setup.PinnedRelease;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;

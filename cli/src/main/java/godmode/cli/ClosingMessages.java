@@ -6,7 +6,7 @@ import godmode.core.report.ExitReason;
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.review.Review;
-import godmode.engine.SessionFiles;
+import godmode.engine.interview.SessionFiles;
 import godmode.patterns.CodeGenerator;
 import godmode.patterns.PatternRegistry;
 import godmode.patterns.PatternSelector;

@@ -2,9 +2,9 @@ package godmode.cli;
 
 import godmode.cli.CorrectionDialog.Canceled;
 import godmode.core.vocabulary.EdgeType;
-import godmode.engine.DependencyEditor;
-import godmode.engine.TopologyCorrectionEditor;
-import godmode.engine.TypedComponentNames;
+import godmode.engine.interview.DependencyEditor;
+import godmode.engine.interview.TopologyCorrectionEditor;
+import godmode.engine.names.TypedComponentNames;
 import java.util.List;
 
 /** Lets the user add or correct a dependency, as in {@code gateway needs orders optional}. */

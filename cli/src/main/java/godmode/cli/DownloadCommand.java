@@ -1,12 +1,12 @@
 package godmode.cli;
 
-import godmode.engine.SessionRequest;
-import godmode.engine.SnapshotFactory;
 import godmode.engine.UserError;
 import godmode.engine.download.DownloadResult.Status;
 import godmode.engine.download.Downloader;
 import godmode.engine.download.Host;
 import godmode.engine.lock.LockFile;
+import godmode.engine.session.SessionRequest;
+import godmode.engine.session.SnapshotFactory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

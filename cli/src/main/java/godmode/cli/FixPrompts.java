@@ -2,10 +2,10 @@ package godmode.cli;
 
 import godmode.core.report.ReportRequest;
 import godmode.core.review.Finding;
-import godmode.engine.Session;
 import godmode.engine.fix.FindingFilter;
 import godmode.engine.fix.Fixer;
 import godmode.engine.fix.Proposal;
+import godmode.engine.session.Session;
 import godmode.templates.text.FixText;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package godmode.cli;
 
-import godmode.engine.StandaloneDesignRecord;
 import godmode.engine.UserError;
+import godmode.engine.files.StandaloneDesignRecord;
 import godmode.engine.operation.PatternSearch;
 import godmode.patterns.CodeGenerator;
 import godmode.patterns.KubernetesNamespace;

@@ -2,13 +2,13 @@ package godmode.cli;
 
 import godmode.core.design.Design;
 import godmode.core.evidence.Environment;
-import godmode.engine.AgentSkillFile;
 import godmode.engine.Engine;
-import godmode.engine.PinnedRelease;
-import godmode.engine.RepositoryInitializer;
-import godmode.engine.Session;
-import godmode.engine.SessionRequest;
 import godmode.engine.UserError;
+import godmode.engine.session.Session;
+import godmode.engine.session.SessionRequest;
+import godmode.engine.setup.AgentSkillFile;
+import godmode.engine.setup.PinnedRelease;
+import godmode.engine.setup.RepositoryInitializer;
 import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import godmode.templates.text.WrappedMessage;

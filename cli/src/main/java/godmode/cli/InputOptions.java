@@ -1,9 +1,9 @@
 package godmode.cli;
 
 import godmode.core.report.ReviewSection;
-import godmode.engine.SessionRequest;
-import godmode.engine.SnapshotFactory;
 import godmode.engine.UserError;
+import godmode.engine.session.SessionRequest;
+import godmode.engine.session.SnapshotFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -2,10 +2,10 @@ package godmode.cli;
 
 import godmode.core.report.ReportRequest;
 import godmode.core.report.ReviewSection;
-import godmode.engine.Interview;
-import godmode.engine.Session;
-import godmode.engine.SessionDraft;
-import godmode.engine.TopologyCorrectionEditor;
+import godmode.engine.interview.Interview;
+import godmode.engine.interview.SessionDraft;
+import godmode.engine.interview.TopologyCorrectionEditor;
+import godmode.engine.session.Session;
 import godmode.templates.PlannedStoreSettings;
 import godmode.templates.text.QuestionText;
 import godmode.templates.text.WrappedMessage;

@@ -3,7 +3,7 @@ package godmode.cli;
 import godmode.core.report.AutomaticFixes;
 import godmode.core.review.Finding;
 import godmode.core.review.Patch;
-import godmode.engine.Phase;
+import godmode.engine.analysis.Phase;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;

@@ -1,7 +1,7 @@
 package godmode.cli;
 
 import godmode.core.risk.Risk;
-import godmode.engine.RiskEditor;
+import godmode.engine.interview.RiskEditor;
 import godmode.templates.text.NumberedFixesText;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package godmode.cli;
 
-import godmode.engine.BufferedStandardInput;
-import godmode.engine.ReportFile;
 import godmode.engine.UserError;
+import godmode.engine.files.BufferedStandardInput;
+import godmode.engine.files.ReportFile;
 import godmode.engine.operation.Failure;
 import godmode.engine.operation.Operation;
 import godmode.engine.operation.Operations;

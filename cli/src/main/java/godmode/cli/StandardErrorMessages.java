@@ -2,8 +2,8 @@ package godmode.cli;
 
 import godmode.core.review.OpenDecision;
 import godmode.core.review.Review;
-import godmode.engine.Session;
 import godmode.engine.UserError;
+import godmode.engine.session.Session;
 import godmode.interview.AllowedAnswers;
 import godmode.interview.QuestionField;
 import godmode.interview.Reply;

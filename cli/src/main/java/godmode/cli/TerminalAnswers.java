@@ -3,7 +3,7 @@ package godmode.cli;
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.Requirement;
 import godmode.core.review.Review;
-import godmode.engine.TopologyCorrectionEditor;
+import godmode.engine.interview.TopologyCorrectionEditor;
 import godmode.interview.AnswerSource;
 import godmode.interview.AnswerSource.Progress;
 import godmode.interview.DesignAspectStatuses;

@@ -3,8 +3,8 @@ package godmode.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import godmode.engine.PinnedRelease;
 import godmode.engine.UserError;
+import godmode.engine.setup.PinnedRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

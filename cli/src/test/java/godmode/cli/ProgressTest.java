@@ -2,7 +2,7 @@ package godmode.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.engine.Phase;
+import godmode.engine.analysis.Phase;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,7 +3,7 @@ package godmode.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import godmode.engine.RuleNameResolver;
+import godmode.engine.names.RuleNameResolver;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package godmode.dev;
 
 import godmode.engine.Engine;
-import godmode.engine.Session;
-import godmode.engine.SessionRequest;
+import godmode.engine.session.Session;
+import godmode.engine.session.SessionRequest;
 import godmode.reproduce.Experiment;
 import godmode.reproduce.Planner;
 import godmode.reproduce.Result;

@@ -22,7 +22,16 @@ import godmode.core.review.RunNotice;
 import godmode.core.secret.Secrets;
 import godmode.detectors.DetectorBugException;
 import godmode.detectors.DetectorRunner;
+import godmode.engine.analysis.Analysis;
+import godmode.engine.analysis.DevelopmentGuess;
+import godmode.engine.analysis.EnvironmentSelector;
+import godmode.engine.analysis.Phase;
+import godmode.engine.analysis.PlannedSystem;
+import godmode.engine.analysis.SystemName;
+import godmode.engine.analysis.TopologyCorrections;
+import godmode.engine.files.IgnoreFilteredSnapshot;
 import godmode.engine.lock.DownloadedEvidence;
+import godmode.engine.names.RuleNameResolver;
 import godmode.formats.ParallelExecutor;
 import godmode.formats.ParsedRepository;
 import godmode.record.Config;
@@ -62,7 +71,7 @@ public final class Engine {
   }
 
   /** An engine for the reviews of one session, which judges an unchanged deployment only once. */
-  Engine forSession() {
+  public Engine forSession() {
     return new Engine(this);
   }
 
@@ -98,7 +107,7 @@ public final class Engine {
         progress);
   }
 
-  TechnologyLookup known() {
+  public TechnologyLookup known() {
     return known.join();
   }
 
@@ -108,7 +117,7 @@ public final class Engine {
   }
 
   /** The names of the rules that are applied. */
-  RuleNameResolver rules() {
+  public RuleNameResolver rules() {
     return rules;
   }
 
@@ -118,7 +127,8 @@ public final class Engine {
   }
 
   /** The same, without parsing or rendering again what the last review with this cache has seen. */
-  Analysis analyze(RepositorySnapshot whole, Config config, String folder, ParseCache cache) {
+  public Analysis analyze(
+      RepositorySnapshot whole, Config config, String folder, ParseCache cache) {
     cache.startReview();
     RepositorySnapshot snapshot = new IgnoreFilteredSnapshot(whole, config, cache);
     progress.accept(Phase.READ);
@@ -157,7 +167,7 @@ public final class Engine {
   }
 
   /** What a design record describes where no other file shows anything. */
-  Analysis planned(Analysis empty, String system, DeclaredValues declared) {
+  public Analysis planned(Analysis empty, String system, DeclaredValues declared) {
     return new Analysis(
         empty.suggestedName(),
         new PlannedSystem(system, declared, known()).topology().orElse(empty.topology()),
@@ -198,7 +208,7 @@ public final class Engine {
         analysis, system, declared, policy, new EnvironmentSelector(environment, false, List.of()));
   }
 
-  Review review(
+  public Review review(
       Analysis analysis,
       String system,
       DeclaredValues declared,

@@ -8,6 +8,8 @@ import godmode.core.design.Design;
 import godmode.core.function.UserFunction;
 import godmode.core.function.UserFunctions;
 import godmode.core.impact.ImpactAnalysis;
+import godmode.engine.session.Session;
+import godmode.engine.session.SessionRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import godmode.core.review.Review;
 import godmode.core.review.UncheckedPart;
 import godmode.core.review.Verdict;
+import godmode.engine.session.Session;
+import godmode.engine.session.SessionRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

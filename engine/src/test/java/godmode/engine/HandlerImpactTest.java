@@ -6,6 +6,8 @@ import godmode.core.design.Design;
 import godmode.core.impact.Impact;
 import godmode.core.impact.ImpactAnalysis;
 import godmode.core.vocabulary.EnumSpelling;
+import godmode.engine.session.Session;
+import godmode.engine.session.SessionRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

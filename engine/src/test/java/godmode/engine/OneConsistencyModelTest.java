@@ -27,6 +27,7 @@ import godmode.core.review.Finding;
 import godmode.core.review.FindingPolicy;
 import godmode.core.review.Review;
 import godmode.core.vocabulary.Storage;
+import godmode.engine.analysis.Analysis;
 import godmode.templates.document.DocumentRequest;
 import godmode.templates.document.Documents;
 import godmode.templates.json.JsonReport;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import godmode.core.promise.Requirements;
 import godmode.core.report.ReportRequest;
 import godmode.core.requirement.Requirement;
+import godmode.engine.interview.SessionFiles;
+import godmode.engine.session.Session;
 import godmode.templates.document.DocumentRequest;
 import godmode.templates.text.SessionSummary;
 import java.io.IOException;

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.design.Design;
 import godmode.core.review.Review;
+import godmode.engine.check.RevisionComparison;
+import godmode.engine.git.GitConfigIsolation;
+import godmode.engine.revision.RevisionCheckout;
+import godmode.engine.revision.RevisionOverlay;
+import godmode.engine.session.Session;
+import godmode.engine.session.SessionRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

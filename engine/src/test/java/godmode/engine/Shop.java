@@ -1,5 +1,7 @@
 package godmode.engine;
 
+import godmode.engine.session.Session;
+import godmode.engine.session.SessionRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A small repository on disk, and sessions on it. */
-record Shop(Path root) {
+public record Shop(Path root) {
   static final LocalDate TODAY = LocalDate.of(2026, 1, 1);
 
   /** A service with a database and a cache of one member each. */
-  static Shop in(Path folder) throws IOException {
+  public static Shop in(Path folder) throws IOException {
     return new Shop(folder)
         .with(
             "compose.yaml",
@@ -30,7 +32,7 @@ record Shop(Path root) {
   }
 
   /** The same beside a database with a volume, so that the lack of one is a finding. */
-  Shop besideKept() throws IOException {
+  public Shop besideKept() throws IOException {
     return with(
         "compose.yaml",
         text("compose.yaml")
@@ -39,7 +41,7 @@ record Shop(Path root) {
   }
 
   /** The same with three members of the database and of the cache. */
-  static Shop replicated(Path folder) throws IOException {
+  public static Shop replicated(Path folder) throws IOException {
     Shop shop = in(folder);
     return shop.with(
         "compose.yaml",
@@ -48,19 +50,19 @@ record Shop(Path root) {
             .replace("redis:7\"", "redis:7\", deploy: {replicas: 3}"));
   }
 
-  Shop with(String path, String text) throws IOException {
+  public Shop with(String path, String text) throws IOException {
     Path file = root.resolve(path);
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);
     return this;
   }
 
-  String text(String path) throws IOException {
+  public String text(String path) throws IOException {
     return Files.readString(root.resolve(path));
   }
 
   /** A session with what {@code --set} says: path, value, path, value … */
-  Session session(String... settings) throws IOException {
+  public Session session(String... settings) throws IOException {
     Map<String, String> said = new LinkedHashMap<>();
     for (int i = 0; i < settings.length; i += 2) {
       said.put(settings[i], settings[i + 1]);
@@ -68,12 +70,12 @@ record Shop(Path root) {
     return session(Optional.empty(), said);
   }
 
-  Session session(Optional<Path> answers, Map<String, String> settings) throws IOException {
+  public Session session(Optional<Path> answers, Map<String, String> settings) throws IOException {
     return session(answers, settings, TODAY);
   }
 
   /** A session on another day. */
-  Session sessionOn(LocalDate day) throws IOException {
+  public Session sessionOn(LocalDate day) throws IOException {
     return session(Optional.empty(), Map.of(), day);
   }
 

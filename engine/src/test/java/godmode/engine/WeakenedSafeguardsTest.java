@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.failure.Change;
 import godmode.core.failure.ChangeDirection;
+import godmode.engine.check.RevisionComparison;
+import godmode.engine.session.Session;
+import godmode.engine.session.SessionRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

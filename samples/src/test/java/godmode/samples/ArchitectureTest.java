@@ -194,7 +194,7 @@ class ArchitectureTest {
   @Test
   void packages_form_no_cycles() {
     slices().matching("godmode.(core.*)").should().beFreeOfCycles().check(house);
-    for (String module : List.of("formats", "detectors", "flows")) {
+    for (String module : List.of("formats", "detectors", "flows", "engine")) {
       slices().matching("godmode." + module + ".(**)").should().beFreeOfCycles().check(house);
     }
     slices().matching("godmode.(*)..").should().beFreeOfCycles().check(house);

@@ -1,8 +1,8 @@
 package godmode.cli.serve;
 
-import godmode.engine.CatalogTables;
-import godmode.engine.StandaloneDesignRecord;
 import godmode.engine.UserError;
+import godmode.engine.files.StandaloneDesignRecord;
+import godmode.engine.names.CatalogTables;
 import godmode.engine.operation.ExplainResponse;
 import godmode.engine.operation.Operations;
 import godmode.engine.operation.Refused;

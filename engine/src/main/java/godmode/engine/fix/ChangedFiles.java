@@ -2,9 +2,9 @@ package godmode.engine.fix;
 
 import godmode.core.evidence.SourceFile;
 import godmode.core.secret.RepositorySecrets;
-import godmode.engine.Session;
-import godmode.engine.SnapshotFactory;
 import godmode.engine.UserError;
+import godmode.engine.session.Session;
+import godmode.engine.session.SnapshotFactory;
 import godmode.formats.DirectorySnapshot;
 import godmode.formats.edit.EditedSnapshot;
 import godmode.formats.edit.FileEncoding;

@@ -2,8 +2,8 @@ package godmode.engine.operation;
 
 import godmode.core.review.Rule;
 import godmode.core.review.Rules;
-import godmode.engine.ExplainableNameIndex;
-import godmode.engine.RuleNameResolver;
+import godmode.engine.names.ExplainableNameIndex;
+import godmode.engine.names.RuleNameResolver;
 import godmode.engine.operation.ExplainResponse.Kind;
 import godmode.engine.operation.Problem.Code;
 import godmode.templates.document.TechnologyPage;

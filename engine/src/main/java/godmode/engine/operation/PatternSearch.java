@@ -1,7 +1,7 @@
 package godmode.engine.operation;
 
-import godmode.engine.ExplainableNameIndex;
 import godmode.engine.UserError;
+import godmode.engine.names.ExplainableNameIndex;
 import godmode.templates.code.Pattern;
 import godmode.templates.code.Theme;
 import java.util.Arrays;

@@ -10,7 +10,7 @@ import godmode.core.report.ReviewSection;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Review;
 import godmode.engine.Engine;
-import godmode.engine.ExplainableNameIndex;
+import godmode.engine.names.ExplainableNameIndex;
 import godmode.interview.advice.DecisionContext;
 import godmode.templates.Recommendations;
 import java.util.ArrayList;

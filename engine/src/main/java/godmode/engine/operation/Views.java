@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import godmode.core.report.ReportRequest;
-import godmode.engine.MergeCheck;
+import godmode.engine.check.MergeCheck;
 import godmode.interview.AllowedAnswers;
 import godmode.record.DesignRecordSchema;
 import godmode.templates.json.ReviewJson;

@@ -12,8 +12,8 @@ import godmode.core.risk.SystemAnalysis;
 import godmode.core.risk.SystemChanges;
 import godmode.core.vocabulary.EnumSpelling;
 import godmode.engine.Engine;
-import godmode.engine.Session;
-import godmode.engine.SessionRequest;
+import godmode.engine.session.Session;
+import godmode.engine.session.SessionRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reviewed files, to whose deployments a test can add handlers. */
-record Shop(Review review) {
+public record Shop(Review review) {
   private static final Engine ENGINE = Engine.bundled();
 
   static Shop of(Path folder, Map<String, String> files) {

@@ -1,0 +1,38 @@
+package godmode.engine.analysis;
+
+import godmode.core.evidence.Topology;
+import godmode.core.review.RunNotice;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The result of analyzing a repository, before the interview.
+ *
+ * @param suggestedName the system's name from the Compose project, root artifact or folder
+ * @param filesRead how many files were looked at
+ * @param notices internal errors
+ * @param developmentGuesses the files that are taken to be for development
+ */
+public record Analysis(
+    String suggestedName,
+    Topology topology,
+    int filesRead,
+    List<RunNotice> notices,
+    List<DevelopmentGuess> developmentGuesses) {
+  public Analysis {
+    notices = List.copyOf(notices);
+    developmentGuesses = List.copyOf(developmentGuesses);
+  }
+
+  /** An analysis in which no environment was guessed. */
+  public Analysis(String suggestedName, Topology topology, int filesRead, List<RunNotice> notices) {
+    this(suggestedName, topology, filesRead, notices, List.of());
+  }
+
+  /** The same with further notices. */
+  public Analysis withNotices(List<RunNotice> further) {
+    List<RunNotice> all = new ArrayList<>(notices);
+    all.addAll(further);
+    return new Analysis(suggestedName, topology, filesRead, all, developmentGuesses);
+  }
+}

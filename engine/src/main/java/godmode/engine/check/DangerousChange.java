@@ -1,0 +1,172 @@
+package godmode.engine.check;
+
+import com.google.auto.service.AutoService;
+import godmode.core.design.Design;
+import godmode.core.design.RuleSubject;
+import godmode.core.evidence.Environment;
+import godmode.core.fact.Attribute;
+import godmode.core.fact.Confidence;
+import godmode.core.fact.FactOrigin;
+import godmode.core.fact.InferenceLevel;
+import godmode.core.fact.SourceLocation;
+import godmode.core.report.FailureChangesSinceRevision;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.DataDefinedRule;
+import godmode.core.review.Finding;
+import godmode.core.review.Fix;
+import godmode.core.review.Rule;
+import godmode.core.review.RuleMetadata;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.RuleProvider;
+import godmode.core.review.Severity;
+import godmode.core.review.SupportingFact;
+import godmode.core.transition.Effect;
+import godmode.core.transition.Transition;
+import godmode.core.transition.Transitions;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Turns dangerous transitions into findings, which can be listed, explained and accepted. */
+@AutoService(RuleProvider.class)
+@RuleMetadata(
+    title = "change is dangerous to apply to a running system",
+    item = ChecklistItem.REPLICATION_TOPOLOGY,
+    since = "0.1",
+    answers = false,
+    sources = "https://sre.google/sre-book/introduction/#change-management")
+public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataDefinedRule {
+  private static final String PAGE =
+      """
+      # dangerous-change
+
+      Applying a change to the running system deletes data, starts a store without its data, keeps
+      it from starting, or is refused by the platform. godmode finds this with `--since REF`, or in
+      a Terraform plan.
+
+      ## Fix
+
+      Revert the change, or follow the steps that the finding lists.
+
+      ## Accept it when
+
+      The data is no longer needed, or you have followed the steps. Add a comment to the changed
+      line, or an entry to `.godmode/accepted.yaml`. Give it a last day, so that it does not accept
+      a later change, too:
+
+      ```yaml
+      image: postgres:17  # godmode:accept dangerous-change until 2027-01-31 because pg_upgrade ran
+      ```
+
+      ## Severity
+
+      An error with `transitions: error` in `.godmode/config.yaml`, which `godmode init` writes.
+      Without that key, and in environments for development, it is a warning that fails no check.
+      """;
+
+  /** One finding for each dangerous transition, with all environments in which it occurs. */
+  static List<Finding> findings(Transitions transitions, Severity severity) {
+    return transitions.grouped().stream()
+        .filter(alike -> alike.get(0).effect().isDangerous())
+        .map(alike -> finding(alike, severity))
+        .toList();
+  }
+
+  /**
+   * Whether accepting a regression covers a danger. Whoever accepts that a line takes the volume
+   * from a store need not also accept that the store then starts empty.
+   */
+  static boolean followsFrom(Finding regression, Finding danger) {
+    return regression.rule().equals(FailureChangesSinceRevision.RULE)
+        && danger.because().equals(Effect.STARTS_EMPTY.meaning())
+        && danger.component().equals(regression.component())
+        && firstLine(danger).equals(firstLine(regression));
+  }
+
+  private static Optional<String> firstLine(Finding finding) {
+    return finding.places().stream().findFirst().map(SourceLocation::toString);
+  }
+
+  private static Finding finding(List<Transition> alike, Severity severity) {
+    Transition first = alike.get(0);
+    List<Environment> environments =
+        alike.stream().map(Transition::environment).distinct().sorted().toList();
+    return new Finding(
+        Transitions.RULE,
+        ChecklistItem.REPLICATION_TOPOLOGY,
+        severity,
+        first.isCertain() ? Confidence.CERTAIN : Confidence.LIKELY,
+        first.component(),
+        first.component(),
+        first.message(),
+        first.effect().meaning(),
+        first.steps().isEmpty()
+            ? Fix.needsDecision("Revert this change, or accept it if it is intended.")
+            : Fix.needsSteps("Revert this change, or make it in steps.", first.steps()),
+        environments,
+        alike.stream()
+            .flatMap(transition -> transition.evidence().stream())
+            .distinct()
+            .map(at -> new FactOrigin.Detected(at, "transition-analysis", InferenceLevel.STATED))
+            .map(origin -> new SupportingFact(first.topic(), origin))
+            .toList(),
+        fingerprint(first),
+        Optional.empty(),
+        List.of());
+  }
+
+  private static String fingerprint(Transition transition) {
+    String identity =
+        String.join(
+            "\n",
+            Transitions.RULE,
+            transition.component(),
+            transition.environment().name(),
+            transition.effect().word(),
+            transition.topic());
+    UUID hash = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().toHexDigits(hash.getMostSignificantBits());
+  }
+
+  @Override
+  public List<Rule> rules() {
+    return List.of(this);
+  }
+
+  @Override
+  public String name() {
+    return Transitions.RULE;
+  }
+
+  @Override
+  public RuleMetadata metadata() {
+    return DangerousChange.class.getAnnotation(RuleMetadata.class);
+  }
+
+  @Override
+  public String page() {
+    return PAGE;
+  }
+
+  @Override
+  public boolean hasWrittenPage() {
+    return false;
+  }
+
+  @Override
+  public boolean isAbout(RuleSubject subject) {
+    return false;
+  }
+
+  @Override
+  public List<Attribute<?>> evidence() {
+    return List.of();
+  }
+
+  @Override
+  public RuleOutcome judge(Design design) {
+    return RuleOutcome.notApplicable("it compares two revisions; use --since");
+  }
+}

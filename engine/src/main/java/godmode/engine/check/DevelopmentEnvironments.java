@@ -1,0 +1,80 @@
+package godmode.engine.check;
+
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.PurposeSign;
+import godmode.core.fact.SourceLocation;
+import godmode.core.review.Finding;
+import godmode.core.review.Severity;
+import godmode.engine.analysis.Analysis;
+import godmode.engine.analysis.DevelopmentGuess;
+import godmode.record.Config;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides which findings about a change concern only development, and says why. */
+final class DevelopmentEnvironments {
+  private final List<DevelopmentGuess> guesses;
+  private final boolean isDefaultProduction;
+
+  DevelopmentEnvironments(Analysis analysis, Config config) {
+    this.guesses = analysis.developmentGuesses();
+    // If the guesses leave nothing that 'production: [default]' could mean, they are wrong.
+    this.isDefaultProduction =
+        config.production().contains(Environment.DEFAULT)
+            && analysis.topology().deployments().stream()
+                .allMatch(it -> it.environment().isForDevelopment());
+  }
+
+  /** Whether none of these environments is taken to hold data that matters. */
+  boolean areForDevelopment(List<Environment> environments) {
+    return environments.stream().allMatch(it -> it.isForDevelopment() && !isOverruled(it));
+  }
+
+  private boolean isOverruled(Environment environment) {
+    return isDefaultProduction
+        && guesses.stream()
+            .anyMatch(
+                it ->
+                    it.guessed().equals(environment.base())
+                        && it.named().equals(Environment.DEFAULT)
+                        && it.sign() != PurposeSign.PATH);
+  }
+
+  /** Turns an error in environments for development into a warning that says so. */
+  Finding graded(Finding finding) {
+    return isLowered(finding) ? finding.lowered(Severity.WARNING, explain(finding)) : finding;
+  }
+
+  /** The sentences that {@link #graded} adds to these findings. */
+  List<String> notes(List<Finding> ungraded) {
+    return ungraded.stream().filter(this::isLowered).map(this::explain).distinct().toList();
+  }
+
+  private boolean isLowered(Finding finding) {
+    return finding.severity() == Severity.ERROR && areForDevelopment(finding.environments());
+  }
+
+  /** Why a finding in environments for development is no error, and how to override that. */
+  private String explain(Finding finding) {
+    Environment environment = finding.environments().get(0).base();
+    List<String> files = finding.places().stream().map(SourceLocation::file).toList();
+    Optional<DevelopmentGuess> guess =
+        guesses.stream()
+            .filter(it -> it.guessed().equals(environment))
+            .filter(it -> it.sign() == PurposeSign.DOCUMENT || files.contains(it.at().file()))
+            .min(Comparator.comparing(it -> !files.contains(it.at().file())));
+    return "Changes in '"
+        + environment
+        + "' are only warnings, because "
+        + guess.map(DevelopmentGuess::reason).orElse("its name")
+        + (guess.filter(it -> it.sign() == PurposeSign.CONTENTS).isPresent()
+            ? " suggest"
+            : " suggests")
+        + " that it is not production. To override this, add "
+        + environment
+        + " to 'production' in "
+        + Config.FILE
+        + ".";
+  }
+}

@@ -1,0 +1,28 @@
+package godmode.engine.check;
+
+import godmode.core.review.Finding;
+import godmode.core.review.Rules;
+import godmode.core.review.Severity;
+import java.util.Set;
+
+/**
+ * Decides which findings are shown without {@code --preview}. Whatever failed a check in a released
+ * version still does.
+ *
+ * @param enabled the rules that the configuration names
+ * @param strict whether warnings fail the check
+ * @param touched fingerprints of the findings with evidence on a changed line
+ */
+record FindingVisibility(Set<String> enabled, boolean strict, Set<String> touched) {
+  boolean shows(Finding finding) {
+    boolean canFail = strict || finding.severity() == Severity.ERROR;
+    if (enabled.contains(finding.rule()) || (canFail && Rules.isReleased(finding.rule()))) {
+      return true;
+    }
+    return switch (Rules.stability(finding.rule())) {
+      case STABLE -> true;
+      case CHANGED_LINES -> touched.contains(finding.fingerprint());
+      case PREVIEW -> false;
+    };
+  }
+}

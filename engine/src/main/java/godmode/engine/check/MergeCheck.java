@@ -1,0 +1,170 @@
+package godmode.engine.check;
+
+import godmode.core.failure.ChangeDirection;
+import godmode.core.report.FailureChangesSinceRevision;
+import godmode.core.review.Finding;
+import godmode.core.review.MergeGate;
+import godmode.core.review.OptInSource;
+import godmode.core.review.PreviousFindings;
+import godmode.core.review.Review;
+import godmode.core.review.Rules;
+import godmode.core.review.Severity;
+import godmode.core.transition.Revision;
+import godmode.core.transition.Transitions;
+import godmode.engine.UserError;
+import godmode.engine.names.RuleNameResolver;
+import godmode.engine.session.Session;
+import godmode.record.Config;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A review as a check before a merge: what changed, and which findings are new, shown and blocking.
+ *
+ * @param review with the findings about the changes
+ */
+public record MergeCheck(
+    Review review,
+    MergeGate gate,
+    Optional<FailureChangesSinceRevision> changes,
+    Transitions transitions) {
+
+  /**
+   * The options of a check.
+   *
+   * @param failOn a severity or {@code never}; by default as configured, else {@code error}
+   * @param since the revision to compare with
+   * @param preview whether the findings of all rules are shown, whatever their stability
+   */
+  public record Options(
+      Optional<String> failOn,
+      Optional<BaselineFile> baseline,
+      Optional<String> since,
+      boolean preview) {}
+
+  /**
+   * Whether files without any component still need a check: the change or the plan may delete the
+   * last store or only a disk, or weaken a workload of an unknown operator.
+   */
+  public static boolean hasTransitions(Session session, Optional<String> since) throws IOException {
+    Options options = new Options(Optional.empty(), Optional.empty(), since, false);
+    MergeCheck check = of(session, session.review(), options);
+    return !check.transitions.found().isEmpty()
+        || check.changes.stream()
+            .flatMap(it -> it.changes().stream())
+            .anyMatch(it -> it.direction() == ChangeDirection.WORSE);
+  }
+
+  /**
+   * Checks a review of a session.
+   *
+   * @throws UserError if the revision cannot be reviewed, or the configuration names no known rule
+   */
+  public static MergeCheck of(Session session, Review review, Options options) throws IOException {
+    Optional<Severity> failOn =
+        Severity.ofWord(options.failOn.or(session::failOn).orElse(Severity.ERROR.word()));
+    Optional<RevisionComparison> revision =
+        options.since.isPresent()
+            ? Optional.of(RevisionComparison.of(session, review, options.since.get()))
+            : Optional.empty();
+    Optional<PreviousFindings> previous =
+        Stream.concat(
+                options.baseline.map(baseline -> baseline.comparison(review)).stream(),
+                revision.map(RevisionComparison::previous).stream())
+            .reduce(PreviousFindings::and);
+    FindingVisibility visibility =
+        new FindingVisibility(
+            enabledRules(session),
+            failOn.filter(level -> level != Severity.ERROR).isPresent(),
+            revision.map(RevisionComparison::touched).orElse(Set.of()));
+    Set<String> hidden =
+        review.findings().stream()
+            .filter(finding -> !options.preview && !visibility.shows(finding))
+            .map(Finding::fingerprint)
+            .collect(Collectors.toSet());
+    Optional<FailureChangesSinceRevision> changes = revision.map(RevisionComparison::changes);
+    Transitions transitions =
+        revision
+            .map(RevisionComparison::transitions)
+            .orElseGet(() -> Transitions.planned(Revision.of(review.designs(), review.topology())));
+    DevelopmentEnvironments development =
+        new DevelopmentEnvironments(session.analysis(), session.config());
+    List<Finding> dangers = dangers(session, transitions);
+    List<Finding> ofChange =
+        Stream.concat(
+                changes.stream().flatMap(it -> regressions(session, it).stream()), dangers.stream())
+            .toList();
+    Review compared = revision.map(it -> review.withNotices(it.notices())).orElse(review);
+    Review whole =
+        ofChange.isEmpty()
+            ? compared
+            : session
+                .reviewer()
+                .adding(
+                    compared,
+                    ofChange.stream().map(development::graded).toList(),
+                    DangerousChange::followsFrom);
+    return new MergeCheck(
+        whole,
+        new MergeGate(
+            failOn, previous, hidden, advisory(session.config(), review, dangers, development)),
+        changes.map(it -> it.withNotes(development.notes(unaccepted(ofChange, whole)))),
+        transitions);
+  }
+
+  private static List<Finding> dangers(Session session, Transitions transitions) {
+    Severity configured = session.config().transitions().orElse(Severity.WARNING);
+    return DangerousChange.findings(
+        transitions, session.reviewer().capped(Transitions.RULE, configured));
+  }
+
+  /** An upgrade of godmode must turn no pipeline red, so the configuration has to ask for it. */
+  private static Set<String> advisory(
+      Config config, Review review, List<Finding> dangers, DevelopmentEnvironments development) {
+    Stream<Finding> unenforced =
+        review.findings().stream().filter(it -> !config.enforced().containsAll(OptInSource.of(it)));
+    Stream<Finding> tolerated =
+        dangers.stream()
+            .filter(
+                danger ->
+                    config.transitions().isEmpty()
+                        || development.areForDevelopment(danger.environments()));
+    return Stream.concat(unenforced, tolerated)
+        .map(Finding::fingerprint)
+        .collect(Collectors.toSet());
+  }
+
+  private static List<Finding> regressions(Session session, FailureChangesSinceRevision changes) {
+    return FailureRegression.findings(
+        changes.changes(),
+        session
+            .reviewer()
+            .capped(FailureChangesSinceRevision.RULE, session.config().regressions()));
+  }
+
+  private static List<Finding> unaccepted(List<Finding> findings, Review review) {
+    Set<String> open =
+        review.findings().stream().map(Finding::fingerprint).collect(Collectors.toSet());
+    return findings.stream().filter(it -> open.contains(it.fingerprint())).toList();
+  }
+
+  /** The current names of the rules that the configuration mentions. */
+  private static Set<String> enabledRules(Session session) {
+    RuleNameResolver rules = session.engine().rules();
+    Config config = session.config();
+    return Stream.of(config.preview(), List.copyOf(config.severities().keySet()))
+        .flatMap(List::stream)
+        .map(
+            name ->
+                rules
+                    .find(name)
+                    .orElseThrow(
+                        () -> new UserError(Config.FILE + ": preview: " + rules.unknown(name))))
+        .map(Rules::name)
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,66 @@
+package godmode.engine.files;
+
+import godmode.core.evidence.Downloads;
+import godmode.core.evidence.ParseCache;
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SkippedFile;
+import godmode.core.evidence.SourceFile;
+import godmode.record.Config;
+import java.util.List;
+import java.util.Optional;
+
+/** A repository without the files that its configuration ignores, and without godmode's own. */
+public final class IgnoreFilteredSnapshot implements RepositorySnapshot {
+  private final RepositorySnapshot whole;
+  private final Config config;
+  private final ParseCache cache;
+
+  /** Asked for by every reader, so it is filtered once. */
+  private final List<SourceFile> files;
+
+  public IgnoreFilteredSnapshot(RepositorySnapshot whole, Config config, ParseCache cache) {
+    this.cache = cache;
+    this.whole = whole;
+    this.config = config;
+    this.files = whole.files().stream().filter(file -> isReviewed(file.path())).toList();
+  }
+
+  @Override
+  public List<SourceFile> files() {
+    return files;
+  }
+
+  @Override
+  public Optional<SourceFile> file(String path) {
+    return isReviewed(path) || valuesFiles().contains(path) ? whole.file(path) : Optional.empty();
+  }
+
+  @Override
+  public List<String> valuesFiles() {
+    return whole.valuesFiles();
+  }
+
+  @Override
+  public List<SourceFile> installedFiles(String folder) {
+    return whole.installedFiles(folder).stream().filter(file -> isReviewed(file.path())).toList();
+  }
+
+  @Override
+  public Downloads downloads() {
+    return whole.downloads();
+  }
+
+  @Override
+  public List<SkippedFile> skipped() {
+    return whole.skipped().stream().filter(skipped -> isReviewed(skipped.path())).toList();
+  }
+
+  @Override
+  public ParseCache cache() {
+    return cache;
+  }
+
+  private boolean isReviewed(String path) {
+    return !path.startsWith(DotGodmodeFolder.FOLDER + "/") && config.reviews(path);
+  }
+}

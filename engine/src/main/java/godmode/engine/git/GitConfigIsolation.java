@@ -1,0 +1,54 @@
+package godmode.engine.git;
+
+import java.io.File;
+import org.eclipse.jgit.lib.Config;
+import org.eclipse.jgit.storage.file.FileBasedConfig;
+import org.eclipse.jgit.util.FS;
+import org.eclipse.jgit.util.SystemReader;
+
+/** Isolates Git from configuration outside the repository, which is neither read nor written. */
+public final class GitConfigIsolation extends SystemReader.Delegate {
+  private GitConfigIsolation(SystemReader usual) {
+    super(usual);
+  }
+
+  /** From now on, for this process. */
+  public static synchronized void useNone() {
+    if (!(SystemReader.getInstance() instanceof GitConfigIsolation)) {
+      SystemReader.setInstance(new GitConfigIsolation(SystemReader.getInstance()));
+    }
+  }
+
+  @Override
+  public FileBasedConfig openSystemConfig(Config parent, FS fs) {
+    return new EmptyConfig(parent, fs);
+  }
+
+  @Override
+  public FileBasedConfig openUserConfig(Config parent, FS fs) {
+    return new EmptyConfig(parent, fs);
+  }
+
+  @Override
+  public FileBasedConfig openJGitConfig(Config parent, FS fs) {
+    return new EmptyConfig(parent, fs);
+  }
+
+  /** An empty file that cannot be written. */
+  private static final class EmptyConfig extends FileBasedConfig {
+    EmptyConfig(Config parent, FS fs) {
+      super(parent, new File("none"), fs);
+    }
+
+    @Override
+    public void load() {}
+
+    @Override
+    public void save() {}
+
+    @Override
+    public boolean isOutdated() {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package godmode.engine.interview;
+
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.vocabulary.EdgeType;
+import godmode.engine.session.Session;
+import godmode.record.DesignRecordWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Records the dependencies that a person adds or corrects on the map. */
+public final class DependencyEditor {
+  /** The types that a design record can declare. */
+  public static final List<EdgeType> TYPES =
+      Stream.of(EdgeType.values()).filter(it -> it != EdgeType.UNKNOWN).toList();
+
+  private final Session session;
+  private final Runnable kept;
+
+  DependencyEditor(Session session, Runnable kept) {
+    this.session = session;
+    this.kept = kept;
+  }
+
+  /** Lists the target under this type of the source's needs, and under no other. */
+  public void declare(String source, String target, EdgeType type) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (EdgeType each : TYPES) {
+      List<String> before = session.answers().declared().list(path(source, each));
+      if (before.contains(target) != (each == type)) {
+        List<String> targets = new ArrayList<>(before);
+        targets.removeAll(List.of(target, DeclaredValues.NO_NEEDS));
+        if (each == type) {
+          targets.add(target);
+        }
+        values.put(
+            path(source, each),
+            targets.isEmpty() ? DeclaredValues.NO_NEEDS : String.join(", ", targets));
+      }
+    }
+    session.answers().answer(values, Map.of(path(source, type), DesignRecordWriter.Note.ANSWERED));
+    kept.run();
+  }
+
+  private static String path(String source, EdgeType type) {
+    return DesignRecordKey.of("needs.*." + type, source);
+  }
+}

@@ -1,0 +1,158 @@
+package godmode.engine.interview;
+
+import godmode.core.design.DeclaredNeeds;
+import godmode.core.design.DeclaredNeeds.Outcome;
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.function.ComponentNeed;
+import godmode.core.function.FunctionBehavior;
+import godmode.core.function.UserFunction;
+import godmode.core.function.UserFunctions;
+import godmode.engine.names.TypedComponentNames;
+import godmode.engine.session.Session;
+import godmode.interview.FunctionQuestions;
+import godmode.interview.NeedSentences;
+import godmode.record.DesignRecordSchema;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Records what a person says that a function needs. */
+public final class NeedsEditor {
+
+  /** Before a name, it adds a service that the files do not show. */
+  private static final String NEW = "+";
+
+  private static final Pattern NEW_NAME = Pattern.compile("\\+[\\p{L}\\p{N}][\\p{L}\\p{N}._-]*");
+
+  private static final Pattern FOR_ALL = Pattern.compile("(?i)all(?: functions)?:? (.*)");
+
+  private final Session session;
+  private final Runnable kept;
+
+  NeedsEditor(Session session, Runnable kept) {
+    this.session = session;
+    this.kept = kept;
+  }
+
+  /** Records a typed reply as a whole, or else says why it cannot. */
+  public Optional<String> correct(String function, String text) {
+    Matcher forAll = FOR_ALL.matcher(text);
+    Optional<NeedsReply> reply = NeedsReply.parse(forAll.matches() ? forAll.group(1) : text);
+    if (reply.isEmpty()) {
+      return Optional.of("That is no correction. " + FunctionQuestions.HOW_TO_CORRECT);
+    }
+    Map<String, String> values = new LinkedHashMap<>();
+    for (UserFunction each : UserFunctions.of(session.review().shownDesign())) {
+      if (forAll.matches() || each.name().equals(function)) {
+        Optional<String> problem = addValues(each.name(), reply.get(), values);
+        if (problem.isPresent()) {
+          return problem;
+        }
+      }
+    }
+    return record(values);
+  }
+
+  /** Adds what the reply records about one function, or else says why it cannot. */
+  private Optional<String> addValues(
+      String function, NeedsReply reply, Map<String, String> values) {
+    Map<String, Optional<Outcome>> outcomes = new LinkedHashMap<>();
+    for (Map.Entry<String, Optional<Outcome>> said : reply.outcomes().entrySet()) {
+      String typed = said.getKey();
+      List<String> found = components(typed, function);
+      if (found.size() > 1) {
+        return Optional.of(TypedComponentNames.ambiguity(typed, found));
+      }
+      if (found.isEmpty() && !NEW_NAME.matcher(typed).matches()) {
+        return Optional.of(
+            "No service or store matches '"
+                + typed
+                + "'. To add a service that the files do not show, write "
+                + NEW
+                + " before its name.");
+      }
+      String id = found.isEmpty() ? typed.substring(NEW.length()) : found.get(0);
+      if (found.isEmpty()) {
+        values.put(DesignRecordKey.of("map.*.service", id), "true");
+      }
+      outcomes.put(id, said.getValue());
+    }
+    if (reply.ofRest().isPresent()) {
+      uncertain(function).forEach(it -> outcomes.putIfAbsent(it, reply.ofRest()));
+    }
+    if (reply.isComplete()) {
+      values.put(DesignRecordKey.of(DeclaredNeeds.COMPLETE, function), "true");
+    }
+    Stream.of(Outcome.values()).forEach(it -> list(function, it, outcomes, values));
+    return Optional.empty();
+  }
+
+  private Optional<String> record(Map<String, String> values) {
+    Optional<String> problem =
+        values.entrySet().stream()
+            .flatMap(it -> DesignRecordSchema.check(it.getKey(), it.getValue()).stream())
+            .findFirst();
+    if (problem.isEmpty()) {
+      session.answers().answer(values, Map.of());
+      kept.run();
+    }
+    return problem;
+  }
+
+  /** Of several matches, the only one that the function is thought to need is meant. */
+  private List<String> components(String typed, String function) {
+    TypedComponentNames names = new TypedComponentNames(session.review().shownDesign());
+    if (typed.startsWith(NEW)) {
+      String name = typed.substring(NEW.length());
+      return names.matching(name).stream().filter(name::equalsIgnoreCase).toList();
+    }
+    List<String> found = names.matching(typed);
+    List<String> needed =
+        needs(function).map(ComponentNeed::component).filter(found::contains).toList();
+    return needed.size() == 1 ? needed : found;
+  }
+
+  private List<String> uncertain(String function) {
+    return behavior(function)
+        .flatMap(it -> NeedSentences.shown(it, session.review().shownDesign()).stream())
+        .filter(it -> !it.certain() && !it.component().contains(","))
+        .map(ComponentNeed::component)
+        .toList();
+  }
+
+  private Stream<ComponentNeed> needs(String function) {
+    return behavior(function).flatMap(it -> it.needs().stream());
+  }
+
+  private Stream<FunctionBehavior> behavior(String function) {
+    return FunctionBehavior.allOf(session.review().shownDesign()).stream()
+        .filter(it -> it.name().equals(function));
+  }
+
+  /** Adds the list of one outcome to the values, if the answers change it. */
+  private void list(
+      String function,
+      Outcome outcome,
+      Map<String, Optional<Outcome>> answers,
+      Map<String, String> values) {
+    String path = DesignRecordKey.of(outcome.field(), function);
+    List<String> before =
+        session.answers().declared().list(path).stream()
+            .filter(it -> !it.equals(DeclaredValues.NO_NEEDS))
+            .toList();
+    List<String> after =
+        Stream.concat(before.stream(), answers.keySet().stream())
+            .distinct()
+            .filter(
+                it -> answers.getOrDefault(it, Optional.of(outcome)).equals(Optional.of(outcome)))
+            .toList();
+    if (!after.equals(before)) {
+      values.put(path, after.isEmpty() ? DeclaredValues.NO_NEEDS : String.join(", ", after));
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package godmode.engine.interview;
+
+import godmode.core.design.DeclaredNeeds.Outcome;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * A typed correction of what a function needs, such as {@code needs postgres gateway, not redis,
+ * that is all}.
+ *
+ * @param outcomes by the typed names; an empty one takes an earlier answer back
+ * @param ofRest for all needs that are still uncertain after these
+ * @param isComplete whether the function needs nothing that is not listed
+ */
+record NeedsReply(
+    Map<String, Optional<Outcome>> outcomes, Optional<Outcome> ofRest, boolean isComplete) {
+
+  private static final Pattern ALL =
+      Pattern.compile("(?i)(?<![^\\s,;])(that( is|'?s) all|nothing else)(?![^\\s,;.])\\.?");
+
+  private static final String ONLY = "only";
+  private static final String UNSURE = "unsure";
+  private static final String REST = "rest";
+  private static final Set<String> NEEDS = Set.of("needs", "need", "stops");
+  private static final Set<String> FILLERS =
+      Set.of("", "it", "is", "does", "and", "or", "but", "also", "the", "without");
+  private static final Map<String, Outcome> KEYWORDS =
+      Map.of(
+          ONLY,
+          Outcome.STOPS,
+          "partly",
+          Outcome.STOPS_IN_PART,
+          "lost",
+          Outcome.LOSES_WORK,
+          "late",
+          Outcome.LATE,
+          "optional",
+          Outcome.DEGRADED,
+          "not",
+          Outcome.UNAFFECTED);
+
+  /** Empty unless each name follows a keyword, and each keyword has a name. */
+  static Optional<NeedsReply> parse(String text) {
+    Map<String, Optional<Outcome>> outcomes = new LinkedHashMap<>();
+    Optional<Outcome> ofRest = Optional.empty();
+    boolean isComplete = ALL.matcher(text).find();
+    String keyword = "";
+    boolean lacksName = false;
+    for (String typed : ALL.matcher(text).replaceAll(" ").split("[\\s,;]+", -1)) {
+      String word = typed.toLowerCase(Locale.ROOT);
+      if (NEEDS.contains(word)) {
+        // In "does not need" and "partly needs", the first word decides.
+        keyword = lacksName ? keyword : word;
+        lacksName = true;
+      } else if (KEYWORDS.containsKey(word) || word.equals(UNSURE)) {
+        if (lacksName && !NEEDS.contains(keyword)) {
+          return Optional.empty();
+        }
+        keyword = word;
+        lacksName = true;
+      } else if (!FILLERS.contains(word)) {
+        if (keyword.isEmpty()) {
+          return Optional.empty();
+        }
+        lacksName = false;
+        if (word.equals(REST)) {
+          ofRest = outcomeOf(keyword);
+        } else {
+          outcomes.put(typed, outcomeOf(keyword));
+        }
+        if (keyword.equals(ONLY)) {
+          ofRest = ofRest.or(() -> Optional.of(Outcome.UNAFFECTED));
+          isComplete = true;
+        }
+      }
+    }
+    return lacksName || (keyword.isEmpty() && !isComplete)
+        ? Optional.empty()
+        : Optional.of(new NeedsReply(outcomes, ofRest, isComplete));
+  }
+
+  private static Optional<Outcome> outcomeOf(String keyword) {
+    return NEEDS.contains(keyword)
+        ? Optional.of(Outcome.STOPS)
+        : Optional.ofNullable(KEYWORDS.get(keyword));
+  }
+}

@@ -1,0 +1,68 @@
+package godmode.engine.interview;
+
+import godmode.core.design.DesignRecordKey;
+import godmode.core.design.DismissedRisk;
+import godmode.core.risk.Risk;
+import godmode.engine.session.Session;
+import godmode.record.DesignRecordSchema;
+import godmode.templates.page.Page;
+import godmode.templates.page.Statement;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Records which of the risks on the page do not apply. */
+public final class RiskEditor {
+  private final Session session;
+  private final Runnable kept;
+
+  /**
+   * @param kept runs after each change, so that an interrupted session keeps it
+   */
+  RiskEditor(Session session, Runnable kept) {
+    this.session = session;
+    this.kept = kept;
+  }
+
+  /** The risks whose fixes the page would list now, in its order. */
+  public List<Risk> onPage() {
+    return Page.of(session.review(), "").fixes().stream()
+        .map(Statement::fact)
+        .filter(Risk.class::isInstance)
+        .map(Risk.class::cast)
+        .toList();
+  }
+
+  /** Records that a risk does not apply, or else says what is wrong with the reason. */
+  public Optional<String> dismiss(Risk risk, String because) {
+    Map<String, String> values = new LinkedHashMap<>();
+    String components = DesignRecordKey.of(DismissedRisk.COMPONENTS, risk.id());
+    if (!risk.components().isEmpty()) {
+      values.put(
+          components,
+          Stream.concat(
+                  risk.components().stream(), session.review().declared().list(components).stream())
+              .distinct()
+              .collect(Collectors.joining(", ")));
+    }
+    values.put(DesignRecordKey.of(DismissedRisk.BECAUSE, risk.id()), because);
+    Optional<String> problem =
+        values.entrySet().stream()
+            .flatMap(it -> DesignRecordSchema.check(it.getKey(), it.getValue()).stream())
+            .findFirst();
+    if (problem.isEmpty()) {
+      session.answers().answer(values, Map.of());
+      kept.run();
+    }
+    return problem;
+  }
+
+  /** Takes back what this session has dismissed. */
+  public void restore() {
+    session.answers().withdraw(path -> DesignRecordKey.split(path).get(0).equals("dismissed"));
+    kept.run();
+  }
+}

@@ -1,0 +1,280 @@
+package godmode.engine.interview;
+
+import godmode.core.design.DeclaredValues;
+import godmode.core.review.OpenDecision;
+import godmode.core.review.Review;
+import godmode.engine.UserError;
+import godmode.engine.files.DotGodmodeFolder;
+import godmode.engine.files.PathContainmentCheck;
+import godmode.engine.session.Session;
+import godmode.interview.advice.DecisionContext;
+import godmode.record.AtomicFile;
+import godmode.record.DesignRecord;
+import godmode.record.DesignRecordWriter;
+import godmode.record.ExclusiveLock;
+import godmode.templates.document.Document;
+import godmode.templates.document.DocumentFormat;
+import godmode.templates.document.DocumentRequest;
+import godmode.templates.document.Documents;
+import godmode.templates.log.SessionLog;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Writes the files of a session: the design record, the documents and the log row.
+ *
+ * <p>Documents are made from the record as it is written, not from the answers, so that the same
+ * repository and record give the same bytes. Each file appears whole or not at all.
+ */
+public final class SessionFiles {
+  private static final String LOG = DotGodmodeFolder.FOLDER + "/distributed-results.tsv";
+
+  private final Session session;
+  private final Path root;
+  private final DocumentRequest documents;
+  private final String user;
+  private final Instant now;
+
+  /**
+   * @param documents which documents are written, and where, relative to the root
+   * @param user who answered, for the record
+   * @throws UserError if the folder is not inside the root
+   */
+  public SessionFiles(Session session, DocumentRequest documents, String user, Instant now) {
+    this.session = session;
+    this.root = session.project().root();
+    this.documents = documents.in(inside(root, documents.folder()));
+    this.user = user;
+    this.now = now;
+  }
+
+  /**
+   * What was written, or would be.
+   *
+   * @param review with the record as it is written
+   * @param paths relative to the root, in the order of writing
+   */
+  public record Written(Review review, List<String> paths) {}
+
+  private static String inside(Path root, String folder) {
+    Path place = root.resolve(folder).normalize();
+    if (!place.startsWith(root)) {
+      throw new UserError(
+          "--out " + folder + " leads out of " + root + "; name a folder inside it");
+    }
+    return root.relativize(place).toString().replace('\\', '/');
+  }
+
+  /**
+   * What is to be written.
+   *
+   * @param documented the review that documents are made of
+   */
+  private record Planned(Review review, Review documented, List<Document> files) {}
+
+  private Planned plan() throws IOException {
+    String path = session.project().recordPath(session.system());
+    Optional<String> before = session.project().text(path);
+    String after = recorded(DesignRecord.upgraded(path, before.orElse("")));
+    DeclaredValues written = DotGodmodeFolder.declarations(path, after, DesignRecord.Kind.RECORD);
+    Review review = session.reviewOf(written);
+    List<Document> files = new ArrayList<>();
+    files.add(new Document(path, after));
+    Review documented = session.documented(written, review);
+    files.addAll(Documents.of(documented, documents, this::present));
+    return new Planned(review, documented, files);
+  }
+
+  /** Answers of a person are noted with their author; those of a file speak for themselves. */
+  private String recorded(String before) {
+    Map<String, String> given = new LinkedHashMap<>();
+    if (before.isEmpty()) {
+      given.put("system.name", session.system());
+    }
+    given.putAll(DesignRecordWriter.values(session.answers().fromFile()));
+    String after =
+        DesignRecordWriter.apply(
+            DesignRecordWriter.apply(before, given),
+            session.answers().answered(),
+            new DesignRecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC)),
+            notes());
+    Set<String> stated = new LinkedHashSet<>(session.answers().answered().keySet());
+    stated.addAll(given.keySet());
+    Review review = session.review();
+    String path = session.project().recordPath(session.system());
+    return DesignRecordWriter.stale(
+        DesignRecordWriter.withoutDroppedEntries(after),
+        StaleDecisions.of(
+            DotGodmodeFolder.declarations(path, before, DesignRecord.Kind.PART),
+            DotGodmodeFolder.declarations(path, after, DesignRecord.Kind.RECORD),
+            new DecisionContext(review.designs(), review.declared()),
+            stated));
+  }
+
+  /** A decision that neither a person nor an option gave follows from another answer. */
+  private Map<String, DesignRecordWriter.Note> notes() {
+    Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>(session.answers().notes());
+    session.answers().answered().keySet().stream()
+        .filter(
+            path ->
+                DesignRecordWriter.isDecision(path)
+                    && !session.request().settings().containsKey(path))
+        .forEach(path -> notes.putIfAbsent(path, RepliesToRecordValues.IMPLIED));
+    return notes;
+  }
+
+  private Optional<String> present(String path) {
+    try {
+      return session.project().text(path);
+    } catch (IOException failure) {
+      throw new UserError("cannot read " + path + ": " + failure.getMessage());
+    }
+  }
+
+  /** What {@link #write} would leave behind. */
+  public Written planned() throws IOException {
+    Planned plan = plan();
+    return new Written(plan.review(), paths(plan.files()));
+  }
+
+  /**
+   * Writes record, documents and the session's row. The record is read, changed and written under a
+   * lock, so that sessions that end at the same time keep each other's decisions.
+   *
+   * @throws UserError if one of them cannot be written; then none is
+   */
+  public Written write() throws IOException {
+    ExclusiveLock lock = lock();
+    try (lock) {
+      Planned plan = plan();
+      Map<Path, String> changed = new LinkedHashMap<>();
+      for (Document file : plan.files()) {
+        if (!present(file.path()).equals(Optional.of(file.text()))) {
+          changed.put(PathContainmentCheck.resolve(root, file.path()), file.text());
+        }
+      }
+      Path attributes =
+          PathContainmentCheck.resolve(root, DotGodmodeFolder.FOLDER + "/.gitattributes");
+      if (!Files.exists(attributes)) {
+        changed.put(attributes, "distributed-results.tsv merge=union\n");
+      }
+      try {
+        AtomicFile.writeAll(changed, () -> append(lock, plan.review()));
+      } catch (IOException refused) {
+        throw new UserError(String.valueOf(refused.getMessage()));
+      }
+      List<String> paths = new ArrayList<>(paths(plan.files()));
+      paths.add(LOG);
+      return new Written(plan.review(), paths);
+    }
+  }
+
+  /** Appends the session's row and writes nothing else. */
+  public void log() throws IOException {
+    ExclusiveLock lock = lock();
+    try (lock) {
+      append(lock, session.review());
+    }
+  }
+
+  /** Keeps other sessions from writing; nothing but the log's own lock is needed. */
+  private ExclusiveLock lock() throws IOException {
+    Path log = log(LOG);
+    Optional<ExclusiveLock> lock;
+    try {
+      lock = new SessionLogFile(log).lock();
+    } catch (FileSystemException refused) {
+      throw unwritable();
+    }
+    return lock.orElseThrow(
+        () ->
+            new UserError(
+                "another session is still writing (it holds "
+                    + LOG
+                    + "); nothing was written: run the command again"));
+  }
+
+  /**
+   * The files that this session would change.
+   *
+   * @param stale the record, if something else is answered than it says, and the documents that are
+   *     out of date; where there is none, those that would be written
+   * @param inOlderFormat the documents that an earlier version wrote, which cannot be compared
+   */
+  public record Checked(List<String> stale, List<String> inOlderFormat) {
+    public static final Checked NOTHING = new Checked(List.of(), List.of());
+  }
+
+  /** Compares the files with what {@link #write} would leave behind. */
+  public Checked check() throws IOException {
+    boolean gated = session.review().open().stream().anyMatch(OpenDecision::isGate);
+    if (gated) {
+      return check(
+          session.documented(session.answers().declared(), session.withCounterexamples()),
+          List.of());
+    }
+    Planned plan = plan();
+    Document record = plan.files().get(0);
+    boolean answered =
+        !session.answers().answered().isEmpty() || !session.answers().fromFile().isEmpty();
+    boolean differs =
+        answered && present(record.path()).filter(it -> !it.equals(record.text())).isPresent();
+    return check(plan.documented(), differs ? List.of(record.path()) : List.of());
+  }
+
+  private Checked check(Review review, List<String> staleRecords) {
+    List<String> stale = new ArrayList<>(staleRecords);
+    List<String> inOlderFormat = new ArrayList<>();
+    for (Document document : Documents.committed(review, documents, this::present)) {
+      Optional<String> text = present(document.path());
+      if (text.filter(DocumentFormat::isOlder).isPresent()) {
+        inOlderFormat.add(document.path());
+      } else if (!text.equals(Optional.of(document.text()))) {
+        stale.add(document.path());
+      }
+    }
+    return new Checked(stale, inOlderFormat);
+  }
+
+  private Path log(String path) throws IOException {
+    Path file = PathContainmentCheck.resolve(root, path);
+    Path folder = root.resolve(DotGodmodeFolder.FOLDER);
+    if (Files.exists(folder) && !Files.isDirectory(folder)) {
+      throw new UserError(
+          DotGodmodeFolder.FOLDER + " is no folder; move it, so that one can be made");
+    }
+    if (Files.exists(file) && !(Files.isRegularFile(file) && Files.isWritable(file))) {
+      throw new UserError(path + " cannot be written; put a file in its place");
+    }
+    return file;
+  }
+
+  private void append(ExclusiveLock lock, Review review) {
+    try {
+      SessionLogFile.append(lock, SessionLog.HEADER, SessionLog.row(review, now));
+    } catch (IOException refused) {
+      throw unwritable();
+    }
+  }
+
+  private static UserError unwritable() {
+    return new UserError(
+        "cannot write " + LOG + ": the disk refuses it; check its permissions and free space");
+  }
+
+  private static List<String> paths(List<Document> files) {
+    return files.stream().map(Document::path).toList();
+  }
+}

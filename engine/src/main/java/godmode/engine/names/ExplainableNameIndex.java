@@ -1,0 +1,114 @@
+package godmode.engine.names;
+
+import godmode.catalog.Catalog;
+import godmode.catalog.Concept;
+import godmode.catalog.Concepts;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.review.Rules;
+import godmode.record.ValidationMessages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Indexes everything that can be explained by name and alias. */
+public final class ExplainableNameIndex {
+  private final RuleNameResolver rules;
+  private final TechnologyLookup technologies;
+  private final Concepts concepts;
+
+  private ExplainableNameIndex(
+      RuleNameResolver rules, TechnologyLookup technologies, Concepts concepts) {
+    this.rules = rules;
+    this.technologies = technologies;
+    this.concepts = concepts;
+  }
+
+  /** The rules, technologies and concepts on the class path. */
+  public static ExplainableNameIndex bundled() {
+    return new ExplainableNameIndex(RuleNameResolver.bundled(), Catalog.load(), Concepts.load());
+  }
+
+  /**
+   * The technology of that id or name, without regard to case: {@code kafka}, {@code Apache Kafka}.
+   */
+  public Optional<Technology> technology(String name) {
+    String wanted = name.strip().toLowerCase(Locale.ROOT);
+    return technologies
+        .byId(wanted)
+        .or(
+            () ->
+                technologies.all().stream()
+                    .filter(one -> one.name().toLowerCase(Locale.ROOT).equals(wanted))
+                    .findFirst());
+  }
+
+  /** The error message for an unknown store, cache or broker. */
+  public String unknownStore(String name) {
+    List<String> stores = stores();
+    return ValidationMessages.nearest(name.toLowerCase(Locale.ROOT), stores)
+        .map(
+            near ->
+                ValidationMessages.quote(name)
+                    + " is not in the catalog; did you mean "
+                    + near
+                    + "?")
+        .orElse(
+            ValidationMessages.quote(name)
+                + " is not in the catalog; known are "
+                + String.join(", ", stores));
+  }
+
+  /** The ids of all stores, caches and brokers of the catalog, sorted. */
+  public List<String> stores() {
+    return technologies.all().stream()
+        .filter(known -> known.type().keepsState())
+        .map(Technology::id)
+        .sorted()
+        .toList();
+  }
+
+  /** The page of the concept of that name. */
+  public Optional<String> concept(String name) {
+    return concepts.find(name).map(Concept::page);
+  }
+
+  /** The concepts as a Markdown table of names and what else they are called. */
+  public String conceptTable() {
+    StringBuilder table = new StringBuilder("# Concepts\n\n| concept | also called |\n|---|---|\n");
+    for (Concept concept : concepts.all()) {
+      table
+          .append("| [" + concept.id() + "](concepts/" + concept.id() + ".md) | ")
+          .append(String.join(", ", concept.aliases()))
+          .append(" |\n");
+    }
+    return table.toString();
+  }
+
+  /** The closest name, if one is close enough. */
+  public static Optional<String> nearest(String name, List<String> known) {
+    return ValidationMessages.nearest(name, known);
+  }
+
+  /** The error message for an unknown name, with the closest known one. */
+  public String unknown(String name) {
+    List<String> names = new ArrayList<>();
+    rules.rules().forEach(rule -> names.add(Rules.name(rule)));
+    technologies.all().forEach(technology -> names.add(technology.id()));
+    for (Concept concept : concepts.all()) {
+      names.add(concept.id());
+      concept.aliases().forEach(alias -> names.add(alias.toLowerCase(Locale.ROOT)));
+    }
+    String meant =
+        ValidationMessages.nearest(name.toLowerCase(Locale.ROOT), List.copyOf(new TreeSet<>(names)))
+            .map(near -> "did you mean " + near + "? ")
+            .orElse("");
+    return "no rule, technology or concept is named "
+        + ValidationMessages.quote(name)
+        + "; "
+        + meant
+        + "'godmode rules' lists the rules, 'godmode explain concepts' the concepts";
+  }
+}

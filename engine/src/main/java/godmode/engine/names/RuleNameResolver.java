@@ -1,0 +1,92 @@
+package godmode.engine.names;
+
+import godmode.core.review.Acceptance;
+import godmode.core.review.Rule;
+import godmode.core.review.Rules;
+import godmode.core.review.Severity;
+import godmode.engine.UserError;
+import godmode.record.ValidationMessages;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Resolves current and former rule names.
+ *
+ * @param rules sorted by name
+ */
+public record RuleNameResolver(List<Rule> rules) {
+  public RuleNameResolver {
+    rules = List.copyOf(rules);
+  }
+
+  /** Of the rules on the class path. */
+  public static RuleNameResolver bundled() {
+    return new RuleNameResolver(Rules.onClassPath());
+  }
+
+  /** The rule of that name. */
+  public Optional<Rule> find(String name) {
+    return rules.stream().filter(rule -> answersTo(rule, name)).findFirst();
+  }
+
+  private static boolean answersTo(Rule rule, String name) {
+    return Rules.name(rule).equals(name)
+        || Arrays.asList(Rules.metadata(rule).formerly()).contains(name);
+  }
+
+  /** The error message for an unknown rule, with the closest known name. */
+  public String unknown(String name) {
+    String meant =
+        ValidationMessages.nearest(name, rules.stream().map(Rules::name).toList())
+            .map(near -> "did you mean " + near + "? ")
+            .orElse("");
+    return "unknown rule "
+        + ValidationMessages.quote(name)
+        + "; "
+        + meant
+        + "run 'godmode rules' to see all rules";
+  }
+
+  /**
+   * The same acceptance with the rule's current name.
+   *
+   * @throws UserError with file and line if there is no such rule
+   */
+  public Acceptance current(Acceptance acceptance) {
+    Rule rule =
+        find(acceptance.rule())
+            .orElseThrow(() -> new UserError(acceptance.at() + ": " + unknown(acceptance.rule())));
+    return new Acceptance(
+        Rules.name(rule),
+        acceptance.component(),
+        acceptance.subject(),
+        acceptance.path(),
+        acceptance.line(),
+        acceptance.because(),
+        acceptance.owner(),
+        acceptance.until(),
+        acceptance.at());
+  }
+
+  /**
+   * The ceilings by current rule name.
+   *
+   * @param file the name of their file in messages
+   * @throws UserError if there is no such rule
+   */
+  public SortedMap<String, Severity> current(SortedMap<String, Severity> ceilings, String file) {
+    SortedMap<String, Severity> current = new TreeMap<>();
+    ceilings.forEach(
+        (name, ceiling) -> {
+          Rule rule =
+              find(name)
+                  .orElseThrow(
+                      () -> new UserError(file + ": severities." + name + ": " + unknown(name)));
+          current.put(Rules.name(rule), ceiling);
+        });
+    return current;
+  }
+}

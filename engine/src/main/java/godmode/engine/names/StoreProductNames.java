@@ -1,0 +1,95 @@
+package godmode.engine.names;
+
+import godmode.catalog.Catalog;
+import godmode.core.catalog.Technology;
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.evidence.ComponentType;
+import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.ReplicationFamily;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The databases, caches and brokers of the catalog, by the names that people type. */
+public final class StoreProductNames {
+  /** Short forms that are neither an image nor a URL scheme. */
+  private static final Map<String, String> NICKNAMES =
+      Map.of(
+          "pg",
+          "postgresql",
+          "psql",
+          "postgresql",
+          "rabbit",
+          "rabbitmq",
+          "elastic",
+          "elasticsearch",
+          "es",
+          "elasticsearch",
+          "zk",
+          "zookeeper",
+          "sqs",
+          "sqs-sns",
+          "mssql",
+          "sqlserver");
+
+  private StoreProductNames() {}
+
+  /** By catalog id, product name, image name ({@code postgres}) or nickname, in any case. */
+  public static Optional<Technology> find(String name) {
+    return find(name, Catalog.load());
+  }
+
+  public static Optional<Technology> find(String name, TechnologyLookup catalog) {
+    String wanted = name.strip().toLowerCase(Locale.ROOT);
+    return catalog
+        .byId(NICKNAMES.getOrDefault(wanted, wanted))
+        .or(
+            () ->
+                catalog.all().stream().filter(it -> it.name().equalsIgnoreCase(wanted)).findFirst())
+        .or(() -> catalog.byImage(wanted))
+        .or(() -> catalog.byUrlScheme(wanted + "://host"))
+        .or(() -> byWords(wanted, catalog))
+        .filter(it -> it.type().keepsState());
+  }
+
+  /** The only store whose name has all of several words, as for "SQL Server" or "AWS SQS". */
+  private static Optional<Technology> byWords(String wanted, TechnologyLookup catalog) {
+    List<String> words = List.of(wanted.replaceFirst("^aws ", "amazon ").split("\\s+", -1));
+    List<Technology> found =
+        catalog.all().stream()
+            .filter(it -> it.type().keepsState())
+            .filter(
+                it -> List.of(it.name().toLowerCase(Locale.ROOT).split(" ", -1)).containsAll(words))
+            .toList();
+    return found.stream().filter(unused -> words.size() > 1 && found.size() == 1).findFirst();
+  }
+
+  /** How a product replicates unless it is configured otherwise. */
+  public static Optional<ReplicationFamily> family(Technology product) {
+    return product.replication().stream()
+        .flatMap(profile -> profile.variants().stream())
+        .filter(variant -> variant.when().isEmpty() && variant.versions().isEmpty())
+        .flatMap(
+            variant ->
+                Stream.ofNullable(variant.defaults().get(Attributes.REPLICATION_FAMILY.name())))
+        .findFirst()
+        .flatMap(Attributes.REPLICATION_FAMILY::parse);
+  }
+
+  /** Whether its provider runs it without members or disks that anybody chooses. */
+  public static boolean isServerless(Technology product) {
+    return family(product).equals(Optional.of(ReplicationFamily.SERVERLESS));
+  }
+
+  /** Whether a plan has to say who replaces a failed primary. */
+  public static boolean hasPrimary(Technology product) {
+    return family(product).equals(Optional.of(ReplicationFamily.PRIMARY_REPLICA));
+  }
+
+  /** Whether a plan can make its primary wait for a replica, and fence it. */
+  public static boolean canReplicateSynchronously(Technology product) {
+    return hasPrimary(product) && product.type() == ComponentType.DATABASE;
+  }
+}

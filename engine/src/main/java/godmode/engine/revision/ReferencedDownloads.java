@@ -1,0 +1,126 @@
+package godmode.engine.revision;
+
+import godmode.core.evidence.Downloads.Item;
+import godmode.core.evidence.ParseCache;
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.fact.SourceLocation;
+import godmode.engine.UserError;
+import godmode.engine.files.DotGodmodeFolder;
+import godmode.engine.files.IgnoreFilteredSnapshot;
+import godmode.engine.files.PathContainmentCheck;
+import godmode.engine.lock.DownloadCache;
+import godmode.engine.lock.LockFile;
+import godmode.engine.lock.LockedDownloads;
+import godmode.engine.lock.SnapshotWithDownloads;
+import godmode.engine.session.SessionRequest;
+import godmode.engine.session.SnapshotFactory;
+import godmode.formats.ParsedRepository;
+import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.terraform.Stack;
+import godmode.record.AtomicFile;
+import godmode.record.Config;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The charts and modules that the work tree and an earlier revision refer to. They are found by the
+ * readers of a review, so they are exactly those that a review looks up.
+ */
+public final class ReferencedDownloads implements AutoCloseable {
+  private final Revision workTree;
+  private final Optional<Revision> earlier;
+  private final Optional<RevisionCheckout> checkout;
+  private final ParseCache parsed = new ParseCache();
+
+  private record Revision(Path root, SnapshotWithDownloads files, Config config) {
+    static Revision of(SessionRequest request) throws IOException {
+      Path root = SnapshotFactory.roots(request.roots()).get(0);
+      return new Revision(
+          root,
+          SnapshotFactory.of(request.roots(), request.standardInput(), request.valuesFiles()),
+          new DotGodmodeFolder(root).config());
+    }
+
+    LockFile lock() {
+      return files.downloads().lock();
+    }
+  }
+
+  private ReferencedDownloads(
+      Revision workTree, Optional<Revision> earlier, Optional<RevisionCheckout> checkout) {
+    this.workTree = workTree;
+    this.earlier = earlier;
+    this.checkout = checkout;
+  }
+
+  /**
+   * Lists the files of a request.
+   *
+   * @throws UserError if a path, the revision, a configuration or a lock file cannot be used
+   */
+  public static ReferencedDownloads of(SessionRequest request, Optional<String> since)
+      throws IOException {
+    Revision workTree = Revision.of(request);
+    if (since.isEmpty()) {
+      return new ReferencedDownloads(workTree, Optional.empty(), Optional.empty());
+    }
+    RevisionCheckout checkout = RevisionCheckout.of(request, since.get());
+    try {
+      return new ReferencedDownloads(
+          workTree, Optional.of(Revision.of(checkout.applyTo(request))), Optional.of(checkout));
+    } catch (UserError | IOException refused) {
+      checkout.close();
+      throw new UserError("revision " + since.get() + " cannot be read: " + refused.getMessage());
+    }
+  }
+
+  /** The lock file of the work tree, as it was at first. */
+  public LockFile lock() {
+    return workTree.lock();
+  }
+
+  public LockFile earlierLock() {
+    return earlier.map(Revision::lock).orElse(LockFile.EMPTY);
+  }
+
+  /** The items and their first references, including those in the cached items of a lock file. */
+  public Map<Item, SourceLocation> inWorkTree(LockFile lock, DownloadCache cache) {
+    return references(workTree, lock, cache);
+  }
+
+  /** The same for the earlier revision; none without one. */
+  public Map<Item, SourceLocation> inEarlierRevision(LockFile lock, DownloadCache cache) {
+    return earlier.map(revision -> references(revision, lock, cache)).orElse(Map.of());
+  }
+
+  private Map<Item, SourceLocation> references(
+      Revision revision, LockFile lock, DownloadCache cache) {
+    LockedDownloads downloads = new LockedDownloads(lock, cache);
+    RepositorySnapshot snapshot =
+        new SnapshotWithDownloads(revision.files().repository(), downloads);
+    parsed.startReview();
+    ParsedRepository repository =
+        ParsedRepository.of(new IgnoreFilteredSnapshot(snapshot, revision.config(), parsed));
+    repository.of(KubernetesObjects.class);
+    repository.of(Stack.class);
+    return downloads.references();
+  }
+
+  /** Replaces the lock file of the work tree. */
+  public void write(LockFile lock) throws IOException {
+    try {
+      AtomicFile.write(PathContainmentCheck.resolve(workTree.root(), LockFile.PATH), lock.text());
+    } catch (IOException failed) {
+      throw new UserError("cannot write " + LockFile.PATH + ": " + failed.getMessage());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (checkout.isPresent()) {
+      checkout.get().close();
+    }
+  }
+}

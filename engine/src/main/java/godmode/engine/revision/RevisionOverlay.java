@@ -1,0 +1,75 @@
+package godmode.engine.revision;
+
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SkippedFile;
+import godmode.core.evidence.SourceFile;
+import godmode.formats.RepositoryPath;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An earlier revision, made of its files that differ and the unchanged files of the work tree. */
+public final class RevisionOverlay implements RepositorySnapshot {
+  private final RepositorySnapshot differing;
+  private final RepositorySnapshot workTree;
+  private final NavigableSet<String> unchanged;
+  private final List<SourceFile> files;
+
+  /**
+   * @param unchanged the paths of the files and symbolic links that are equal in both
+   */
+  RevisionOverlay(
+      RepositorySnapshot differing, RepositorySnapshot workTree, NavigableSet<String> unchanged) {
+    this.differing = differing;
+    this.workTree = workTree;
+    this.unchanged = unchanged;
+    this.files =
+        Stream.concat(
+                differing.files().stream(),
+                workTree.files().stream().filter(file -> isUnchanged(file.path())))
+            .sorted(Comparator.comparing(SourceFile::path))
+            .toList();
+  }
+
+  /** A path below an unchanged one leads through a link to a folder. */
+  private boolean isUnchanged(String path) {
+    return unchanged.contains(path)
+        || RepositoryPath.ancestors(path).stream().anyMatch(unchanged::contains);
+  }
+
+  private boolean holdsUnchanged(String folder) {
+    String first = unchanged.ceiling(folder + "/");
+    return first != null && first.startsWith(folder + "/");
+  }
+
+  @Override
+  public List<SourceFile> files() {
+    return files;
+  }
+
+  @Override
+  public Optional<SourceFile> file(String path) {
+    boolean isInWorkTree =
+        unchanged.contains(path)
+            || RepositoryPath.resolve("", path).filter(this::isUnchanged).isPresent();
+    return (isInWorkTree ? workTree : differing).file(path);
+  }
+
+  /** Git lacks Terraform's installed modules, so both revisions use the same. */
+  @Override
+  public List<SourceFile> installedFiles(String folder) {
+    return workTree.installedFiles(folder);
+  }
+
+  @Override
+  public List<SkippedFile> skipped() {
+    return Stream.concat(
+            differing.skipped().stream(),
+            workTree.skipped().stream()
+                .filter(it -> isUnchanged(it.path()) || holdsUnchanged(it.path())))
+        .sorted(Comparator.comparing(SkippedFile::path))
+        .toList();
+  }
+}

@@ -1,0 +1,145 @@
+package godmode.engine.revision;
+
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.evidence.SourceFile;
+import godmode.formats.FileTypes;
+import godmode.formats.IgnoredFolders;
+import godmode.formats.RepositoryPath;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.eclipse.jgit.lib.FileMode;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.Repository;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the files of a revision that the work tree has, too, so that they need not be copied. */
+final class WorkTreeComparison {
+  private final Path root;
+  private final Repository repository;
+  private final Map<String, SourceFile> listed = new HashMap<>();
+  private final NavigableSet<String> unchanged = new TreeSet<>();
+  private final Set<String> differing = new HashSet<>();
+  private final Set<String> links = new HashSet<>();
+  private final MessageDigest sha1;
+
+  /** A file or a symbolic link of the revision, with its path below the reviewed directory. */
+  record Entry(String path, FileMode mode, ObjectId id) {
+    boolean isLink() {
+      return mode.equals(FileMode.SYMLINK);
+    }
+  }
+
+  private WorkTreeComparison(Path root, RepositorySnapshot workTree, Repository repository) {
+    this.root = root;
+    this.repository = repository;
+    workTree.files().forEach(file -> listed.put(file.path(), file));
+    try {
+      this.sha1 = MessageDigest.getInstance("SHA-1");
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java platform has SHA-1", impossible);
+    }
+  }
+
+  /**
+   * The paths of the entries that are the same in the work tree. Empty if a difference can change
+   * how other files are listed; then the whole revision must be copied.
+   *
+   * @param root the real path of the one directory that the snapshot lists
+   */
+  static Optional<NavigableSet<String>> unchanged(
+      Iterable<Entry> revision, Repository repository, Path root, RepositorySnapshot workTree)
+      throws IOException {
+    WorkTreeComparison comparison = new WorkTreeComparison(root, workTree, repository);
+    for (Entry entry : revision) {
+      boolean isSame = comparison.isSame(entry);
+      if (!isSame && (entry.isLink() || IgnoredFolders.dependsOnNeighbors(entry.path()))) {
+        return Optional.empty();
+      }
+      (isSame ? comparison.unchanged : comparison.differing).add(entry.path());
+      if (entry.isLink()) {
+        comparison.links.add(entry.path());
+      }
+    }
+    return comparison.linksLeadToDifferences()
+        ? Optional.empty()
+        : Optional.of(comparison.unchanged);
+  }
+
+  private boolean isSame(Entry entry) throws IOException {
+    if (entry.isLink()) {
+      Path link = root.resolve(entry.path());
+      return Files.isSymbolicLink(link)
+          && isReachedWithoutLinks(link.getParent())
+          && hasId(Files.readSymbolicLink(link).toString().getBytes(StandardCharsets.UTF_8), entry);
+    }
+    SourceFile file = listed.get(entry.path());
+    if (file == null) {
+      // A file that exists and is not listed lies in a folder that no review reads.
+      Path onDisk = root.resolve(entry.path());
+      return Files.isRegularFile(onDisk, LinkOption.NOFOLLOW_LINKS)
+          && isReachedWithoutLinks(onDisk.getParent());
+    }
+    if (!file.realPath().equals(file.path())) {
+      return false;
+    }
+    if (FileTypes.isBinary(entry.path())) {
+      return true; // No review reads it, and pictures are often most of a repository's bytes.
+    }
+    if (file.size() > RevisionCheckout.FILE_BYTES_MAX) {
+      return repository.open(entry.id()).getSize() > RevisionCheckout.FILE_BYTES_MAX;
+    }
+    return file.bytes().filter(bytes -> hasId(bytes, entry)).isPresent();
+  }
+
+  private static boolean isReachedWithoutLinks(@Nullable Path folder) throws IOException {
+    return folder != null && folder.toRealPath().equals(folder);
+  }
+
+  /** Git names a blob by the hash of a header and its content. */
+  private boolean hasId(byte[] content, Entry entry) {
+    sha1.update(("blob " + content.length + "\0").getBytes(StandardCharsets.US_ASCII));
+    return ObjectId.fromRaw(sha1.digest(content)).equals(entry.id());
+  }
+
+  /** The work tree resolves its links, so they must lead to the same files in both revisions. */
+  private boolean linksLeadToDifferences() {
+    if (links.isEmpty()) {
+      return false;
+    }
+    Set<String> affected = new HashSet<>();
+    differing.forEach(path -> affected.addAll(RepositoryPath.ancestors(path)));
+    listed.keySet().stream()
+        .filter(path -> RepositoryPath.ancestors(path).stream().noneMatch(unchanged::contains))
+        .forEach(added -> affected.addAll(RepositoryPath.ancestors(added)));
+    return links.stream().anyMatch(link -> leadsTo(link, affected));
+  }
+
+  private boolean leadsTo(String link, Set<String> affected) {
+    Path onDisk = root.resolve(link);
+    try {
+      String written = Files.readSymbolicLink(onDisk).toString();
+      Optional<String> target = RepositoryPath.resolve(RepositoryPath.folder(link), written);
+      if (target.isEmpty()) {
+        // It leaves the directory, or names it by an absolute path, which the copy does not have.
+        return Files.exists(onDisk) && onDisk.toRealPath().startsWith(root);
+      }
+      boolean isDirect =
+          !Files.exists(onDisk) || onDisk.toRealPath().equals(root.resolve(target.get()));
+      return affected.contains(target.get()) || (!isDirect && !affected.isEmpty());
+    } catch (IOException unreadable) {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package godmode.engine.session;
+
+import godmode.core.design.Design;
+import godmode.core.evidence.Environment;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.CounterexampleFinder;
+import godmode.core.review.CounterexampleFinder.Budget;
+import godmode.core.review.CounterexampleSearchResult;
+import godmode.core.review.Finding;
+import godmode.core.review.PassedModelCheck;
+import godmode.core.review.Review;
+import godmode.core.review.RuleOutcome;
+import godmode.core.review.RuleResult;
+import godmode.core.review.RunNotice;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Runs the models behind a review. A violated rule gets its shortest counterexample, and a passing
+ * rule gets the bounds within which all executions were checked. The budget counts states instead
+ * of time, so that the output is identical on every machine.
+ */
+final class CounterexampleRunner {
+  /** The maximum number of distinct states for one search. */
+  static final int STATES_EACH_MAX = 30_000;
+
+  /** The maximum number of distinct states for all searches of a review; about one second. */
+  static final int STATES_MAX = 600_000;
+
+  private final CounterexampleFinder finder;
+  private final Review review;
+  private final List<RunNotice> notices = new ArrayList<>();
+  private int left;
+
+  private CounterexampleRunner(CounterexampleFinder finder, Review review, int statesMax) {
+    this.finder = finder;
+    this.review = review;
+    this.left = statesMax;
+  }
+
+  /** The review with the results of the model checks. */
+  static Review shown(Review review, CounterexampleFinder finder) {
+    return shown(review, finder, STATES_MAX);
+  }
+
+  static Review shown(Review review, CounterexampleFinder finder, int statesMax) {
+    CounterexampleRunner models = new CounterexampleRunner(finder, review, statesMax);
+    List<Finding> findings = review.findings().stream().map(models::shown).toList();
+    return review.withModelChecks(findings, models.tried(), models.notices);
+  }
+
+  private Finding shown(Finding finding) {
+    if (left <= 0 || !finder.rules().contains(finding.rule())) {
+      return finding;
+    }
+    CounterexampleSearchResult result =
+        finder.find(finding, design(finding.environments().get(0)), budget());
+    return spent(result) instanceof CounterexampleSearchResult.Found found
+        ? finding.withCounterexample(found.counterexample())
+        : finding;
+  }
+
+  private Budget budget() {
+    return Budget.ofStates(Math.min(left, STATES_EACH_MAX));
+  }
+
+  private CounterexampleSearchResult spent(CounterexampleSearchResult result) {
+    left -=
+        result.<Integer>match(
+            found -> found.counterexample().states(),
+            CounterexampleSearchResult.Exhausted::states,
+            CounterexampleSearchResult.BudgetSpent::states,
+            none -> 0);
+    return result;
+  }
+
+  private Design design(Environment environment) {
+    return review.designs().stream()
+        .filter(design -> design.environment().equals(environment))
+        .findFirst()
+        .orElseGet(review::design);
+  }
+
+  /** The identity by which the searches of several environments are merged into one row. */
+  private record Row(
+      String rule,
+      ChecklistItem item,
+      String component,
+      String subject,
+      String claim,
+      List<String> bounds,
+      int states,
+      boolean complete,
+      List<String> reached) {}
+
+  private List<PassedModelCheck> tried() {
+    Map<Row, TreeSet<Environment>> rows = new LinkedHashMap<>();
+    for (RuleResult result : review.ruleResults()) {
+      if (result.outcome() instanceof RuleOutcome.Holds && left > 0) {
+        row(result)
+            .ifPresent(
+                row ->
+                    rows.computeIfAbsent(row, unused -> new TreeSet<>()).add(result.environment()));
+      }
+    }
+    List<PassedModelCheck> tried = new ArrayList<>();
+    rows.forEach(
+        (row, environments) ->
+            tried.add(
+                new PassedModelCheck(
+                    row.rule(),
+                    row.item(),
+                    row.component(),
+                    row.subject(),
+                    List.copyOf(environments),
+                    row.claim(),
+                    row.bounds(),
+                    row.states(),
+                    row.complete(),
+                    row.reached())));
+    return tried;
+  }
+
+  private Optional<Row> row(RuleResult result) {
+    if (!finder.rules().contains(result.rule())) {
+      return Optional.empty();
+    }
+    CounterexampleSearchResult end =
+        spent(finder.find(result.rule(), result.subject(), design(result.environment()), budget()));
+    return end.match(
+        found -> contradicted(result),
+        // A claim is only shown where something happened that could have broken it.
+        all ->
+            all.reached().isEmpty()
+                ? Optional.empty()
+                : Optional.of(row(result, all.claim(), all.bounds(), all.states(), all.reached())),
+        unfinished -> Optional.of(spent(result, unfinished)),
+        none -> Optional.empty());
+  }
+
+  /** Rule and model are independent, so a disagreement must be reported. */
+  private Optional<Row> contradicted(RuleResult result) {
+    notices.add(
+        new RunNotice(
+            result.rule()
+                + " holds for "
+                + result.subject().id()
+                + ", and its model finds a schedule that goes wrong; please report this, and look"
+                + " at: godmode simulate "
+                + result.rule()
+                + " --on "
+                + result.subject().id(),
+            false));
+    return Optional.empty();
+  }
+
+  private static Row row(
+      RuleResult result, String claim, List<String> bounds, int states, List<String> reached) {
+    return new Row(
+        result.rule(),
+        result.item(),
+        result.subject().component(),
+        result.subject().id(),
+        claim,
+        bounds,
+        states,
+        true,
+        reached);
+  }
+
+  private static Row spent(RuleResult result, CounterexampleSearchResult.BudgetSpent unfinished) {
+    return new Row(
+        result.rule(),
+        result.item(),
+        result.subject().component(),
+        result.subject().id(),
+        unfinished.claim(),
+        unfinished.bounds(),
+        unfinished.states(),
+        false,
+        List.of());
+  }
+}

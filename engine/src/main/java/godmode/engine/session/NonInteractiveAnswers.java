@@ -1,0 +1,96 @@
+package godmode.engine.session;
+
+import godmode.core.design.DeclaredValues;
+import godmode.core.design.DesignRecordKey;
+import godmode.core.fact.SourceLocation;
+import godmode.engine.UserError;
+import godmode.engine.files.BufferedStandardInput;
+import godmode.engine.files.DotGodmodeFolder;
+import godmode.interview.Reply;
+import godmode.record.DesignRecord;
+import godmode.record.DesignRecordSchema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Answers given without a terminal, through an answers file or the command line.
+ *
+ * @param fromFile the answers from the file
+ * @param settings single values of the command line, by path
+ * @param notKnown the paths answered as unknown, each with its location
+ */
+record NonInteractiveAnswers(
+    DeclaredValues fromFile, Map<String, String> settings, Map<String, String> notKnown) {
+
+  /**
+   * Reads them.
+   *
+   * @throws UserError that says what cannot be used, and what to write instead
+   */
+  static NonInteractiveAnswers of(Optional<Path> file, Map<String, String> given)
+      throws IOException {
+    DeclaredValues fromFile = DeclaredValues.NONE;
+    Map<String, String> notKnown = new LinkedHashMap<>();
+    if (file.isPresent()) {
+      DesignRecord.ReadResult reading = reading(file.get());
+      fromFile = reading.declarations();
+      for (Map.Entry<String, SourceLocation> unsure : reading.notKnown().entrySet()) {
+        notKnown.put(unsure.getKey(), unsure.getValue() + ": " + unsure.getKey());
+      }
+    }
+    Map<String, String> settings = new LinkedHashMap<>();
+    given.forEach(
+        (path, text) -> {
+          if (Reply.isNotKnown(text) && DesignRecordSchema.isField(path)) {
+            notKnown.put(path, "--set " + path + "=" + text);
+          } else {
+            check(path, text);
+            settings.put(path, text);
+          }
+        });
+    notKnown.forEach(NonInteractiveAnswers::refuseGate);
+    return new NonInteractiveAnswers(fromFile, settings, notKnown);
+  }
+
+  private static DesignRecord.ReadResult reading(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+      throw new UserError(
+          "the answers file "
+              + BufferedStandardInput.name(file)
+              + " cannot be read; check the path");
+    }
+    String name = BufferedStandardInput.name(file);
+    return DotGodmodeFolder.reading(
+        name, DotGodmodeFolder.text(file, name), DesignRecord.Kind.ANSWERS);
+  }
+
+  private static void check(String path, String text) {
+    DesignRecordSchema.check(path, text)
+        .ifPresent(
+            problem -> {
+              throw new UserError("--set " + path + "=" + text + ": " + problem);
+            });
+  }
+
+  /** CAP has no safe default, so a person must decide it before anything is designed. */
+  private static void refuseGate(String path, String given) {
+    List<String> names = DesignRecordKey.split(path);
+    boolean gate =
+        names.size() == 3
+            && names.get(0).equals("data")
+            && (names.get(2).equals("reads") || names.get(2).equals("partition"));
+    if (gate) {
+      throw new UserError(
+          given
+              + " cannot be left to a safe value: CAP is what everything else rests on. "
+              + (names.get(2).equals("reads")
+                  ? "Write latest, any, or 'stale-at-most 5s'"
+                  : "Write refuse, serve or single-copy"));
+    }
+  }
+}

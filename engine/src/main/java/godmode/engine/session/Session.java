@@ -1,0 +1,307 @@
+package godmode.engine.session;
+
+import godmode.core.catalog.TechnologyLookup;
+import godmode.core.design.DeclaredValues;
+import godmode.core.evidence.Environment;
+import godmode.core.evidence.ParseCache;
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.core.report.SourceLines;
+import godmode.core.review.Review;
+import godmode.core.review.RunNotice;
+import godmode.engine.Engine;
+import godmode.engine.UserError;
+import godmode.engine.analysis.Analysis;
+import godmode.engine.files.BufferedStandardInput;
+import godmode.engine.files.DotGodmodeFolder;
+import godmode.engine.files.SnapshotLines;
+import godmode.engine.interview.SessionFiles;
+import godmode.engine.lock.LockedDownloads;
+import godmode.engine.lock.SnapshotWithDownloads;
+import godmode.engine.names.RuleNameResolver;
+import godmode.record.Config;
+import godmode.record.DesignRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One review of a repository: the detected system, the design record, and the answers so far. It
+ * writes nothing; {@link SessionFiles} does.
+ */
+public final class Session {
+  private static final String SYSTEM_NAME = "[A-Za-z0-9][A-Za-z0-9._-]*";
+
+  private final Engine engine;
+  private final ParseCache cache;
+  private final SessionInput input;
+  private final Analysis analysis;
+  private final String system;
+  private final AcceptanceApplyingReviewer reviewing;
+  private final SessionAnswers answers;
+  private @Nullable Searched searched;
+
+  /** A review, and the same with its counterexamples. */
+  private record Searched(Review plain, Review withCounterexamples) {}
+
+  /**
+   * Reads the repository, its design record and the supplied answers.
+   *
+   * @throws UserError if a path, the record, the answers or the configuration cannot be used
+   */
+  public Session(Engine engine, SessionRequest request) throws IOException {
+    this(engine.forSession(), SessionInput.of(request), new ParseCache());
+  }
+
+  private Session(Engine engine, SessionInput input, ParseCache cache) throws IOException {
+    this.engine = engine;
+    this.cache = cache;
+    this.input = input;
+    SessionRequest request = input.request();
+    DotGodmodeFolder folder = input.folder();
+    boolean piped = request.standardInput().isPresent();
+    Analysis seen = engine.analyze(input.files(), input.config(), folder(folder.root()), cache);
+    NonInteractiveAnswers supplied =
+        NonInteractiveAnswers.of(request.answers(), request.settings());
+    Optional<String> asked = request.system().or(() -> supplied.fromFile().text("system.name"));
+    this.system =
+        named(
+            piped
+                ? asked.orElse(seen.suggestedName())
+                : folder.system(asked, seen.suggestedName()));
+    DesignRecord.ReadResult record =
+        piped ? DotGodmodeFolder.reading("", "", DesignRecord.Kind.PART) : folder.recorded(system);
+    Analysis found =
+        seen.topology().isEmpty()
+            ? engine.planned(
+                seen, system, record.declarations().overriddenBy(SessionAnswers.supplied(supplied)))
+            : seen;
+    this.analysis =
+        found
+            .withNotices(folder.upgrade(system, record))
+            .withNotices(
+                SnapshotFactory.isWholeDirectories(request.roots())
+                    ? unknownProduction(found)
+                    : List.of());
+    this.reviewing = input.reviewer(engine, request, input.files());
+    this.answers = new SessionAnswers(supplied, record.declarations(), this::reviewed);
+  }
+
+  private Review reviewed(DeclaredValues declared, List<RunNotice> remarks) {
+    return reviewing.of(analysis.withNotices(remarks), system, declared);
+  }
+
+  static String folder(Path root) {
+    Path name = root.getFileName();
+    return name == null ? "" : name.toString();
+  }
+
+  /** A misspelled name would silently leave production under weaker checks. */
+  private List<RunNotice> unknownProduction(Analysis found) {
+    return input.config().production().stream()
+        .filter(
+            it ->
+                !it.equals(Environment.DEFAULT)
+                    && found.topology().deployments().stream().noneMatch(one -> one.isKnownAs(it)))
+        .map(
+            it ->
+                new RunNotice(
+                    Config.FILE + ": production: no environment '" + it + "' was found", false))
+        .toList();
+  }
+
+  private static String named(String system) {
+    if (!system.matches(SYSTEM_NAME)) {
+      throw new UserError(
+          "'" + system + "' cannot name a file; use letters, digits, dots, dashes and underscores");
+    }
+    return system;
+  }
+
+  /** The review with everything that is declared so far. */
+  public Review review() {
+    return answers.review();
+  }
+
+  /** The review with counterexamples, if they were asked for. The search runs once. */
+  public Review withCounterexamples() {
+    Searched known = searched;
+    if (known == null || !known.plain().equals(review())) {
+      known = new Searched(review(), withCounterexamples(review()));
+      searched = known;
+    }
+    return known.withCounterexamples();
+  }
+
+  private Review withCounterexamples(Review plain) {
+    return input.request().counterexamples()
+        ? CounterexampleRunner.shown(plain, engine.models())
+        : plain;
+  }
+
+  /**
+   * The review that a baseline records. It includes the cluster mode of charts, so that a baseline
+   * is the same whichever options were used to write it.
+   */
+  public Review reviewForBaseline() throws IOException {
+    if (input.request().clusterMode()
+        || !analysis.topology().environments().contains(Environment.CLUSTER_MODE)) {
+      return answers.review();
+    }
+    return input
+        .reviewer(engine, input.request().withClusterMode(true), input.files())
+        .of(analysis.withNotices(answers.remarks()), system, answers.declared());
+  }
+
+  /** What is declared and answered so far. */
+  public SessionAnswers answers() {
+    return answers;
+  }
+
+  public SessionInput input() {
+    return input;
+  }
+
+  public Engine engine() {
+    return engine;
+  }
+
+  public Config config() {
+    return input.config();
+  }
+
+  /** A session for another revision; it reuses what this one has parsed, assembled and judged. */
+  public Session forRevision(SessionInput revision) throws IOException {
+    return new Session(engine, revision, cache);
+  }
+
+  /** The review of other contents of the same files, with the same options and answers. */
+  public Review reviewWith(RepositorySnapshot edited) throws IOException {
+    return input
+        .reviewer(engine, input.request(), edited)
+        .of(engine.analyze(edited, input.config(), folder(), cache), system, answers.declared());
+  }
+
+  /** The review with other downloads. */
+  public Review reviewWith(LockedDownloads downloads) throws IOException {
+    return reviewWith(new SnapshotWithDownloads(input.files().repository(), downloads));
+  }
+
+  /** What the lock file names, and what the review has looked up in it. */
+  public LockedDownloads downloads() {
+    return input.files().downloads();
+  }
+
+  /** What is known about products. */
+  public TechnologyLookup catalog() {
+    return engine.known();
+  }
+
+  /** The rules that are applied. */
+  public RuleNameResolver rules() {
+    return engine.rules();
+  }
+
+  /** The reviewed files. */
+  public RepositorySnapshot files() {
+    return input.files();
+  }
+
+  public AcceptanceApplyingReviewer reviewer() {
+    return reviewing;
+  }
+
+  /** What was found. */
+  public Analysis analysis() {
+    return analysis;
+  }
+
+  /** Whether there are no files and no declarations, so that the system is still to be planned. */
+  public boolean isEmpty() {
+    return analysis.topology().isEmpty()
+        && analysis.filesRead() == 0
+        && answers.declared().isEmpty();
+  }
+
+  /** The name of the reviewed directory. */
+  public String folder() {
+    return folder(root());
+  }
+
+  /** The name of the system. */
+  public String system() {
+    return system;
+  }
+
+  /** The lowest severity that fails the run, if the configuration sets it. */
+  public Optional<String> failOn() {
+    return input.config().failOn();
+  }
+
+  /** Whether open questions fail, if the configuration says so. */
+  public Optional<Boolean> openFails() {
+    return input.config().openQuestions().map("fail"::equals);
+  }
+
+  /** The file with known findings, if the configuration names one. */
+  public Optional<String> baseline() {
+    return input.config().baseline();
+  }
+
+  /** What this session was asked to look at. */
+  public SessionRequest request() {
+    return input.request();
+  }
+
+  /** The reviewed directory; of several, the first. */
+  public Path root() {
+    return input.folder().root();
+  }
+
+  /** Where the reviewed directory is in its repository, ending with {@code /}. */
+  public String inRepository() {
+    return input.inRepository();
+  }
+
+  /**
+   * The lines of the reviewed files. The answers file is left out, because its name could be that
+   * of a reviewed file.
+   */
+  public SourceLines sources() {
+    SnapshotLines lines = new SnapshotLines(input.files());
+    return input
+        .request()
+        .answers()
+        .map(BufferedStandardInput::name)
+        .map(lines::without)
+        .orElse(lines);
+  }
+
+  public DotGodmodeFolder project() {
+    return input.folder();
+  }
+
+  /** The review with what the record holds now that it is written. */
+  public Review reviewOf(DeclaredValues written) {
+    return withCounterexamples(answers.reviewed(written));
+  }
+
+  /**
+   * The review that documents are made of. What was accepted until a day that has passed stands
+   * there as accepted until then: documents change with the repository, not with the calendar.
+   *
+   * @param today the same with what counts today
+   */
+  public Review documented(DeclaredValues written, Review today) throws IOException {
+    if (!reviewing.hasExpired()) {
+      return today;
+    }
+    SessionRequest undated = input.request().on(LocalDate.MIN);
+    return withCounterexamples(
+        input
+            .reviewer(engine, undated, input.files())
+            .of(analysis.withNotices(answers.remarks()), system, written));
+  }
+}

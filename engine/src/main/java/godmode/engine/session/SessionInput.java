@@ -1,0 +1,60 @@
+package godmode.engine.session;
+
+import godmode.core.evidence.RepositorySnapshot;
+import godmode.engine.Engine;
+import godmode.engine.UserError;
+import godmode.engine.files.DotGodmodeFolder;
+import godmode.engine.git.GitWorkTree;
+import godmode.engine.lock.SnapshotWithDownloads;
+import godmode.record.Config;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * What a session reads: the files of a request, and the project's configuration.
+ *
+ * @param inRepository where the reviewed directory is in its repository, ending with {@code /}
+ */
+public record SessionInput(
+    SessionRequest request,
+    DotGodmodeFolder folder,
+    String inRepository,
+    Config config,
+    SnapshotWithDownloads files) {
+
+  /**
+   * Lists the files and reads the configuration.
+   *
+   * @throws UserError if a path, the configuration or the lock file cannot be used
+   */
+  public static SessionInput of(SessionRequest request) throws IOException {
+    List<Path> roots = SnapshotFactory.roots(request.roots());
+    DotGodmodeFolder folder = new DotGodmodeFolder(roots.get(0));
+    // Piped input is not what the design record and the paths of the current directory describe.
+    Config config =
+        request.standardInput().isPresent() ? folder.config().forAllPaths() : folder.config();
+    return new SessionInput(
+        request,
+        folder,
+        GitWorkTree.prefix(roots),
+        config,
+        SnapshotFactory.of(request.roots(), request.standardInput(), request.valuesFiles()));
+  }
+
+  /** The same with other files, and the same downloads. */
+  public SessionInput with(RepositorySnapshot others) {
+    return new SessionInput(
+        request,
+        folder,
+        inRepository,
+        config,
+        new SnapshotWithDownloads(others, files.downloads()));
+  }
+
+  /** A reviewer with the project's acceptances and those in the comments of these files. */
+  AcceptanceApplyingReviewer reviewer(
+      Engine engine, SessionRequest options, RepositorySnapshot commented) throws IOException {
+    return AcceptanceApplyingReviewer.of(engine, options, folder, config, inRepository, commented);
+  }
+}

@@ -1,0 +1,51 @@
+package godmode.engine.setup;
+
+import godmode.engine.UserError;
+import godmode.engine.files.PathContainmentCheck;
+import godmode.record.AtomicFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+
+/** A file that tells coding agents when and how to use the program. */
+public final class AgentSkillFile {
+  private static final String FILE = "skills/godmode/SKILL.md";
+
+  private final Path root;
+  private final String path;
+
+  /**
+   * @param root of the repository
+   */
+  public AgentSkillFile(Path root) throws IOException {
+    if (!Files.isDirectory(root.toAbsolutePath())) {
+      throw new UserError(root + " is no directory; name that of a repository");
+    }
+    this.root = root.toRealPath();
+    boolean claude = Files.isDirectory(this.root.resolve(".claude"));
+    this.path = (claude ? ".claude/" : ".agents/") + FILE;
+  }
+
+  /** Where it is, relative to the root. */
+  public String path() {
+    return path;
+  }
+
+  /** Writes it, unless there is one. */
+  public boolean write() throws IOException {
+    Path file = PathContainmentCheck.resolve(root, path);
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      return false;
+    }
+    try (InputStream in = AgentSkillFile.class.getResourceAsStream("SKILL.md")) {
+      if (in == null) {
+        throw new IllegalStateException("SKILL.md is missing");
+      }
+      AtomicFile.write(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+    }
+    return true;
+  }
+}

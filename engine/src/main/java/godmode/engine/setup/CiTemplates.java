@@ -1,0 +1,102 @@
+package godmode.engine.setup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The texts of the CI jobs that {@code init} writes. Names from the repository stay text in them,
+ * whether YAML, a shell or GitHub's expressions read them.
+ *
+ * @param directory the reviewed directory, relative to the root of the repository
+ */
+record CiTemplates(PinnedRelease release, String directory) {
+  private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z]+)@");
+  private static final Pattern PLAIN_PATH = Pattern.compile("[\\w./-]+");
+
+  /** The workflow, which also runs on pushes to these branches. */
+  String github(List<String> branches) throws IOException {
+    // A path such as 1.0 or no would be a number or a switch in YAML.
+    boolean isPlain = directory.equals(".") || directory.matches("[A-Za-z][\\w.-]*/[\\w./-]+");
+    // Inside an expression, a string literal is the only way to write its opening braces.
+    String path = isPlain ? directory : yamlScalar(directory.replace("${{", "${{ '${{' }}"));
+    return filled(
+        "github-workflow.yml",
+        Map.of(
+            "FETCH",
+            release.action().isPresent() ? "" : filled("github-fetch.yml", Map.of()),
+            "ACTION",
+            release.action().orElse("./.git/godmode"),
+            "BRANCHES",
+            branches.stream()
+                .map(branch -> yamlScalar(branch.replaceAll("[+!]", "\\\\$0")))
+                .collect(Collectors.joining(", ")),
+            "PATH",
+            path));
+  }
+
+  /** The job, in the kind of pipeline that the other jobs run in. */
+  String gitlab(String stage, boolean forMergeRequests) throws IOException {
+    String command =
+        "sh \"$GODMODE\" distributed "
+            + shellWord(directory)
+            + " --validate --no-input ${GODMODE_COMPARE:-}"
+            + " --format gitlab=godmode-code-quality.json --format junit=godmode-junit.xml";
+    // Exit code 1 means that an item failed, which the review then lists as not checked.
+    String download =
+        "if [ -n \"${GODMODE_DOWNLOAD_HOSTS:-}\" ]; then sh \"$GODMODE\" download "
+            + shellWord(directory)
+            + " --no-input --allow-host \"$GODMODE_DOWNLOAD_HOSTS\" ${GODMODE_COMPARE:-}"
+            + " || [ $? -eq 1 ]; fi";
+    return filled(
+        "gitlab-job.yml",
+        Map.of(
+            "DOWNLOAD",
+            yamlScalar(download),
+            "STAGE",
+            yamlScalar(stage),
+            "RULES",
+            text(forMergeRequests ? "gitlab-merge-request-rules.yml" : "gitlab-branch-rules.yml"),
+            "BASE",
+            forMergeRequests ? "" : text("gitlab-branch-base.yml"),
+            "COMMAND",
+            PLAIN_PATH.matcher(directory).matches() ? command : yamlScalar(command)));
+  }
+
+  /** Fills all placeholders in one pass, so that a value is never taken for one. */
+  private String filled(String template, Map<String, String> values) throws IOException {
+    Map<String, String> ofRelease =
+        Map.of("ADDRESS", release.address(), "REVISION", release.yamlRevision());
+    return PLACEHOLDER
+        .matcher(text(template))
+        .replaceAll(
+            name ->
+                Matcher.quoteReplacement(
+                    values.getOrDefault(
+                        name.group(1), ofRelease.getOrDefault(name.group(1), name.group()))));
+  }
+
+  static String shellWord(String path) {
+    return PLAIN_PATH.matcher(path).matches() ? path : "'" + path.replace("'", "'\\''") + "'";
+  }
+
+  static String yamlScalar(String text) {
+    boolean isWord =
+        text.matches("[A-Za-z][\\w-]*") && !text.matches("(?i)y|n|yes|no|on|off|true|false|null");
+    return isWord ? text : "'" + text.replace("'", "''") + "'";
+  }
+
+  static String text(String resource) throws IOException {
+    try (InputStream in = CiTemplates.class.getResourceAsStream(resource)) {
+      if (in == null) {
+        throw new IllegalStateException(resource + " is missing");
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

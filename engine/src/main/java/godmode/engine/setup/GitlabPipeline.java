@@ -1,0 +1,160 @@
+package godmode.engine.setup;
+
+import godmode.core.fact.SourceLocation;
+import godmode.formats.yaml.ConfigNode;
+import godmode.formats.yaml.YamlReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** An existing {@code .gitlab-ci.yml}, and how to add a job without invalidating it. */
+final class GitlabPipeline {
+  static final String FILE = ".gitlab-ci.yml";
+
+  /** One of the stages that GitLab defines if the pipeline lists none. */
+  static final String DEFAULT_STAGE = "test";
+
+  private static final Pattern CHECKING =
+      Pattern.compile("(?i).*(test|lint|check|verif|valid|quality|analy).*");
+
+  private static final Pattern FOR_MERGE_REQUESTS =
+      Pattern.compile(
+          "=[=~]\\s*[\"'/]\\W?merge_request|\\$CI_MERGE_REQUEST_\\w+\\b(?!\\s*==\\s*null)");
+
+  /** The keys at the top of a pipeline that are not jobs. */
+  private static final Set<String> KEYWORDS =
+      Set.of(
+          "default",
+          "include",
+          "stages",
+          "variables",
+          "workflow",
+          "image",
+          "services",
+          "cache",
+          "before_script",
+          "after_script");
+
+  /** GitLab follows {@code extends} through so many levels. */
+  private static final int EXTENDS_MAX = 11;
+
+  private final ConfigNode root;
+  private final boolean parsed;
+
+  GitlabPipeline(String text) {
+    // A header document with 'spec:' may precede the pipeline.
+    List<ConfigNode> documents = YamlReader.read(SourceLocation.startOf(FILE), text).roots();
+    this.parsed = !documents.isEmpty();
+    this.root =
+        parsed
+            ? documents.get(documents.size() - 1)
+            : ConfigNode.mapping(SourceLocation.startOf(FILE), List.of());
+  }
+
+  /** A stage that the pipeline is known to have; GitLab rejects a job in any other. */
+  Optional<String> stage() {
+    if (parsed && root.at("stages").isEmpty() && !hasIncludes()) {
+      return Optional.of(DEFAULT_STAGE);
+    }
+    // A pipeline whose only job is in .pre or .post does not run.
+    List<String> stages = stages().filter(stage -> !stage.startsWith(".")).toList();
+    return Stream.of(
+            stages.stream().filter(DEFAULT_STAGE::equals),
+            stages.stream().filter(CHECKING.asMatchPredicate()),
+            stages.stream())
+        .flatMap(candidates -> candidates)
+        .findFirst();
+  }
+
+  /** The listed stages; if an included file lists them, those that jobs use. */
+  private Stream<String> stages() {
+    return root.at("stages")
+        .map(GitlabPipeline::scalars)
+        .orElseGet(
+            () ->
+                root.entries().stream()
+                    .filter(job -> !job.key().startsWith(".") && !KEYWORDS.contains(job.key()))
+                    .flatMap(job -> job.value().text("stage").stream()));
+  }
+
+  /**
+   * Whether merge requests are known to be checked in pipelines of their own. Jobs without rules
+   * run only in branch pipelines, unless the rules of the workflow say otherwise.
+   */
+  boolean runsForMergeRequests() {
+    Optional<ConfigNode> workflow = root.get("workflow.rules");
+    if (workflow.isPresent()) {
+      // A rule about open merge requests switches branch pipelines off in favor of these.
+      return admitsMergeRequests(workflow.get())
+          || scalars(workflow.get()).anyMatch(it -> it.contains("CI_OPEN_MERGE_REQUESTS"));
+    }
+    List<ConfigNode> jobs =
+        root.entries().stream()
+            .filter(job -> !job.key().startsWith(".") && !KEYWORDS.contains(job.key()))
+            .map(ConfigNode.Entry::value)
+            .toList();
+    return root.at("include").stream()
+            .flatMap(GitlabPipeline::scalars)
+            .anyMatch(it -> it.startsWith("Workflows/MergeRequest-Pipelines"))
+        || (jobs.stream().anyMatch(this::runsForMergeRequests)
+            && jobs.stream()
+                .allMatch(
+                    job -> inherited(job, "rules").or(() -> inherited(job, "only")).isPresent()));
+  }
+
+  private boolean runsForMergeRequests(ConfigNode job) {
+    return inherited(job, "rules").filter(GitlabPipeline::admitsMergeRequests).isPresent()
+        || inherited(job, "only").stream()
+            .flatMap(GitlabPipeline::scalars)
+            .anyMatch("merge_requests"::equals);
+  }
+
+  /** The first rule about merge requests decides. */
+  private static boolean admitsMergeRequests(ConfigNode rules) {
+    return rules.items().stream()
+        .filter(rule -> rule.text("if").filter(FOR_MERGE_REQUESTS.asPredicate()).isPresent())
+        .findFirst()
+        .filter(rule -> !rule.text("when").equals(Optional.of("never")))
+        .isPresent();
+  }
+
+  /** A key of a job, or of the nearest job that it extends. */
+  private Optional<ConfigNode> inherited(ConfigNode job, String key) {
+    List<ConfigNode> level = List.of(job);
+    for (int depth = 0; depth <= EXTENDS_MAX; depth++) {
+      Optional<ConfigNode> value =
+          level.stream().flatMap(it -> it.at(key).stream()).reduce((earlier, later) -> later);
+      if (value.isPresent()) {
+        return value;
+      }
+      level =
+          level.stream()
+              .flatMap(it -> it.at("extends").stream())
+              .flatMap(GitlabPipeline::scalars)
+              .distinct()
+              .flatMap(name -> root.at(name).stream())
+              .toList();
+    }
+    return Optional.empty();
+  }
+
+  /** Whether there is an {@code include} key, which a second one would replace. */
+  boolean hasIncludes() {
+    return root.at("include").isPresent();
+  }
+
+  boolean includes(String path) {
+    return root.at("include").stream()
+        .flatMap(GitlabPipeline::scalars)
+        .anyMatch(included -> included.equals(path) || included.equals("/" + path));
+  }
+
+  private static Stream<String> scalars(ConfigNode node) {
+    return Stream.concat(
+        node.text().stream(),
+        Stream.concat(node.items().stream(), node.entries().stream().map(ConfigNode.Entry::value))
+            .flatMap(GitlabPipeline::scalars));
+  }
+}

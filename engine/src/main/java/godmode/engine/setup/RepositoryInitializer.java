@@ -1,0 +1,399 @@
+package godmode.engine.setup;
+
+import godmode.core.design.Design;
+import godmode.core.evidence.Environment;
+import godmode.core.review.Finding;
+import godmode.core.review.MainDeployment;
+import godmode.core.review.Severity;
+import godmode.engine.UserError;
+import godmode.engine.check.BaselineFile;
+import godmode.engine.files.PathContainmentCheck;
+import godmode.engine.git.DefaultBranch;
+import godmode.engine.git.GitWorkTree;
+import godmode.engine.session.Session;
+import godmode.record.AtomicFile;
+import godmode.record.Config;
+import godmode.record.UserWrittenFile;
+import godmode.templates.UntrustedTextEscaper;
+import godmode.templates.ValueFormat;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Adds the configuration, a baseline and a CI job to a repository. Existing files are kept. */
+public final class RepositoryInitializer {
+  private static final String WORKFLOWS = ".github/workflows";
+  private static final String GITHUB = WORKFLOWS + "/godmode.yml";
+  private static final String GITLAB = GitlabPipeline.FILE;
+  private static final String GITLAB_JOB = ".gitlab/godmode.gitlab-ci.yml";
+  private static final String PRE_COMMIT = ".pre-commit-config.yaml";
+
+  private static final int ROW_WIDTH = 50;
+
+  /** How many bytes of an existing CI file are read. */
+  private static final int CONTENT_MAX = 1 << 20;
+
+  /** The files of CI systems for which there is no template. */
+  private static final List<String> OTHERS =
+      List.of(
+          ".circleci/config.yml",
+          ".drone.yml",
+          ".travis.yml",
+          ".woodpecker.yml",
+          "Jenkinsfile",
+          "azure-pipelines.yml",
+          "bitbucket-pipelines.yml");
+
+  private final Session session;
+  private final Optional<PinnedRelease> release;
+  private final Path top;
+  private final String below;
+  private final List<Step> steps = new ArrayList<>();
+  private final Map<Path, String> files = new LinkedHashMap<>();
+
+  /** Makes the text of a CI file. */
+  private interface Template {
+    String fill(CiTemplates templates) throws IOException;
+  }
+
+  /** What happened to a file. */
+  public enum Status {
+    /** It was created. */
+    WRITTEN,
+    /** It already existed. */
+    KEPT,
+    /** The user has to edit it. */
+    MANUAL
+  }
+
+  /**
+   * One file.
+   *
+   * @param path relative to the root of the repository
+   * @param what a description
+   * @param lines the lines that the user has to add
+   */
+  public record Step(Status status, String path, String what, List<String> lines) {
+    public Step {
+      lines = List.copyOf(lines);
+    }
+  }
+
+  /**
+   * @param release from which CI jobs take the program; without one no CI file is planned
+   */
+  public RepositoryInitializer(Session session, Optional<PinnedRelease> release)
+      throws IOException {
+    this.session = session;
+    this.release = release;
+    Path root = session.root();
+    Optional<GitWorkTree> tree = GitWorkTree.around(root);
+    this.top = tree.map(GitWorkTree::top).orElse(root);
+    this.below = tree.map(found -> found.below(root)).orElse("");
+    plan();
+  }
+
+  private void plan() throws IOException {
+    boolean configured = session.baseline().isPresent();
+    boolean fresh = isFree(below + Config.FILE);
+    file(below + Config.FILE, "configuration of the review", configuration());
+    String baseline = below + session.baseline().orElse(BaselineFile.FILE);
+    file(baseline, known(), BaselineFile.text(session.reviewForBaseline()));
+    if (!fresh && !configured) {
+      steps.add(
+          new Step(
+              Status.MANUAL,
+              below + Config.FILE,
+              "add this line, so that known findings do not fail",
+              List.of("baseline: " + BaselineFile.FILE)));
+    }
+    if (fresh && !likelyProduction().isEmpty()) {
+      List<String> lines = productionSetting(likelyProduction());
+      manual(
+          below + Config.FILE,
+          "if this is production, remove the # before "
+              + (lines.size() == 1 ? "this line" : "these lines")
+              + ", then run --validate --write-baseline",
+          lines.toArray(String[]::new));
+    }
+    if (exists(WORKFLOWS)) {
+      released(
+          GITHUB,
+          "runs the check on pull requests",
+          templates -> templates.github(pushedBranches()));
+    }
+    if (exists(GITLAB)) {
+      gitlab();
+    }
+    if (exists(PRE_COMMIT)) {
+      preCommit();
+    }
+    boolean hasCi = exists(WORKFLOWS) || exists(GITLAB);
+    for (String other : OTHERS) {
+      if (exists(other)) {
+        manual(other, "run these commands in a job", commands());
+        hasCi = true;
+      }
+    }
+    if (!hasCi) {
+      manual("CI", "no CI file was found; run these commands in a job", commands());
+    }
+  }
+
+  private String configuration() throws IOException {
+    List<Environment> likely = likelyProduction();
+    return CiTemplates.text("config.yaml")
+        .replace("@ENVIRONMENTS@", String.join(",\n# ", rows(environments())))
+        .replace(
+            "@PRODUCTION@",
+            String.join(
+                "\n# ",
+                productionSetting(likely.isEmpty() ? List.of(Environment.PRODUCTION) : likely)));
+  }
+
+  private List<Environment> environments() {
+    return session.review().designs().stream().map(Design::environment).toList();
+  }
+
+  /** Those that are named like production, else the main one, if they are not yet treated so. */
+  private List<Environment> likelyProduction() {
+    List<Environment> deployed =
+        environments().stream()
+            .filter(it -> !it.isBeforeProduction() && !Environment.CLUSTER_MODE.selects(it))
+            .toList();
+    List<Environment> likely =
+        deployed.stream().filter(Environment::isNamedLikeProduction).toList();
+    if (likely.isEmpty()) {
+      likely =
+          session
+              .review()
+              .mainDeployment()
+              .map(MainDeployment::environment)
+              .filter(deployed::contains)
+              .map(List::of)
+              .orElse(deployed.stream().map(Environment::base).distinct().toList());
+    }
+    return likely.stream().filter(it -> !it.isProduction()).toList();
+  }
+
+  private static List<String> productionSetting(List<Environment> environments) {
+    List<String> rows = rows(environments);
+    return rows.size() == 1
+        ? List.of("production: [" + rows.get(0) + "]")
+        : Stream.concat(
+                Stream.of("production:"), environments.stream().map(it -> "  - " + name(it)))
+            .toList();
+  }
+
+  /** The names, joined into rows that fit a terminal behind a key. */
+  private static List<String> rows(List<Environment> environments) {
+    List<String> rows = new ArrayList<>();
+    for (Environment environment : environments) {
+      int last = rows.size() - 1;
+      if (last >= 0 && rows.get(last).length() + name(environment).length() < ROW_WIDTH) {
+        rows.set(last, rows.get(last) + ", " + name(environment));
+      } else {
+        rows.add(name(environment));
+      }
+    }
+    return rows;
+  }
+
+  private static String name(Environment environment) {
+    return CiTemplates.yamlScalar(UntrustedTextEscaper.line(environment.name()));
+  }
+
+  private void gitlab() throws IOException {
+    GitlabPipeline pipeline = new GitlabPipeline(content(GITLAB));
+    String stage = pipeline.stage().orElse(GitlabPipeline.DEFAULT_STAGE);
+    released(
+        GITLAB_JOB,
+        "a job that runs the check",
+        templates -> templates.gitlab(stage, pipeline.runsForMergeRequests()));
+    if (pipeline.includes(GITLAB_JOB)) {
+      steps.add(new Step(Status.KEPT, GITLAB, "already includes the job", List.of()));
+      return;
+    }
+    if (release.isEmpty() && isFree(GITLAB_JOB)) {
+      return; // including a missing file would invalidate the pipeline
+    }
+    if (pipeline.hasIncludes()) {
+      manual(GITLAB, "add the job to the existing 'include' list", "- local: " + GITLAB_JOB);
+    } else {
+      manual(GITLAB, "include the job", "include:", "  - local: " + GITLAB_JOB);
+    }
+    if (pipeline.hasIncludes() && !pipeline.runsForMergeRequests()) {
+      manual(
+          GITLAB_JOB,
+          "the job runs in branch pipelines; if an included file switches to merge request"
+              + " pipelines, replace its rules with these",
+          CiTemplates.text("gitlab-merge-request-rules.yml")
+              .lines()
+              .map(line -> line.substring(4))
+              .toArray(String[]::new));
+    }
+    if (pipeline.stage().isEmpty()) {
+      manual(
+          GITLAB,
+          "check that the pipeline has the stage '"
+              + stage
+              + "', or change the stage in "
+              + GITLAB_JOB);
+    }
+  }
+
+  private void preCommit() throws IOException {
+    String configuration = content(PRE_COMMIT);
+    if (PreCommitHook.isIn(configuration)) {
+      steps.add(new Step(Status.KEPT, PRE_COMMIT, "already runs the hook", List.of()));
+    } else if (release.isEmpty()) {
+      unpublished(PRE_COMMIT, "has no godmode hook");
+    } else {
+      boolean hasList = PreCommitHook.hasList(configuration);
+      List<String> lines = new ArrayList<>(hasList ? List.of() : List.of("repos:"));
+      lines.addAll(PreCommitHook.lines(configuration, release.get(), below.replaceAll("/$", "")));
+      manual(
+          PRE_COMMIT,
+          hasList ? "add the hook below 'repos:'" : "add a list with the hook",
+          lines.toArray(String[]::new));
+    }
+  }
+
+  /** The beginning of a file, in whichever encoding it has. */
+  private String content(String path) throws IOException {
+    Path file = PathContainmentCheck.resolve(top, path);
+    if (!Files.isRegularFile(file)) {
+      return "";
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(CONTENT_MAX);
+      UserWrittenFile decoded = UserWrittenFile.decode(bytes, path);
+      return decoded.problems().isEmpty()
+          ? decoded.withoutBom()
+          : new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  private static boolean isNewJob(Step step) {
+    return step.status() == Status.WRITTEN && List.of(GITHUB, GITLAB_JOB).contains(step.path());
+  }
+
+  /** What a new CI job needs. */
+  public Optional<String> advice() {
+    return release
+        .filter(unused -> steps.stream().anyMatch(RepositoryInitializer::isNewJob))
+        .map(it -> "CI must be able to fetch " + it.revision() + " from " + it.address());
+  }
+
+  /** What the baseline holds, by severity. */
+  private String known() throws IOException {
+    List<Finding> findings = session.reviewForBaseline().findings();
+    String each =
+        Stream.of(Severity.ERROR, Severity.WARNING, Severity.INFO)
+            .filter(severity -> count(findings, severity) > 0)
+            .map(severity -> ValueFormat.count(count(findings, severity), severity.word()))
+            .collect(Collectors.joining(", "));
+    return each.isEmpty()
+        ? "no current findings; new ones will fail"
+        : "the current findings, which do not fail: " + each;
+  }
+
+  private static long count(List<Finding> findings, Severity severity) {
+    return findings.stream().filter(finding -> finding.severity() == severity).count();
+  }
+
+  private String[] commands() throws IOException {
+    String branch = "origin/" + DefaultBranch.of(top).orElse(DefaultBranch.USUAL.get(0));
+    return new String[] {
+      "base=$(git merge-base HEAD " + CiTemplates.shellWord(branch) + ")",
+      "godmode distributed "
+          + CiTemplates.shellWord(directory())
+          + " --validate --no-input --since $base"
+    };
+  }
+
+  /** The branches whose pushes are reviewed. */
+  private List<String> pushedBranches() throws IOException {
+    return Stream.concat(
+            DefaultBranch.of(top).filter(it -> !DefaultBranch.USUAL.contains(it)).stream(),
+            DefaultBranch.USUAL.stream())
+        .toList();
+  }
+
+  /** The reviewed directory, in a form that no command takes for an option. */
+  private String directory() {
+    String path = below.isEmpty() ? "." : below.substring(0, below.length() - 1);
+    if (path.chars().anyMatch(Character::isISOControl)) {
+      throw new UserError(
+          "the name of the directory has a control character, which a CI file cannot hold; rename it");
+    }
+    return path.startsWith("-") ? "./" + path : path;
+  }
+
+  private boolean exists(String path) throws IOException {
+    return Files.exists(PathContainmentCheck.resolve(top, path));
+  }
+
+  private boolean isFree(String path) throws IOException {
+    return !Files.exists(PathContainmentCheck.resolve(top, path), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  private void file(String path, String what, String text) throws IOException {
+    boolean free = isFree(path);
+    steps.add(new Step(free ? Status.WRITTEN : Status.KEPT, path, what, List.of()));
+    if (free) {
+      files.put(PathContainmentCheck.resolve(top, path), text);
+    }
+  }
+
+  private void released(String path, String what, Template template) throws IOException {
+    if (release.isPresent() || !isFree(path)) {
+      file(
+          path,
+          what,
+          release.isPresent() ? template.fill(new CiTemplates(release.get(), directory())) : "");
+    } else {
+      unpublished(path, "is not written");
+    }
+  }
+
+  private void unpublished(String path, String what) {
+    manual(
+        path,
+        what
+            + ", because this build does not know where CI can fetch godmode; push godmode to a Git server, then name it as OWNER/NAME on github.com or by its URL",
+        "godmode init " + CiTemplates.shellWord(directory()) + " --from OWNER/NAME");
+  }
+
+  private void manual(String path, String what, String... lines) {
+    steps.add(new Step(Status.MANUAL, path, what, List.of(lines)));
+  }
+
+  /** What is done, in order. */
+  public List<Step> steps() {
+    return List.copyOf(steps);
+  }
+
+  /**
+   * Writes what is missing: all of it, or nothing.
+   *
+   * @throws UserError if a file cannot be written
+   */
+  public void write() throws IOException {
+    try {
+      AtomicFile.writeAll(files);
+    } catch (IOException refused) {
+      throw new UserError(String.valueOf(refused.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package godmode.engine.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.fact.Confidence;
+import godmode.core.review.ChecklistItem;
+import godmode.core.review.Finding;
+import godmode.core.review.Rules;
+import godmode.core.review.Severity;
+import godmode.core.review.Stability;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class FindingVisibilityTest {
+  private static final FindingVisibility DEFAULT = new FindingVisibility(Set.of(), false, Set.of());
+  private static final FindingVisibility STRICT = new FindingVisibility(Set.of(), true, Set.of());
+  private static final FindingVisibility TOUCHED =
+      new FindingVisibility(Set.of(), false, Set.of("f1"));
+
+  private static Finding finding(String rule, Severity severity) {
+    return new Finding(
+        rule,
+        ChecklistItem.CAP_TRADE_OFF,
+        severity,
+        Confidence.CERTAIN,
+        "db",
+        "db",
+        "what",
+        "why",
+        "fix",
+        List.of(),
+        List.of(),
+        "f1");
+  }
+
+  private static String released(Stability stability) {
+    return Rules.onClassPath().stream()
+        .map(Rules::name)
+        .filter(rule -> Rules.isReleased(rule) && Rules.stability(rule) == stability)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void a_warning_is_shown_as_the_stability_of_its_rule_says() {
+    Finding onChangedLines = finding(released(Stability.CHANGED_LINES), Severity.WARNING);
+
+    assertThat(DEFAULT.shows(finding(released(Stability.STABLE), Severity.WARNING))).isTrue();
+    assertThat(DEFAULT.shows(onChangedLines)).isFalse();
+    assertThat(TOUCHED.shows(onChangedLines)).isTrue();
+    assertThat(TOUCHED.shows(finding(released(Stability.PREVIEW), Severity.WARNING))).isFalse();
+  }
+
+  @Test
+  void what_failed_a_released_check_still_does() {
+    assertThat(DEFAULT.shows(finding(released(Stability.PREVIEW), Severity.ERROR))).isTrue();
+    assertThat(STRICT.shows(finding(released(Stability.PREVIEW), Severity.WARNING))).isTrue();
+  }
+
+  @Test
+  void a_new_rule_fails_no_check_until_it_is_named() {
+    Finding error = finding("brand-new", Severity.ERROR);
+
+    assertThat(STRICT.shows(error)).isFalse();
+    assertThat(new FindingVisibility(Set.of("brand-new"), false, Set.of()).shows(error)).isTrue();
+  }
+}
