@@ -43,9 +43,9 @@ public final class AdviceCatalog {
 
   private static AdviceTopic topic(String name, YamlSection file) {
     SortedMap<String, Algorithm> algorithms = new TreeMap<>();
-    for (Map.Entry<String, Algorithm> one :
+    for (Map.Entry<String, Algorithm> algorithm :
         file.listByName("algorithms", AdviceCatalog::algorithm)) {
-      algorithms.put(one.getKey(), one.getValue());
+      algorithms.put(algorithm.getKey(), algorithm.getValue());
     }
     return new AdviceTopic(
         name,

@@ -12,7 +12,8 @@ import java.util.SortedMap;
 
 /** Provides the catalog to modules that must not depend on this one. */
 public final class BundledCatalog implements CatalogSource {
-  /** Initialized lazily. */
+
+  /** Holds the rules, so that they are loaded only when they are first used. */
   private static final class Once {
     static final List<DeclarativeRule> RULES = DeclarativeRuleLoader.load();
   }

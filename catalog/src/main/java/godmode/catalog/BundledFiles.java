@@ -16,16 +16,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The bundled files of one folder, found by listing the folder or jar that contains this class. */
 final class BundledFiles {
-  private final String folder;
-  private final String ending;
 
-  private BundledFiles(String folder, String ending) {
+  /** The URL of a jar's root, such as {@code jar:file:/a.jar!}; the group is the jar's own URL. */
+  private static final Pattern JAR_URL = Pattern.compile("^jar:(.*)!$");
+
+  private final String folder;
+  private final String extension;
+
+  private BundledFiles(String folder, String extension) {
     this.folder = folder;
-    this.ending = ending;
+    this.extension = extension;
   }
 
   /** What is known about technologies. */
@@ -85,7 +90,7 @@ final class BundledFiles {
 
   /** The text of one file, without listing the others. */
   Optional<String> text(String id) throws IOException {
-    try (InputStream in = BundledFiles.class.getResourceAsStream("/" + folder + id + ending)) {
+    try (InputStream in = BundledFiles.class.getResourceAsStream("/" + folder + id + extension)) {
       return in == null
           ? Optional.empty()
           : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
@@ -107,9 +112,9 @@ final class BundledFiles {
    * outdated one.
    */
   static InputStream inJar(String name) throws IOException {
-    InputStream found =
+    InputStream stream =
         Files.isDirectory(home()) ? null : BundledFiles.class.getResourceAsStream("/" + name);
-    return found == null ? InputStream.nullInputStream() : found;
+    return stream == null ? InputStream.nullInputStream() : stream;
   }
 
   /** As {@link #all}, from this jar or folder of classes. */
@@ -122,14 +127,15 @@ final class BundledFiles {
    * if it comes from a class data archive and the program has moved since.
    */
   private static Path home() throws IOException {
-    String own = "/" + BundledFiles.class.getName().replace('.', '/') + ".class";
-    URL found = BundledFiles.class.getResource(own);
-    if (found == null) {
+    String classFile = "/" + BundledFiles.class.getName().replace('.', '/') + ".class";
+    URL classUrl = BundledFiles.class.getResource(classFile);
+    if (classUrl == null) {
       throw new IOException("the class loader does not say where the catalog is");
     }
-    String home = found.toString().substring(0, found.toString().length() - own.length());
+    String home =
+        classUrl.toString().substring(0, classUrl.toString().length() - classFile.length());
     try {
-      return Path.of(URI.create(home.replaceFirst("^jar:(.*)!$", "$1")));
+      return Path.of(URI.create(JAR_URL.matcher(home).replaceFirst("$1")));
     } catch (IllegalArgumentException | FileSystemNotFoundException e) {
       throw new IOException("not a file: " + home, e);
     }
@@ -137,13 +143,13 @@ final class BundledFiles {
 
   private SortedMap<String, String> inFolder(Path home) throws IOException {
     SortedMap<String, String> files = new TreeMap<>();
-    List<Path> found;
+    List<Path> entries;
     try (Stream<Path> listed = Files.list(home)) {
-      found = listed.toList();
+      entries = listed.toList();
     }
-    for (Path file : found) {
+    for (Path file : entries) {
       String name = String.valueOf(file.getFileName());
-      if (name.endsWith(ending)) {
+      if (name.endsWith(extension)) {
         files.put(id(name), Files.readString(file));
       }
     }
@@ -152,11 +158,11 @@ final class BundledFiles {
 
   private SortedMap<String, String> inJar(File jar) throws IOException {
     SortedMap<String, String> files = new TreeMap<>();
-    try (JarFile open = new JarFile(jar)) {
-      for (Enumeration<JarEntry> all = open.entries(); all.hasMoreElements(); ) {
-        JarEntry entry = all.nextElement();
-        if (entry.getName().startsWith(folder) && entry.getName().endsWith(ending)) {
-          try (InputStream in = open.getInputStream(entry)) {
+    try (JarFile jarFile = new JarFile(jar)) {
+      for (Enumeration<JarEntry> entries = jarFile.entries(); entries.hasMoreElements(); ) {
+        JarEntry entry = entries.nextElement();
+        if (entry.getName().startsWith(folder) && entry.getName().endsWith(extension)) {
+          try (InputStream in = jarFile.getInputStream(entry)) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             files.put(id(entry.getName().substring(folder.length())), text);
           }
@@ -167,6 +173,6 @@ final class BundledFiles {
   }
 
   private String id(String fileName) {
-    return fileName.substring(0, fileName.length() - ending.length());
+    return fileName.substring(0, fileName.length() - extension.length());
   }
 }

@@ -9,14 +9,14 @@ import java.util.Optional;
 
 /** The files in {@code upgrades/}. They are read on demand to keep startup fast. */
 public final class BundledUpgradeGuides implements UpgradeGuides {
-  private final Map<String, Optional<UpgradeGuide>> read = new HashMap<>();
+  private final Map<String, Optional<UpgradeGuide>> guidesByTechnology = new HashMap<>();
 
   @Override
   public synchronized Optional<UpgradeGuide> of(String technology) {
-    Optional<UpgradeGuide> guide = read.get(technology);
+    Optional<UpgradeGuide> guide = guidesByTechnology.get(technology);
     if (guide == null) {
       guide = load(technology);
-      read.put(technology, guide);
+      guidesByTechnology.put(technology, guide);
     }
     return guide;
   }
@@ -29,6 +29,7 @@ public final class BundledUpgradeGuides implements UpgradeGuides {
       }
       return new YamlSection("", CatalogYaml.read(text.get()))
           .as(
+              // A file with "see" only names the product whose guide applies.
               file ->
                   file.optionalText("see")
                       .map(this::of)

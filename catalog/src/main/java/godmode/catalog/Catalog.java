@@ -71,35 +71,40 @@ public final class Catalog {
       Map<String, Map<String, Object>> documents, Map<String, ReplicationProfile> profiles) {
     List<Technology> technologies = new ArrayList<>();
     documents.forEach(
-        (id, own) ->
+        (id, document) ->
             technologies.add(
-                inFile(id, () -> bind(id, own, documents, Optional.ofNullable(profiles.get(id))))));
+                inFile(
+                    id,
+                    () -> bind(id, document, documents, Optional.ofNullable(profiles.get(id))))));
     return List.copyOf(technologies);
   }
 
   private static Technology bind(
       String id,
-      Map<String, Object> own,
+      Map<String, Object> document,
       Map<String, Map<String, Object>> documents,
       Optional<ReplicationProfile> replication) {
-    Map<String, Object> all = new TreeMap<>();
-    Object parent = own.get(PARENT);
+    Map<String, Object> merged = new TreeMap<>();
+    Object parent = document.get(PARENT);
     if (parent != null) {
       Map<String, Object> inherited = documents.get(String.valueOf(parent));
+      // Only one level of inheritance is allowed, so that a reader finds every value in one of two
+      // files, and never in a third.
       if (inherited == null || inherited.containsKey(PARENT)) {
         throw new IllegalArgumentException(
             "extends '" + parent + "', which is not in the catalog or extends another");
       }
-      all.putAll(inherited);
-      all.keySet().removeAll(NEVER_INHERITED);
+      merged.putAll(inherited);
+      merged.keySet().removeAll(NEVER_INHERITED);
     }
-    all.putAll(own);
-    all.remove(PARENT);
-    Object base = all.remove(BASE);
+    merged.putAll(document);
+    merged.remove(PARENT);
+    Object base = merged.remove(BASE);
     if (base != null) {
-      TechnologyInheritance.add(documents.getOrDefault(String.valueOf(base), Map.of()), all);
+      TechnologyInheritance.add(documents.getOrDefault(String.valueOf(base), Map.of()), merged);
     }
-    return new YamlSection("", all).as(file -> TechnologyParser.technology(id, file, replication));
+    return new YamlSection("", merged)
+        .as(file -> TechnologyParser.technology(id, file, replication));
   }
 
   /** Adds the file's name to any exception. */

@@ -12,20 +12,20 @@ import java.util.Optional;
 public final class Concepts {
   private static final String ALIASES = "Also called: ";
 
-  private final List<Concept> all;
+  private final List<Concept> concepts;
 
-  private Concepts(List<Concept> all) {
-    this.all = List.copyOf(all);
+  private Concepts(List<Concept> concepts) {
+    this.concepts = List.copyOf(concepts);
   }
 
   /** Reads them all. */
   public static Concepts load() {
     try {
-      List<Concept> all = new ArrayList<>();
+      List<Concept> concepts = new ArrayList<>();
       for (Map.Entry<String, String> file : BundledFiles.concepts().all().entrySet()) {
-        all.add(concept(file.getKey(), file.getValue()));
+        concepts.add(concept(file.getKey(), file.getValue()));
       }
-      return new Concepts(all);
+      return new Concepts(concepts);
     } catch (IOException e) {
       throw new UncheckedIOException("the concepts cannot be read from the class path", e);
     }
@@ -44,19 +44,19 @@ public final class Concepts {
 
   /** Every concept, sorted by id. */
   public List<Concept> all() {
-    return all;
+    return concepts;
   }
 
   /** The concept with that id, title or alias, ignoring case, spaces and dashes. */
   public Optional<Concept> find(String name) {
     String wanted = folded(name);
     Optional<Concept> own =
-        all.stream()
+        concepts.stream()
             .filter(one -> folded(one.id()).equals(wanted) || folded(one.title()).equals(wanted))
             .findFirst();
     return own.isPresent()
         ? own
-        : all.stream()
+        : concepts.stream()
             .filter(one -> one.aliases().stream().anyMatch(alias -> folded(alias).equals(wanted)))
             .findFirst();
   }
