@@ -88,8 +88,7 @@ public final class Catalog {
     Object parent = document.get(PARENT);
     if (parent != null) {
       Map<String, Object> inherited = documents.get(String.valueOf(parent));
-      // Only one level of inheritance is allowed, so that a reader finds every value in one of two
-      // files, and never in a third.
+      // Inheritance has one level: only the parent's own keys are copied.
       if (inherited == null || inherited.containsKey(PARENT)) {
         throw new IllegalArgumentException(
             "extends '" + parent + "', which is not in the catalog or extends another");
