@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The bundled recommendations, by topic. */
+/** The design recommendations in the bundled {@code advice/} files, one topic per file. */
 public final class AdviceCatalog {
   private final SortedMap<String, AdviceTopic> topics;
 
@@ -19,7 +19,7 @@ public final class AdviceCatalog {
     this.topics = topics;
   }
 
-  /** Reads them all. */
+  /** Loads every bundled topic. */
   public static AdviceCatalog load() {
     SortedMap<String, AdviceTopic> topics = new TreeMap<>();
     try {
@@ -75,11 +75,11 @@ public final class AdviceCatalog {
         section.text("choose"),
         section.text("because"),
         section.orderedTexts("instead-of").entrySet().stream()
-            .map(other -> new Advice.Alternative(other.getKey(), other.getValue()))
+            .map(rejected -> new Advice.Alternative(rejected.getKey(), rejected.getValue()))
             .toList());
   }
 
-  /** By name, sorted. */
+  /** Returns the topics, sorted by name. */
   public SortedMap<String, AdviceTopic> topics() {
     return topics;
   }

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 public final class BundledCatalog implements CatalogSource {
 
   /** Holds the rules, so that they are loaded only when they are first used. */
-  private static final class Once {
+  private static final class LazyRules {
     static final List<DeclarativeRule> RULES = DeclarativeRuleLoader.load();
   }
 
@@ -25,27 +25,27 @@ public final class BundledCatalog implements CatalogSource {
 
   @Override
   public List<DeclarativeRule> rules() {
-    return Once.RULES;
+    return LazyRules.RULES;
   }
 
   @Override
   public SortedMap<String, String> managedServices() {
-    return all(BundledFiles.managedServices());
+    return textsById(BundledFiles.managedServices());
   }
 
   @Override
   public SortedMap<String, String> dataHolders() {
-    return all(BundledFiles.dataHolders());
+    return textsById(BundledFiles.dataHolders());
   }
 
   @Override
   public SortedMap<String, String> backups() {
-    return all(BundledFiles.backups());
+    return textsById(BundledFiles.backups());
   }
 
   @Override
   public SortedMap<String, String> replacements() {
-    return all(BundledFiles.replacements());
+    return textsById(BundledFiles.replacements());
   }
 
   @Override
@@ -62,7 +62,7 @@ public final class BundledCatalog implements CatalogSource {
     return AdviceCatalog.load().topics();
   }
 
-  private static SortedMap<String, String> all(BundledFiles files) {
+  private static SortedMap<String, String> textsById(BundledFiles files) {
     try {
       return files.all();
     } catch (IOException e) {

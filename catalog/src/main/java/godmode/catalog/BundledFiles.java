@@ -90,10 +90,11 @@ final class BundledFiles {
 
   /** The text of one file, without listing the others. */
   Optional<String> text(String id) throws IOException {
-    try (InputStream in = BundledFiles.class.getResourceAsStream("/" + folder + id + extension)) {
-      return in == null
+    try (InputStream stream =
+        BundledFiles.class.getResourceAsStream("/" + folder + id + extension)) {
+      return stream == null
           ? Optional.empty()
-          : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+          : Optional.of(new String(stream.readAllBytes(), StandardCharsets.UTF_8));
     }
   }
 
@@ -102,14 +103,14 @@ final class BundledFiles {
     return new BundledFiles("advice/", ".yaml");
   }
 
-  /** Text by id, which is the file name without ending. */
+  /** Returns the text of each file by its id, which is the file name without extension. */
   SortedMap<String, String> all() throws IOException {
     return in(home());
   }
 
   /**
-   * A file that the build adds to the jar. It is empty in a folder of classes, which may have an
-   * outdated one.
+   * Opens a file that the build adds to the jar. The stream is empty when the program runs from a
+   * folder of classes, because the file there may be outdated.
    */
   static InputStream inJar(String name) throws IOException {
     InputStream stream =
@@ -132,20 +133,20 @@ final class BundledFiles {
     if (classUrl == null) {
       throw new IOException("the class loader does not say where the catalog is");
     }
-    String home =
+    String rootUrl =
         classUrl.toString().substring(0, classUrl.toString().length() - classFile.length());
     try {
-      return Path.of(URI.create(JAR_URL.matcher(home).replaceFirst("$1")));
+      return Path.of(URI.create(JAR_URL.matcher(rootUrl).replaceFirst("$1")));
     } catch (IllegalArgumentException | FileSystemNotFoundException e) {
-      throw new IOException("not a file: " + home, e);
+      throw new IOException("not a file: " + rootUrl, e);
     }
   }
 
-  private SortedMap<String, String> inFolder(Path home) throws IOException {
+  private SortedMap<String, String> inFolder(Path directory) throws IOException {
     SortedMap<String, String> files = new TreeMap<>();
     List<Path> entries;
-    try (Stream<Path> listed = Files.list(home)) {
-      entries = listed.toList();
+    try (Stream<Path> listing = Files.list(directory)) {
+      entries = listing.toList();
     }
     for (Path file : entries) {
       String name = String.valueOf(file.getFileName());
@@ -162,8 +163,8 @@ final class BundledFiles {
       for (Enumeration<JarEntry> entries = jarFile.entries(); entries.hasMoreElements(); ) {
         JarEntry entry = entries.nextElement();
         if (entry.getName().startsWith(folder) && entry.getName().endsWith(extension)) {
-          try (InputStream in = jarFile.getInputStream(entry)) {
-            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+          try (InputStream stream = jarFile.getInputStream(entry)) {
+            String text = new String(stream.readAllBytes(), StandardCharsets.UTF_8);
             files.put(id(entry.getName().substring(folder.length())), text);
           }
         }

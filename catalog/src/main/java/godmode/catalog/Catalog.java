@@ -15,10 +15,19 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The bundled catalog. */
+/**
+ * Loads the bundled descriptions of technologies, such as Kafka, and resolves the inheritance
+ * between them. A document is one parsed YAML file; binding turns it into a {@link Technology}.
+ */
 public final class Catalog {
-  private static final String PARENT = "extends";
-  private static final String BASE = "built-on";
+
+  /** The key that names a technology from which all omitted keys are copied. */
+  private static final String EXTENDS_KEY = "extends";
+
+  /** The key that names a technology whose servers this one runs, as Patroni runs PostgreSQL. */
+  private static final String BUILT_ON_KEY = "built-on";
+
+  /** The keys that describe only the parent itself, so {@code extends} does not copy them. */
   private static final List<String> NEVER_INHERITED =
       List.of("name", "fingerprints", "written-in", "hazards", "more-settings", "lifecycle");
 
@@ -49,9 +58,9 @@ public final class Catalog {
   }
 
   /**
-   * Binds the texts of files.
+   * Turns the texts of technology files into technologies without replication profiles.
    *
-   * @param files text by id
+   * @param files the YAML text by technology id
    */
   static List<Technology> read(SortedMap<String, String> files) {
     return bind(parse(files), Map.of());
@@ -85,22 +94,22 @@ public final class Catalog {
       Map<String, Map<String, Object>> documents,
       Optional<ReplicationProfile> replication) {
     Map<String, Object> merged = new TreeMap<>();
-    Object parent = document.get(PARENT);
-    if (parent != null) {
-      Map<String, Object> inherited = documents.get(String.valueOf(parent));
+    Object parentId = document.get(EXTENDS_KEY);
+    if (parentId != null) {
+      Map<String, Object> parentDocument = documents.get(String.valueOf(parentId));
       // Inheritance has one level: only the parent's own keys are copied.
-      if (inherited == null || inherited.containsKey(PARENT)) {
+      if (parentDocument == null || parentDocument.containsKey(EXTENDS_KEY)) {
         throw new IllegalArgumentException(
-            "extends '" + parent + "', which is not in the catalog or extends another");
+            "extends '" + parentId + "', which is not in the catalog or extends another");
       }
-      merged.putAll(inherited);
+      merged.putAll(parentDocument);
       merged.keySet().removeAll(NEVER_INHERITED);
     }
     merged.putAll(document);
-    merged.remove(PARENT);
-    Object base = merged.remove(BASE);
-    if (base != null) {
-      TechnologyInheritance.add(documents.getOrDefault(String.valueOf(base), Map.of()), merged);
+    merged.remove(EXTENDS_KEY);
+    Object baseId = merged.remove(BUILT_ON_KEY);
+    if (baseId != null) {
+      TechnologyInheritance.add(documents.getOrDefault(String.valueOf(baseId), Map.of()), merged);
     }
     return new YamlSection("", merged)
         .as(file -> TechnologyParser.technology(id, file, replication));

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A file of the catalog as maps, lists and texts. Binding by reflection took twice as long as
- * reading the files (180 of 370 ms for 190 files on a cold JVM), and this is paid at every start.
+ * Parses a YAML file of the catalog into maps, lists and strings. It uses no reflection, because
+ * binding by reflection took twice as long as reading the files (180 of 370 ms for 190 files on a
+ * cold JVM).
  */
 final class CatalogYaml {
   private static final YAMLFactory YAML = new YAMLFactory();
@@ -34,7 +35,7 @@ final class CatalogYaml {
       String key = parser.currentName();
       parser.nextToken();
       if (values.put(key, value(parser)) != null) {
-        throw new IllegalArgumentException("'" + key + "' is there twice" + at(parser));
+        throw new IllegalArgumentException("'" + key + "' is there twice" + lineSuffix(parser));
       }
     }
     return values;
@@ -47,7 +48,7 @@ final class CatalogYaml {
       case VALUE_STRING, VALUE_TRUE, VALUE_FALSE, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
           parser.getText();
       case NOT_AVAILABLE, END_OBJECT, END_ARRAY, FIELD_NAME, VALUE_EMBEDDED_OBJECT, VALUE_NULL ->
-          throw new IllegalArgumentException("a value is empty" + at(parser));
+          throw new IllegalArgumentException("a value is empty" + lineSuffix(parser));
     };
   }
 
@@ -59,7 +60,7 @@ final class CatalogYaml {
     return values;
   }
 
-  private static String at(JsonParser parser) {
+  private static String lineSuffix(JsonParser parser) {
     return ", line " + parser.currentTokenLocation().getLineNr();
   }
 }

@@ -10,7 +10,9 @@ import java.util.Optional;
 
 /** The bundled concept pages. */
 public final class Concepts {
-  private static final String ALIASES = "Also called: ";
+
+  /** Starts the line of a page that lists its aliases, as in {@code Also called: a, b.} */
+  private static final String ALIASES_PREFIX = "Also called: ";
 
   private final List<Concept> concepts;
 
@@ -32,11 +34,12 @@ public final class Concepts {
   }
 
   private static Concept concept(String id, String page) {
+    // The first line is the Markdown heading, such as "# Fencing token".
     String title = page.lines().findFirst().orElse("").replaceFirst("^# ", "");
     List<String> aliases =
         page.lines()
-            .filter(line -> line.startsWith(ALIASES))
-            .map(line -> line.substring(ALIASES.length()).replaceFirst("\\.$", ""))
+            .filter(line -> line.startsWith(ALIASES_PREFIX))
+            .map(line -> line.substring(ALIASES_PREFIX.length()).replaceFirst("\\.$", ""))
             .flatMap(line -> List.of(line.split(", ", -1)).stream())
             .toList();
     return new Concept(id, title, aliases, page);
@@ -49,19 +52,26 @@ public final class Concepts {
 
   /** The concept with that id, title or alias, ignoring case, spaces and dashes. */
   public Optional<Concept> find(String name) {
-    String wanted = folded(name);
-    Optional<Concept> own =
+    String wantedName = normalized(name);
+    Optional<Concept> byIdOrTitle =
         concepts.stream()
-            .filter(one -> folded(one.id()).equals(wanted) || folded(one.title()).equals(wanted))
+            .filter(
+                concept ->
+                    normalized(concept.id()).equals(wantedName)
+                        || normalized(concept.title()).equals(wantedName))
             .findFirst();
-    return own.isPresent()
-        ? own
+    // An alias of one concept must not hide another concept that has this name.
+    return byIdOrTitle.isPresent()
+        ? byIdOrTitle
         : concepts.stream()
-            .filter(one -> one.aliases().stream().anyMatch(alias -> folded(alias).equals(wanted)))
+            .filter(
+                concept ->
+                    concept.aliases().stream()
+                        .anyMatch(alias -> normalized(alias).equals(wantedName)))
             .findFirst();
   }
 
-  private static String folded(String name) {
+  private static String normalized(String name) {
     return name.strip().toLowerCase(Locale.ROOT).replaceAll("[\\s_-]+", "");
   }
 }

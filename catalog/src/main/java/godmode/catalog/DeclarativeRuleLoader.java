@@ -13,10 +13,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Loads the declarative rules. Each is a page whose front matter holds the conditions. */
+/**
+ * Loads the rules that are written as data. Each is a Markdown page in {@code rules/} whose YAML
+ * front matter holds the conditions.
+ */
 final class DeclarativeRuleLoader {
-  private static final String MARK = "---\n";
-  private static final String PAGE = "page";
+  private static final String FRONT_MATTER_DELIMITER = "---\n";
+
+  /** The key under which the Markdown body is stored among the keys of the front matter. */
+  private static final String PAGE_KEY = "page";
 
   private DeclarativeRuleLoader() {}
 
@@ -41,14 +46,17 @@ final class DeclarativeRuleLoader {
   }
 
   private static Map<String, Object> parse(String name, String text) throws IOException {
-    int end = text.indexOf("\n" + MARK);
-    if (!text.startsWith(MARK) || end < 0) {
+    int closingNewline = text.indexOf("\n" + FRONT_MATTER_DELIMITER);
+    if (!text.startsWith(FRONT_MATTER_DELIMITER) || closingNewline < 0) {
       throw new IllegalArgumentException(name + ".md has no head between two lines of ---");
     }
     try {
-      Map<String, Object> head = CatalogYaml.read(text.substring(MARK.length(), end + 1));
-      head.put(PAGE, text.substring(end + 1 + MARK.length()).stripLeading());
-      return head;
+      Map<String, Object> frontMatter =
+          CatalogYaml.read(text.substring(FRONT_MATTER_DELIMITER.length(), closingNewline + 1));
+      frontMatter.put(
+          PAGE_KEY,
+          text.substring(closingNewline + 1 + FRONT_MATTER_DELIMITER.length()).stripLeading());
+      return frontMatter;
     } catch (IllegalArgumentException | IOException e) {
       throw new IllegalArgumentException(name + ".md: " + e.getMessage(), e);
     }
@@ -80,49 +88,54 @@ final class DeclarativeRuleLoader {
         section.text("since"),
         section.optionalFlag("answers").orElse(false),
         section.texts("formerly"),
-        section.list("cases", one -> ofCase(one, section)),
-        section.text(PAGE),
+        section.list("cases", caseSection -> parseCase(caseSection, section)),
+        section.text(PAGE_KEY),
         section.texts("checked"),
         section.provenance(section.texts("checked")));
   }
 
-  /** Keys that several cases share are written next to them. */
-  private static Case ofCase(YamlSection section, YamlSection rule) {
+  /**
+   * Parses one case of a rule. A key that the case omits is read from the rule, where several cases
+   * can share it.
+   */
+  private static Case parseCase(YamlSection caseSection, YamlSection rule) {
     Verdict verdict = Verdict.PROBLEM;
-    String text = "";
-    for (Verdict one : Verdict.values()) {
-      String key = one.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
-      if (section.optionalText(key).isPresent()) {
-        verdict = one;
-        text = section.text(key);
+    String message = "";
+    // The key that holds the message also names the verdict, as in "problem: ...".
+    for (Verdict candidate : Verdict.values()) {
+      String key = candidate.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
+      if (caseSection.optionalText(key).isPresent()) {
+        verdict = candidate;
+        message = caseSection.text(key);
       }
     }
-    boolean isWrong = verdict == Verdict.PROBLEM;
-    Map<String, String> severity = new TreeMap<>();
-    for (String word : List.of("severity", "in-development", "in-production")) {
-      section
-          .optionalText(word)
-          .or(() -> rule.optionalText(word))
-          .ifPresent(value -> severity.put(word, value));
+    boolean isProblem = verdict == Verdict.PROBLEM;
+    Map<String, String> severitiesByKey = new TreeMap<>();
+    for (String severityKey : List.of("severity", "in-development", "in-production")) {
+      caseSection
+          .optionalText(severityKey)
+          .or(() -> rule.optionalText(severityKey))
+          .ifPresent(value -> severitiesByKey.put(severityKey, value));
     }
     return new Case(
-        section.texts("needs"),
-        HazardParser.optionalConditions(section),
-        section.optionalText("assumes"),
+        caseSection.texts("needs"),
+        HazardParser.optionalConditions(caseSection),
+        caseSection.optionalText("assumes"),
         verdict,
-        severity,
-        text.isEmpty() ? rule.text("problem") : text,
-        isWrong ? shared("consequence", section, rule) : "",
-        isWrong ? Optional.of(remedy(section, rule)) : Optional.empty());
+        severitiesByKey,
+        message.isEmpty() ? rule.text("problem") : message,
+        // Only a problem has a consequence and a fix.
+        isProblem ? textOfCaseOrRule("consequence", caseSection, rule) : "",
+        isProblem ? Optional.of(remedy(caseSection, rule)) : Optional.empty());
   }
 
   /** A case with a fix of its own also states its own safety. */
-  private static DeclarativeFix remedy(YamlSection section, YamlSection rule) {
-    boolean hasOwn = section.keys().contains("fix") || section.keys().contains("remedy");
-    return RemedyParser.remedy(hasOwn ? section : rule);
+  private static DeclarativeFix remedy(YamlSection caseSection, YamlSection rule) {
+    boolean hasOwnFix = caseSection.keys().contains("fix") || caseSection.keys().contains("remedy");
+    return RemedyParser.remedy(hasOwnFix ? caseSection : rule);
   }
 
-  private static String shared(String key, YamlSection section, YamlSection rule) {
-    return section.optionalText(key).orElseGet(() -> rule.text(key));
+  private static String textOfCaseOrRule(String key, YamlSection caseSection, YamlSection rule) {
+    return caseSection.optionalText(key).orElseGet(() -> rule.text(key));
   }
 }

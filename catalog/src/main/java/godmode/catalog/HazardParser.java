@@ -7,8 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Parses a hazard; the module's README describes the keys. */
+/**
+ * Parses a hazard, which is a dangerous combination of a product's settings. The module's README
+ * describes the keys.
+ */
 final class HazardParser {
+
+  /** The godmode version that is assumed for a hazard without a {@code since} key. */
   private static final String FIRST_VERSION = "0.1";
 
   private HazardParser() {}
@@ -42,25 +47,32 @@ final class HazardParser {
     return conditions;
   }
 
-  /** {@code key: value} and {@code key: {operator: value}}; none without {@code when}. */
+  /**
+   * Parses the entries under {@code when}, written as {@code key: value} or {@code key: {operator:
+   * value}}. The list is empty if there is no {@code when}.
+   */
   static List<HazardCondition> optionalConditions(YamlSection section) {
     List<HazardCondition> conditions = new ArrayList<>();
     section.optional(
         "when",
-        when -> {
+        whenSection -> {
           for (String subject : section.keys("when")) {
-            if (when.isMapping(subject)) {
-              when.optional(
+            if (whenSection.isMapping(subject)) {
+              whenSection.optional(
                   subject,
-                  by -> {
-                    for (String word : when.keys(subject)) {
+                  operandsByOperator -> {
+                    for (String operatorName : whenSection.keys(subject)) {
                       conditions.add(
-                          new HazardCondition(subject, operator(subject, word), by.texts(word)));
+                          new HazardCondition(
+                              subject,
+                              operator(subject, operatorName),
+                              operandsByOperator.texts(operatorName)));
                     }
+                    // The result is unused, but the reader function must return one.
                     return subject;
                   });
             } else {
-              conditions.add(new HazardCondition(subject, Operator.IS, when.texts(subject)));
+              conditions.add(new HazardCondition(subject, Operator.IS, whenSection.texts(subject)));
             }
           }
           return section;
@@ -68,13 +80,13 @@ final class HazardParser {
     return conditions;
   }
 
-  private static Operator operator(String subject, String word) {
+  private static Operator operator(String subject, String operatorName) {
     for (Operator operator : Operator.values()) {
-      if (operator.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(word)) {
+      if (operator.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(operatorName)) {
         return operator;
       }
     }
     throw new IllegalArgumentException(
-        "'" + word + "' compares nothing, in 'when." + subject + "'");
+        "'" + operatorName + "' compares nothing, in 'when." + subject + "'");
   }
 }

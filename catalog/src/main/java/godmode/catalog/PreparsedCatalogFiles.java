@@ -17,10 +17,12 @@ import java.util.TreeMap;
 
 /**
  * The catalog's files as maps, lists and strings. The build stores them in one file in the jar,
- * which loads ten times faster than parsing the YAML at every start.
+ * which loads ten times faster than parsing the YAML at every start. In that file, each value
+ * starts with a type byte: an opening brace for a map, an opening bracket for a list, and a
+ * quotation mark for a string.
  */
 final class PreparsedCatalogFiles {
-  private static final String NAME = "catalog.parsed";
+  private static final String FILE_NAME = "catalog.parsed";
   private static final String TECHNOLOGIES = "technologies";
   private static final String REPLICATION = "replication";
   private static final String RULES = "rules";
@@ -34,7 +36,7 @@ final class PreparsedCatalogFiles {
     static final Map<String, Map<String, Map<String, Object>>> FILES = read();
 
     private static Map<String, Map<String, Map<String, Object>>> read() {
-      try (InputStream in = BundledFiles.inJar(NAME)) {
+      try (InputStream in = BundledFiles.inJar(FILE_NAME)) {
         return PreparsedCatalogFiles.read(in);
       } catch (IOException e) {
         throw new UncheckedIOException("the catalog cannot be read from the class path", e);
@@ -42,18 +44,18 @@ final class PreparsedCatalogFiles {
     }
   }
 
-  /** Reads what was written. */
+  /** Decodes one value from the stream. */
   private interface Reading<T> {
     T from(DataInputStream in) throws IOException;
   }
 
   private PreparsedCatalogFiles() {}
 
-  /** Writes the file into the folder of classes that is given. */
+  /** Writes the preparsed file. The build passes the folder of classes as the only argument. */
   public static void main(String[] args) throws IOException {
     try (DataOutputStream out =
         new DataOutputStream(
-            new BufferedOutputStream(Files.newOutputStream(Path.of(args[0], NAME))))) {
+            new BufferedOutputStream(Files.newOutputStream(Path.of(args[0], FILE_NAME))))) {
       // Map.of has another order in each JVM, and packages must be reproducible.
       write(
           new TreeMap<>(
@@ -114,20 +116,26 @@ final class PreparsedCatalogFiles {
     }
   }
 
-  /** What {@link #main} wrote. */
+  /**
+   * Reads the file that {@link #main} wrote, and returns the documents by folder and id. An empty
+   * stream gives an empty map.
+   */
   static Map<String, Map<String, Map<String, Object>>> read(InputStream file) throws IOException {
     try (DataInputStream in = new DataInputStream(new BufferedInputStream(file))) {
+      // This consumes the type byte of the outermost map.
       return in.read() < 0
           ? Map.of()
           : entries(
               in,
-              folder ->
+              folderStream ->
                   entries(
-                      marked(folder), one -> entries(marked(one), PreparsedCatalogFiles::value)));
+                      skipTypeByte(folderStream),
+                      documentStream ->
+                          entries(skipTypeByte(documentStream), PreparsedCatalogFiles::value)));
     }
   }
 
-  private static DataInputStream marked(DataInputStream in) throws IOException {
+  private static DataInputStream skipTypeByte(DataInputStream in) throws IOException {
     in.readByte();
     return in;
   }
@@ -140,12 +148,12 @@ final class PreparsedCatalogFiles {
     };
   }
 
-  private static <T> Map<String, T> entries(DataInputStream in, Reading<T> value)
+  private static <T> Map<String, T> entries(DataInputStream in, Reading<T> valueReader)
       throws IOException {
     int size = in.readInt();
     Map<String, T> values = new LinkedHashMap<>();
     for (int i = 0; i < size; i++) {
-      values.put(in.readUTF(), value.from(in));
+      values.put(in.readUTF(), valueReader.from(in));
     }
     return values;
   }

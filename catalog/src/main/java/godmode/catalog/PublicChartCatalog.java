@@ -14,14 +14,19 @@ import java.util.regex.Pattern;
  * Files are loaded on demand to keep startup fast.
  */
 final class PublicChartCatalog {
-  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,100}");
 
-  private final Map<String, List<PublicChart>> read = new ConcurrentHashMap<>();
+  /**
+   * A chart name such as {@code redis-cluster}. Names come from the reviewed repository and become
+   * part of a resource path, so no others are looked up.
+   */
+  private static final Pattern VALID_CHART_NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,100}");
+
+  private final Map<String, List<PublicChart>> chartsByName = new ConcurrentHashMap<>();
 
   /** The charts of that name, sorted by publisher; empty if the catalog has none. */
   List<PublicChart> named(String name) {
-    return NAME.matcher(name).matches()
-        ? read.computeIfAbsent(name, PublicChartCatalog::read)
+    return VALID_CHART_NAME.matcher(name).matches()
+        ? chartsByName.computeIfAbsent(name, PublicChartCatalog::read)
         : List.of();
   }
 
@@ -38,7 +43,10 @@ final class PublicChartCatalog {
   static List<PublicChart> read(String name, String text) throws IOException {
     return new TreeMap<>(CatalogYaml.read(text))
         .entrySet().stream()
-            .map(part -> PublicChartParser.chart(name, part.getKey(), part.getValue()))
+            .map(
+                publisherEntry ->
+                    PublicChartParser.chart(
+                        name, publisherEntry.getKey(), publisherEntry.getValue()))
             .toList();
   }
 }

@@ -12,18 +12,18 @@ import java.util.TreeMap;
 final class PublicChartParser {
   private PublicChartParser() {}
 
-  static PublicChart chart(String name, String maker, Object written) {
-    return new YamlSection("", Map.of(maker, written))
-        .optional(maker, section -> chart(name, maker, section))
+  static PublicChart chart(String name, String publisher, Object description) {
+    return new YamlSection("", Map.of(publisher, description))
+        .optional(publisher, section -> chart(name, publisher, section))
         .orElseThrow();
   }
 
-  private static PublicChart chart(String name, String maker, YamlSection section) {
+  private static PublicChart chart(String name, String publisher, YamlSection section) {
     SortedMap<String, List<PublicChart.Default>> defaults =
         section.optional("defaults", PublicChartParser::defaults).orElseGet(TreeMap::new);
     return new PublicChart(
         name,
-        maker,
+        publisher,
         section.optionalText("technology"),
         section.texts("repositories"),
         ChartVersion.of(section.text("read")),
@@ -36,8 +36,11 @@ final class PublicChartParser {
         section.textByWord("subcharts"),
         section.list(
             "facts",
-            one -> new PublicChart.ConditionalFacts(one.texts("when"), one.textByWord("says"))),
-        section.optional("coordinator", one -> chart(name, maker, one)),
+            factSection ->
+                new PublicChart.ConditionalFacts(
+                    factSection.texts("when"), factSection.textByWord("says"))),
+        section.optional(
+            "coordinator", coordinatorSection -> chart(name, publisher, coordinatorSection)),
         section.provenance());
   }
 
@@ -59,23 +62,28 @@ final class PublicChartParser {
         section.texts("any-member"));
   }
 
-  /** One value, or several by the version from which they hold. */
+  /**
+   * Parses the chart's defaults by value path. A path has either one value, or a mapping from the
+   * first chart version that has a value to that value.
+   */
   private static SortedMap<String, List<PublicChart.Default>> defaults(YamlSection section) {
-    SortedMap<String, List<PublicChart.Default>> byPath = new TreeMap<>();
+    SortedMap<String, List<PublicChart.Default>> defaultsByPath = new TreeMap<>();
     for (String path : section.keys()) {
-      byPath.put(
+      defaultsByPath.put(
           path,
           section.isMapping(path)
               ? section.textByWord(path).entrySet().stream()
-                  .map(one -> standard(one.getKey(), one.getValue()))
+                  .map(
+                      versionAndValue ->
+                          defaultSince(versionAndValue.getKey(), versionAndValue.getValue()))
                   .sorted(Comparator.comparing(PublicChart.Default::from))
                   .toList()
               : List.of(new PublicChart.Default(ChartVersion.FIRST, section.text(path))));
     }
-    return byPath;
+    return defaultsByPath;
   }
 
-  private static PublicChart.Default standard(String from, String value) {
-    return new PublicChart.Default(ChartVersion.of(from), value);
+  private static PublicChart.Default defaultSince(String firstVersion, String value) {
+    return new PublicChart.Default(ChartVersion.of(firstVersion), value);
   }
 }

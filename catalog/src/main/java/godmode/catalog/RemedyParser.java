@@ -4,22 +4,29 @@ import godmode.core.catalog.DeclarativeFix;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads {@code fix}, {@code edit}, {@code remedy}, {@code safety} and {@code steps}. */
+/**
+ * Parses the fix of a rule or hazard from the keys {@code fix}, {@code edit}, {@code remedy},
+ * {@code safety} and {@code steps}. The text of {@code remedy} is the main advice, followed by
+ * alternatives that each start with "Or".
+ */
 final class RemedyParser {
+
+  /** Matches the space before "Or" in {@code Add a replica. Or accept the risk.} */
   private static final Pattern BEFORE_ALTERNATIVE = Pattern.compile("(?<=\\.) (?=Or )");
 
   private RemedyParser() {}
 
   static DeclarativeFix remedy(YamlSection section) {
     // The leading sentence end lets a remedy begin with an alternative.
-    List<String> parts =
+    List<String> adviceAndAlternatives =
         List.of(BEFORE_ALTERNATIVE.split(". " + section.optionalText("remedy").orElse(""), -1));
     return new DeclarativeFix(
         section.orderedTexts("fix"),
         section.orderedTexts("edit"),
-        parts.get(0).substring(1).strip(),
+        // Removes the period that was put in front above.
+        adviceAndAlternatives.get(0).substring(1).strip(),
         section.constant(DeclarativeFix.Safety.class, "safety"),
         section.texts("steps"),
-        parts.subList(1, parts.size()));
+        adviceAndAlternatives.subList(1, adviceAndAlternatives.size()));
   }
 }

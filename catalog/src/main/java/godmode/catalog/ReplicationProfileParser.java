@@ -15,8 +15,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Binds the files in {@code replication/}, which the module's README describes. */
+/**
+ * Parses the files in {@code replication/}, which say how products replicate their data. Each file
+ * is one family of products with the same mechanism; the module's README describes the keys.
+ */
 final class ReplicationProfileParser {
+
+  /**
+   * Marks a setting that does not count the primary copy, as in {@code index.number_of_replicas +
+   * 1}.
+   */
   private static final String PLUS_ONE = " + 1";
 
   private ReplicationProfileParser() {}
@@ -31,10 +39,11 @@ final class ReplicationProfileParser {
     files.forEach(
         (family, entries) -> {
           YamlSection file = new YamlSection("replication/" + family + ".yaml: ", entries);
-          for (String products : file.keys()) {
+          // Products with the same profile share one key, in which commas separate their ids.
+          for (String productIds : file.keys()) {
             ReplicationProfile profile =
-                file.optional(products, entry -> profile(family, entry)).orElseThrow();
-            for (String id : products.split(", ", -1)) {
+                file.optional(productIds, entry -> profile(family, entry)).orElseThrow();
+            for (String id : productIds.split(", ", -1)) {
               if (profiles.put(id, profile) != null) {
                 throw new IllegalArgumentException("replication/ describes " + id + " twice");
               }
@@ -46,6 +55,7 @@ final class ReplicationProfileParser {
 
   private static ReplicationProfile profile(String family, YamlSection entry) {
     List<Variant> variants = new ArrayList<>(entry.list("variants", it -> variant(it, Map.of())));
+    // The entry itself is the last variant, after those for special conditions or versions.
     variants.add(variant(entry, Map.of(Attributes.REPLICATION_FAMILY.name(), family)));
     Map<String, Setting> settings = new HashMap<>();
     entry
@@ -63,23 +73,26 @@ final class ReplicationProfileParser {
   }
 
   private static List<UnmodelledSetting> unmodelled(String keys, YamlSection entry) {
-    List<Attribute<?>> changes = new ArrayList<>();
+    List<Attribute<?>> affectedAttributes = new ArrayList<>();
     for (String name : entry.texts("changes")) {
-      changes.add(
+      affectedAttributes.add(
           Attributes.named(name)
               .orElseThrow(
                   () -> new IllegalArgumentException(keys + " changes an unknown fact, " + name)));
     }
-    List<String> only = entry.texts("if");
-    List<String> harmless = entry.texts("unless");
+    List<String> effectiveValues = entry.texts("if");
+    List<String> harmlessValues = entry.texts("unless");
     Map<String, List<String>> exceptions = entry.textsByWord("except");
     return Stream.of(keys.split(", ", -1))
-        .map(key -> new UnmodelledSetting(key, changes, only, harmless, exceptions))
+        .map(
+            key ->
+                new UnmodelledSetting(
+                    key, affectedAttributes, effectiveValues, harmlessValues, exceptions))
         .toList();
   }
 
-  private static Variant variant(YamlSection entry, Map<String, String> implied) {
-    Map<String, String> defaults = new HashMap<>(implied);
+  private static Variant variant(YamlSection entry, Map<String, String> impliedDefaults) {
+    Map<String, String> defaults = new HashMap<>(impliedDefaults);
     defaults.putAll(entry.textByWord("defaults"));
     return new Variant(
         entry.textsByWord("when"),

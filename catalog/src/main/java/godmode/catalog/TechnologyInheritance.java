@@ -12,38 +12,45 @@ import org.jspecify.annotations.Nullable;
  * as Patroni runs PostgreSQL.
  */
 final class TechnologyInheritance {
-  private static final List<String> SPELLINGS =
+
+  /**
+   * The inherited keys of {@code written-in}, the section that says how settings are spelled in
+   * environment variables, options and files.
+   */
+  private static final List<String> INHERITED_SYNTAX_KEYS =
       List.of("environment", "options", "below", "patterns");
 
   private TechnologyInheritance() {}
 
   /** Adds the inherited entries to the document of a technology. */
-  static void add(Map<String, Object> base, Map<String, Object> own) {
-    Map<String, Object> hazards = new LinkedHashMap<>(mapping(base.get("hazards")));
-    hazards.putAll(mapping(own.get("hazards")));
+  static void add(Map<String, Object> baseDocument, Map<String, Object> document) {
+    Map<String, Object> hazards = new LinkedHashMap<>(mapping(baseDocument.get("hazards")));
+    hazards.putAll(mapping(document.get("hazards")));
     if (!hazards.isEmpty()) {
-      own.put("hazards", hazards);
+      document.put("hazards", hazards);
     }
-    Map<String, Object> spelling = new LinkedHashMap<>(mapping(own.get("written-in")));
-    Map<String, Object> ofBase = mapping(base.get("written-in"));
-    for (String key : SPELLINGS) {
-      List<Object> both =
-          Stream.concat(list(spelling.get(key)).stream(), list(ofBase.get(key)).stream())
+    Map<String, Object> syntax = new LinkedHashMap<>(mapping(document.get("written-in")));
+    Map<String, Object> baseSyntax = mapping(baseDocument.get("written-in"));
+    for (String key : INHERITED_SYNTAX_KEYS) {
+      List<Object> combined =
+          Stream.concat(list(syntax.get(key)).stream(), list(baseSyntax.get(key)).stream())
               .distinct()
               .toList();
-      if (!both.isEmpty()) {
-        spelling.put(key, both);
+      if (!combined.isEmpty()) {
+        syntax.put(key, combined);
       }
     }
-    if (!spelling.isEmpty()) {
-      own.put("written-in", spelling);
+    if (!syntax.isEmpty()) {
+      document.put("written-in", syntax);
     }
-    List<Object> settings = new ArrayList<>(list(own.get("more-settings")));
-    List<Object> keys = Stream.concat(keys(own.get("settings")), keys(settings)).toList();
-    list(base.get("settings")).stream()
-        .filter(setting -> !keys.contains(mapping(setting).get("key")))
+    List<Object> settings = new ArrayList<>(list(document.get("more-settings")));
+    List<Object> declaredKeys =
+        Stream.concat(keys(document.get("settings")), keys(settings)).toList();
+    // A setting that the technology declares itself overrides the inherited one.
+    list(baseDocument.get("settings")).stream()
+        .filter(setting -> !declaredKeys.contains(mapping(setting).get("key")))
         .forEach(settings::add);
-    own.put("more-settings", settings);
+    document.put("more-settings", settings);
   }
 
   private static Stream<Object> keys(@Nullable Object settings) {
@@ -52,16 +59,16 @@ final class TechnologyInheritance {
   }
 
   private static Map<String, Object> mapping(@Nullable Object value) {
-    Map<String, Object> byText = new LinkedHashMap<>();
+    Map<String, Object> entries = new LinkedHashMap<>();
     if (value instanceof Map<?, ?> mapping) {
-      mapping.forEach((key, one) -> byText.put(String.valueOf(key), one));
+      mapping.forEach((key, entryValue) -> entries.put(String.valueOf(key), entryValue));
     }
-    return byText;
+    return entries;
   }
 
   private static List<Object> list(@Nullable Object value) {
-    if (value instanceof List<?> several) {
-      return List.copyOf(several);
+    if (value instanceof List<?> elements) {
+      return List.copyOf(elements);
     }
     return value == null ? List.of() : List.of(value);
   }

@@ -39,7 +39,9 @@ import java.util.stream.Collectors;
 
 /** Parses a technology file; the module's README describes the keys. */
 final class TechnologyParser {
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_.]+");
+
+  /** A default that is a single value, such as {@code 30s} or {@code read_committed}. */
+  private static final Pattern PLAIN_VALUE = Pattern.compile("[A-Za-z0-9_.]+");
 
   private TechnologyParser() {}
 
@@ -71,13 +73,13 @@ final class TechnologyParser {
         file.list("analyses", TechnologyParser::analysis),
         file.list("remarks", TechnologyParser::remark),
         file.texts("sources"),
-        file.optional("written-in", TechnologyParser::spelling).orElse(SettingSyntax.PLAIN),
+        file.optional("written-in", TechnologyParser::settingSyntax).orElse(SettingSyntax.PLAIN),
         file.listByName("hazards", HazardParser::hazard),
         file.constants(ClusteringTrait.class, "traits"),
         replication);
   }
 
-  private static SettingSyntax spelling(YamlSection section) {
+  private static SettingSyntax settingSyntax(YamlSection section) {
     return new SettingSyntax(
         section.texts("programs"),
         section.texts("files"),
@@ -87,13 +89,14 @@ final class TechnologyParser {
         section.optionalText("voter"),
         section.texts("joins"),
         section.textsByWord("used-as"),
-        section.list("patterns", TechnologyParser::clue));
+        section.list("patterns", TechnologyParser::extractionPattern));
   }
 
-  private static FactExtractionPattern clue(YamlSection section) {
+  private static FactExtractionPattern extractionPattern(YamlSection section) {
     return new FactExtractionPattern(
         section.texts("in"),
         section.optionalText("key"),
+        // The expression "^" is found in every value.
         section.optionalText("value").orElse("^"),
         section.texts("with"),
         section.texts("without"),
@@ -191,7 +194,7 @@ final class TechnologyParser {
     return new DocumentedSetting(
         section.text("key"),
         section.texts("scopes"),
-        standard(section),
+        defaultAsText(section),
         defaults(section),
         section.optionalText("unit").orElse(""),
         section.text("safe"),
@@ -201,31 +204,39 @@ final class TechnologyParser {
         section.optionalText("environment"),
         section.optionalText("formerly"),
         section.texts("also"),
-        says(section),
+        statedFacts(section),
         section.optionalText("note"),
         section.provenance());
   }
 
-  /** {@code says: peers}, or with words {@code says: {flush: {'off': never}}}. */
-  private static SortedMap<String, SortedMap<String, String>> says(YamlSection section) {
-    SortedMap<String, SortedMap<String, String>> says = new TreeMap<>();
+  /**
+   * Parses which facts a setting states, as translations of its values by attribute. With {@code
+   * says: peers}, the value is taken as it is, so there are no translations; {@code says: {flush:
+   * {'off': never}}} translates single values.
+   */
+  private static SortedMap<String, SortedMap<String, String>> statedFacts(YamlSection section) {
+    SortedMap<String, SortedMap<String, String>> translationsByAttribute = new TreeMap<>();
     if (section.isMapping("says")) {
       section.optional(
           "says",
-          words -> {
+          saysSection -> {
             section
                 .keys("says")
-                .forEach(attribute -> says.put(attribute, words.textByWord(attribute)));
-            return says;
+                .forEach(
+                    attribute ->
+                        translationsByAttribute.put(attribute, saysSection.textByWord(attribute)));
+            return translationsByAttribute;
           });
     } else {
-      section.texts("says").forEach(attribute -> says.put(attribute, new TreeMap<>()));
+      section
+          .texts("says")
+          .forEach(attribute -> translationsByAttribute.put(attribute, new TreeMap<>()));
     }
-    return says;
+    return translationsByAttribute;
   }
 
   /** The default as display text: {@code 1 (<3.0), all (>=3.0)}. */
-  private static String standard(YamlSection section) {
+  private static String defaultAsText(YamlSection section) {
     return section.isMapping("default")
         ? section.textByWord("default").entrySet().stream()
             .map(entry -> entry.getValue() + " (" + entry.getKey() + ")")
@@ -233,7 +244,10 @@ final class TechnologyParser {
         : section.text("default");
   }
 
-  /** Only plain values. A default that needs a sentence is display text. */
+  /**
+   * Returns the defaults that rules can compare. A default that is described in a sentence is only
+   * displayed, so it is left out.
+   */
   private static List<DocumentedSetting.Default> defaults(YamlSection section) {
     if (section.isMapping("default")) {
       return section.textByWord("default").entrySet().stream()
@@ -243,7 +257,7 @@ final class TechnologyParser {
           .toList();
     }
     String text = section.text("default");
-    return PLAIN.matcher(text).matches()
+    return PLAIN_VALUE.matcher(text).matches()
         ? List.of(new DocumentedSetting.Default(VersionRange.all(), text))
         : List.of();
   }
@@ -271,18 +285,21 @@ final class TechnologyParser {
     return new DefaultTimeout(section.text("key"), section.text("value"), section.provenance());
   }
 
-  /** An analysis is its own source. */
+  /**
+   * Parses a published fault-injection study, such as a Jepsen report. Its address is also its
+   * citation.
+   */
   private static FaultInjectionStudy analysis(YamlSection section) {
     String address = section.text("address");
     int year = section.number("year").orElseThrow(() -> new IllegalArgumentException("no year"));
-    Optional<String> part = section.optionalText("unverified-part");
-    boolean unverified = section.optionalFlag("unverified").orElse(false);
+    Optional<String> unverifiedPart = section.optionalText("unverified-part");
+    boolean isUnverified = section.optionalFlag("unverified").orElse(false);
     return new FaultInjectionStudy(
         section.text("target"),
         year,
         section.text("finding"),
         address,
-        new SourceCitations(List.of(address), unverified, part));
+        new SourceCitations(List.of(address), isUnverified, unverifiedPart));
   }
 
   private static TechnologyNote remark(YamlSection section) {

@@ -17,8 +17,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Binds a file in {@code upgrades/}, which the module's README describes. */
+/**
+ * Parses a file in {@code upgrades/}, which says what happens to a product's stored data when its
+ * version or settings change. The module's README describes the keys.
+ */
 final class UpgradeGuideParser {
+
+  /**
+   * Replaces {@code {version}} in an image pattern, and captures a version such as {@code 16.4.1}.
+   */
   private static final String VERSION_GROUP = "(\\d{1,6}(?:\\.\\d{1,6}){0,3})";
 
   private UpgradeGuideParser() {}
@@ -35,9 +42,9 @@ final class UpgradeGuideParser {
   }
 
   private static <T> Map<String, T> byName(
-      YamlSection file, String key, Function<YamlSection, T> reading) {
+      YamlSection file, String key, Function<YamlSection, T> entryParser) {
     Map<String, T> entries = new TreeMap<>();
-    file.listByName(key, (name, entry) -> Map.entry(name, reading.apply(entry)))
+    file.listByName(key, (name, entry) -> Map.entry(name, entryParser.apply(entry)))
         .forEach(entry -> entries.put(entry.getKey(), entry.getValue()));
     return entries;
   }
@@ -58,18 +65,21 @@ final class UpgradeGuideParser {
 
   private static Map<EditKind, Map<String, String>> edits(YamlSection entries) {
     Map<EditKind, Map<String, String>> edits = new TreeMap<>();
-    for (String word : entries.keys()) {
+    for (String kindName : entries.keys()) {
       edits.put(
-          EditKind.ofWord(word)
-              .orElseThrow(() -> new IllegalArgumentException("'" + word + "' is no kind of edit")),
-          entries.textByWord(word));
+          EditKind.ofWord(kindName)
+              .orElseThrow(
+                  () -> new IllegalArgumentException("'" + kindName + "' is no kind of edit")),
+          entries.textByWord(kindName));
     }
     return edits;
   }
 
   private static UpgradeGuide.Chart chart(YamlSection entry) {
     NavigableMap<ChartVersion, String> tags = new TreeMap<>();
-    entry.textByWord("tags").forEach((from, tag) -> tags.put(ChartVersion.of(from), tag));
+    entry
+        .textByWord("tags")
+        .forEach((firstChartVersion, tag) -> tags.put(ChartVersion.of(firstChartVersion), tag));
     return new UpgradeGuide.Chart(
         entry.text("image"),
         entry.optionalText("image-at").orElse("image.repository"),
@@ -88,6 +98,7 @@ final class UpgradeGuideParser {
             ? Optional.empty()
             : Optional.of(entry.constant(Effect.class, "effect"));
     List<String> steps = entry.texts("steps");
+    // A rule that reports an effect must also say how to make the change safely.
     if (effect.isPresent() && steps.isEmpty()) {
       throw new IllegalArgumentException("'" + entry.text("message") + "' has no steps");
     }
@@ -109,8 +120,10 @@ final class UpgradeGuideParser {
         entry.provenance());
   }
 
+  /** Parses the conditions on the server before ({@code from}) or after ({@code to}) a change. */
   private static UpgradeRule.Side side(YamlSection rule, String key) {
     Map<String, String> facts = rule.textByWord(key);
+    // The version is a range, so it is kept apart from the other facts.
     Optional<String> versions = Optional.ofNullable(facts.remove(Server.VERSION));
     return new UpgradeRule.Side(versions.map(VersionRange::of), facts);
   }

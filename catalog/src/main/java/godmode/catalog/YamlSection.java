@@ -18,11 +18,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One mapping of a file. It records which keys were read, so that unknown keys can be rejected. */
+/**
+ * One mapping of a YAML file, with typed access to its values. It records which keys were read, so
+ * that unknown keys can be rejected.
+ */
 final class YamlSection {
+
+  /**
+   * The prefix of keys in error messages, such as {@code fingerprints.}; empty at the top level.
+   */
   private final String path;
+
   private final Map<String, ?> values;
-  private final Set<String> asked = new HashSet<>();
+  private final Set<String> requestedKeys = new HashSet<>();
 
   YamlSection(String path, Map<String, ?> values) {
     this.path = path;
@@ -30,10 +38,10 @@ final class YamlSection {
   }
 
   /** Applies a reader to this section, and rejects any key that it did not read. */
-  <T> T as(Function<YamlSection, T> reading) {
-    T result = reading.apply(this);
+  <T> T as(Function<YamlSection, T> reader) {
+    T result = reader.apply(this);
     for (String key : values.keySet()) {
-      if (!asked.contains(key)) {
+      if (!requestedKeys.contains(key)) {
         throw new IllegalArgumentException("'" + path + key + "' is no key we know");
       }
     }
@@ -62,7 +70,12 @@ final class YamlSection {
   SortedMap<String, String> textByWord(String key) {
     SortedMap<String, String> texts = new TreeMap<>();
     optionalSection(key)
-        .ifPresent(section -> section.values.keySet().forEach(k -> texts.put(k, section.text(k))));
+        .ifPresent(
+            section ->
+                section
+                    .values
+                    .keySet()
+                    .forEach(entryKey -> texts.put(entryKey, section.text(entryKey))));
     return texts;
   }
 
@@ -70,7 +83,12 @@ final class YamlSection {
   SortedMap<String, List<String>> textsByWord(String key) {
     SortedMap<String, List<String>> texts = new TreeMap<>();
     optionalSection(key)
-        .ifPresent(section -> section.values.keySet().forEach(k -> texts.put(k, section.texts(k))));
+        .ifPresent(
+            section ->
+                section
+                    .values
+                    .keySet()
+                    .forEach(entryKey -> texts.put(entryKey, section.texts(entryKey))));
     return texts;
   }
 
@@ -83,7 +101,10 @@ final class YamlSection {
                 section
                     .values
                     .keySet()
-                    .forEach(k -> texts.put(constant(type, path + key, k), section.texts(k))));
+                    .forEach(
+                        entryKey ->
+                            texts.put(
+                                constant(type, path + key, entryKey), section.texts(entryKey))));
     return texts;
   }
 
@@ -113,7 +134,10 @@ final class YamlSection {
                 });
   }
 
-  /** {@code object-store} and {@code PC/EC} to constants. */
+  /**
+   * Returns the enum constant that the value names, as {@code object-store} names {@code
+   * OBJECT_STORE} and {@code PC/EC} names {@code PC_EC}.
+   */
   <E extends Enum<E>> E constant(Class<E> type, String key) {
     return constant(type, path + key, text(key));
   }
@@ -122,16 +146,16 @@ final class YamlSection {
     return texts(key).stream().map(word -> constant(type, path + key, word)).toList();
   }
 
-  <T> Optional<T> optional(String key, Function<YamlSection, T> reading) {
-    return optionalSection(key).map(section -> section.as(reading));
+  <T> Optional<T> optional(String key, Function<YamlSection, T> reader) {
+    return optionalSection(key).map(section -> section.as(reader));
   }
 
-  <T> List<T> list(String key, Function<YamlSection, T> reading) {
+  <T> List<T> list(String key, Function<YamlSection, T> reader) {
     Object value = get(key);
     List<T> results = new ArrayList<>();
     if (value instanceof List<?> sections) {
       for (Object section : sections) {
-        results.add(section(key, section).as(reading));
+        results.add(section(key, section).as(reader));
       }
     } else if (value != null) {
       throw new IllegalArgumentException("'" + path + key + "' is not a list");
@@ -139,7 +163,7 @@ final class YamlSection {
     return results;
   }
 
-  /** Whether there are several values, each under its own key. */
+  /** Whether the key holds a nested mapping. */
   boolean isMapping(String key) {
     return values.get(key) instanceof Map<?, ?>;
   }
@@ -160,19 +184,23 @@ final class YamlSection {
   Map<String, String> orderedTexts(String key) {
     Map<String, String> texts = new LinkedHashMap<>();
     optionalSection(key)
-        .ifPresent(section -> keys(key).forEach(k -> texts.put(k, section.text(k))));
+        .ifPresent(
+            section -> keys(key).forEach(entryKey -> texts.put(entryKey, section.text(entryKey))));
     return texts;
   }
 
   /** A mapping from names to sections. Each of a section's {@code variants} is read separately. */
-  <T> List<T> listByName(String key, BiFunction<String, YamlSection, T> reading) {
+  <T> List<T> listByName(String key, BiFunction<String, YamlSection, T> reader) {
     List<T> results = new ArrayList<>();
     optionalSection(key)
         .ifPresent(
-            named -> {
+            sectionsByName -> {
               for (String name : keys(key)) {
-                for (Object one : variants(named.get(name))) {
-                  results.add(named.section(name, one).as(section -> reading.apply(name, section)));
+                for (Object variant : variants(sectionsByName.get(name))) {
+                  results.add(
+                      sectionsByName
+                          .section(name, variant)
+                          .as(section -> reader.apply(name, section)));
                 }
               }
             });
@@ -181,12 +209,14 @@ final class YamlSection {
 
   /** The keys of a variant replace the shared ones, but its conditions are added to theirs. */
   private static List<?> variants(@Nullable Object value) {
-    if (!(value instanceof Map<?, ?> shared && shared.get("variants") instanceof List<?> all)) {
-      return value instanceof List<?> several ? several : Stream.ofNullable(value).toList();
+    if (!(value instanceof Map<?, ?> shared
+        && shared.get("variants") instanceof List<?> overrides)) {
+      // Without "variants", the value is one section or a list of complete sections.
+      return value instanceof List<?> elements ? elements : Stream.ofNullable(value).toList();
     }
     List<Object> variants = new ArrayList<>();
-    for (Object one : all) {
-      Map<Object, Object> variant = merged(shared, one);
+    for (Object override : overrides) {
+      Map<Object, Object> variant = merged(shared, override);
       variant.remove("variants");
       variant.put("when", merged(shared.get("when"), variant.get("when")));
       variants.add(variant);
@@ -195,30 +225,33 @@ final class YamlSection {
   }
 
   private static Map<Object, Object> merged(@Nullable Object first, @Nullable Object second) {
-    Map<Object, Object> both = new LinkedHashMap<>();
-    for (Object one : Arrays.asList(first, second)) {
-      if (one instanceof Map<?, ?> mapping) {
-        both.putAll(mapping);
+    Map<Object, Object> mergedEntries = new LinkedHashMap<>();
+    for (Object source : Arrays.asList(first, second)) {
+      if (source instanceof Map<?, ?> mapping) {
+        mergedEntries.putAll(mapping);
       }
     }
-    return both;
+    return mergedEntries;
   }
 
-  /** The three keys that every fact may carry. */
+  /**
+   * Reads the keys that every fact may carry: {@code source}, {@code unverified} and {@code
+   * unverified-part}.
+   */
   SourceCitations provenance() {
     return provenance(List.of());
   }
 
   /** The same, after sources that are listed under another key. */
-  SourceCitations provenance(List<String> first) {
+  SourceCitations provenance(List<String> leadingSources) {
     return new SourceCitations(
-        Stream.concat(first.stream(), texts("source").stream()).distinct().toList(),
+        Stream.concat(leadingSources.stream(), texts("source").stream()).distinct().toList(),
         optionalFlag("unverified").orElse(false),
         optionalText("unverified-part"));
   }
 
   private @Nullable Object get(String key) {
-    asked.add(key);
+    requestedKeys.add(key);
     return values.get(key);
   }
 
@@ -228,9 +261,9 @@ final class YamlSection {
 
   private YamlSection section(String key, Object value) {
     if (value instanceof Map<?, ?> mapping) {
-      Map<String, Object> byText = new TreeMap<>();
-      mapping.forEach((k, v) -> byText.put(String.valueOf(k), v));
-      return new YamlSection(path + key + ".", byText);
+      Map<String, Object> entries = new TreeMap<>();
+      mapping.forEach((entryKey, entryValue) -> entries.put(String.valueOf(entryKey), entryValue));
+      return new YamlSection(path + key + ".", entries);
     }
     throw new IllegalArgumentException("'" + path + key + "' is not a mapping");
   }
@@ -240,9 +273,9 @@ final class YamlSection {
       return List.of(text);
     }
     List<String> texts = new ArrayList<>();
-    if (value instanceof List<?> several) {
-      for (Object one : several) {
-        if (!(one instanceof String text)) {
+    if (value instanceof List<?> elements) {
+      for (Object element : elements) {
+        if (!(element instanceof String text)) {
           throw new IllegalArgumentException("'" + path + "' holds more than plain values");
         }
         texts.add(text);
