@@ -7,10 +7,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * How users come to a component.
+ * The way that the requests of users take to a component.
  *
- * @param through what every request passes first, the outermost first
- * @param mayPass what may lie on the way as well, such as the sites that call an API
+ * @param through the components that every request passes first, the outermost first
+ * @param mayPass the components that may lie on the way as well, such as the sites that call an API
+ * @param way whether the files show that users reach the component
  */
 public record Access(List<String> through, Set<String> mayPass, Way way) {
   public static final Access DIRECT = new Access(List.of(), Set.of(), Way.SHOWN);
@@ -19,9 +20,14 @@ public record Access(List<String> through, Set<String> mayPass, Way way) {
 
   /** What the files say about a way from the users. */
   public enum Way {
+
+    /** The files show how users reach the component. */
     SHOWN,
+
+    /** The files do not show whether users reach the component. */
     UNKNOWN,
-    /** They show how users get in, and none of these ways leads here. */
+
+    /** The files show how users get in, and none of these ways leads to the component. */
     NONE
   }
 
@@ -39,28 +45,32 @@ public record Access(List<String> through, Set<String> mayPass, Way way) {
   }
 
   /** This way, continued through further components. */
-  Access past(List<String> further) {
+  Access past(List<String> nextComponents) {
     return new Access(
-        Stream.concat(through.stream(), further.stream()).distinct().toList(), mayPass, way);
+        Stream.concat(through.stream(), nextComponents.stream()).distinct().toList(), mayPass, way);
   }
 
   /** This way, on which other components may lie. */
   Access perhapsPast(Collection<String> others) {
-    Set<String> all = new HashSet<>(mayPass);
-    all.addAll(others);
-    through.forEach(all::remove);
-    return new Access(through, all, way);
+    Set<String> possibleComponents = new HashSet<>(mayPass);
+    possibleComponents.addAll(others);
+    // A component that is certainly on the way is not also listed as a possible one.
+    through.forEach(possibleComponents::remove);
+    return new Access(through, possibleComponents, way);
   }
 
   /** Any one of several ways: only what lies on all of them is certain. */
   static Access anyOf(List<Access> ways) {
-    List<String> common =
+    List<String> sharedComponents =
         ways.get(0).through.stream()
             .filter(id -> ways.stream().allMatch(it -> it.through.contains(id)))
             .toList();
+    // If the ways share no component, the result looks like direct access, which is only proven by
+    // a way that really is direct.
     boolean isShown =
-        ways.stream().anyMatch(it -> it.isShown() && (!common.isEmpty() || it.through.isEmpty()));
-    return new Access(common, Set.of(), isShown ? Way.SHOWN : Way.UNKNOWN)
+        ways.stream()
+            .anyMatch(it -> it.isShown() && (!sharedComponents.isEmpty() || it.through.isEmpty()));
+    return new Access(sharedComponents, Set.of(), isShown ? Way.SHOWN : Way.UNKNOWN)
         .perhapsPast(
             ways.stream()
                 .flatMap(it -> Stream.concat(it.through.stream(), it.mayPass.stream()))

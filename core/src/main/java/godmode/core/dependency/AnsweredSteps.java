@@ -14,15 +14,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Brings the steps of a function in line with what people say about it. An answer settles only the
- * component that it names: what lies behind that one becomes no more certain.
+ * Corrects the steps of a function (the components that its work reaches) with the answers in the
+ * design record about which components it needs. An answer settles only the component that it
+ * names: the steps behind that component become no more certain.
  */
 public final class AnsweredSteps {
 
-  private static final String BECAUSE = "the design record says so";
+  private static final String DECLARED_REASON = "the design record says so";
 
-  /** Behind a store or a proxy lies the work of others. */
-  private static final Set<ComponentType> RUN_CODE =
+  /**
+   * The types of component from which a walk continues. The dependencies of a store or a proxy
+   * serve the work of other callers.
+   */
+  private static final Set<ComponentType> TYPES_THAT_RUN_CODE =
       EnumSet.of(ComponentType.SERVICE, ComponentType.AUTH_SERVER);
 
   private final DependencyGraph graph;
@@ -41,20 +45,26 @@ public final class AnsweredSteps {
             outcome ->
                 outcome
                     .edgeType()
+                    // Edge types are ordered by harm, so the answer can only lower the harm of a
+                    // step.
                     .map(type -> type.compareTo(step.type()) < 0 ? step.as(type) : step))
         .orElse(Optional.of(step));
   }
 
-  /** Uncertain steps to the services that people name and the walk has missed, to go on from. */
-  List<Step> missing(List<Step> found) {
-    return answered(found, false).stream()
-        .filter(it -> RUN_CODE.contains(DependencyGraph.typeOf(node(it))))
+  /**
+   * Uncertain steps to the services that the answers name and the walk has missed. The walk
+   * continues from them.
+   */
+  List<Step> missing(List<Step> detectedSteps) {
+    return stepsFromAnswers(detectedSteps, false).stream()
+        .filter(it -> TYPES_THAT_RUN_CODE.contains(DependencyGraph.typeOf(node(it))))
         .filter(
-            it ->
-                found.stream()
+            answeredStep ->
+                detectedSteps.stream()
                     .noneMatch(
                         step ->
-                            step.component().equals(it.component()) && step.type() == it.type()))
+                            step.component().equals(answeredStep.component())
+                                && step.type() == answeredStep.type()))
         .toList();
   }
 
@@ -63,43 +73,48 @@ public final class AnsweredSteps {
   }
 
   /** One certain step to each component of this deployment that people say is needed. */
-  public List<Step> confirmed(List<Step> found) {
-    return answered(found, true);
+  public List<Step> confirmed(List<Step> detectedSteps) {
+    return stepsFromAnswers(detectedSteps, true);
   }
 
   /** The steps, with a confirmed one in place of all others to its component. */
-  public List<Step> settled(Collection<Step> found) {
+  public List<Step> settled(Collection<Step> detectedSteps) {
     return Stream.concat(
-            found.stream().filter(it -> needs.outcome(it.component()).isEmpty()),
-            confirmed(List.copyOf(found)).stream())
+            detectedSteps.stream().filter(it -> needs.outcome(it.component()).isEmpty()),
+            confirmed(List.copyOf(detectedSteps)).stream())
         .toList();
   }
 
-  private List<Step> answered(List<Step> found, boolean certain) {
-    Step handler = found.stream().filter(it -> !it.isPassed()).findFirst().orElse(null);
+  private List<Step> stepsFromAnswers(List<Step> detectedSteps, boolean certain) {
+    // The handler is the first component that does more than pass the request on.
+    Step handlerStep = detectedSteps.stream().filter(it -> !it.isPassed()).findFirst().orElse(null);
     List<Step> steps = new ArrayList<>();
     needs
         .byComponent()
         .forEach(
             (component, answer) -> {
               Optional<EdgeType> type = answer.outcome().edgeType();
+              // An answer has no edge type if it says that the component is not needed.
               if (type.isEmpty() || graph.node(component).isEmpty()) {
                 return;
               }
-              Optional<Step> known =
-                  found.stream()
+              Optional<Step> worstDetectedStep =
+                  detectedSteps.stream()
                       .filter(it -> it.component().equals(component))
+                      // The answer must not make an uncertain way to the component look certain.
                       .filter(it -> it.previous() == null || it.previous().certain())
                       .max(Step.BY_HARM);
               steps.add(
                   new Step(
                       component,
                       "",
-                      known.filter(Step::isPassed).isPresent(),
+                      worstDetectedStep.filter(Step::isPassed).isPresent(),
                       type.get(),
                       certain,
-                      known.isPresent() ? known.get().previous() : handler,
-                      BECAUSE,
+                      worstDetectedStep.isPresent()
+                          ? worstDetectedStep.get().previous()
+                          : handlerStep,
+                      DECLARED_REASON,
                       answer.places()));
             });
     return steps;

@@ -21,8 +21,14 @@ import java.util.stream.Collectors;
  * @param cluster empty if the deployment does not show which one it is
  */
 public record Broker(String technology, Optional<Cluster> cluster) {
-  private static final String TECHNOLOGY = "technology:";
-  private static final String ANY = ComponentType.BROKER.word();
+
+  /**
+   * The prefix of a target that names a product or a role instead of a component, as in {@code
+   * technology:redis}.
+   */
+  private static final String TECHNOLOGY_PREFIX = "technology:";
+
+  private static final String ANY_BROKER = ComponentType.BROKER.word();
 
   /**
    * Finds the broker among the connections of its client, or else in the whole deployment.
@@ -30,34 +36,46 @@ public record Broker(String technology, Optional<Cluster> cluster) {
    * @param target as a {@link Wiring.Need} names it
    */
   static Broker of(Design design, String client, String target, String channel) {
-    if (!target.isEmpty() && !target.startsWith(TECHNOLOGY)) {
+    if (!target.isEmpty() && !target.startsWith(TECHNOLOGY_PREFIX)) {
       return design.cluster(target).map(Broker::of).orElse(new Broker("", Optional.empty()));
     }
-    String technology = target.isEmpty() ? ANY : target.substring(TECHNOLOGY.length());
-    List<Cluster> possible =
+    String technology =
+        target.isEmpty() ? ANY_BROKER : target.substring(TECHNOLOGY_PREFIX.length());
+    List<Cluster> fittingStores =
         design.clusters().stream()
             .filter(
                 store ->
                     fits(store, technology)
-                        || (technology.equals(ANY) && holdsJobs(design, client, store)))
+                        || (technology.equals(ANY_BROKER) && holdsJobs(design, client, store)))
             .toList();
-    List<Cluster> defining =
-        possible.stream().filter(store -> defines(design, store, channel)).toList();
+    List<Cluster> storesWithChannel =
+        fittingStores.stream().filter(store -> definesChannel(design, store, channel)).toList();
+    // A component that is itself one queue cannot carry a channel of another name.
     List<Cluster> candidates =
-        defining.isEmpty()
-            ? possible.stream().filter(store -> channel.isEmpty() || !isOneChannel(store)).toList()
-            : defining;
-    Set<String> used =
+        storesWithChannel.isEmpty()
+            ? fittingStores.stream()
+                .filter(store -> channel.isEmpty() || !isOneChannel(store))
+                .toList()
+            : storesWithChannel;
+    Set<String> connectedIds =
         design.linksFrom(client).stream().map(DependencyLink::target).collect(Collectors.toSet());
-    List<Cluster> linked = candidates.stream().filter(store -> used.contains(store.id())).toList();
-    return only(linked)
+    List<Cluster> connectedCandidates =
+        candidates.stream().filter(store -> connectedIds.contains(store.id())).toList();
+    // A real broker wins over a store such as Redis, which the client may use as a cache. A single
+    // queue without a connection counts only if it has the channel's name.
+    return only(connectedCandidates)
         .or(
             () ->
                 only(
-                    linked.stream().filter(store -> store.type() == ComponentType.BROKER).toList()))
-        .or(() -> only(candidates).filter(store -> !defining.isEmpty() || !isOneChannel(store)))
+                    connectedCandidates.stream()
+                        .filter(store -> store.type() == ComponentType.BROKER)
+                        .toList()))
+        .or(
+            () ->
+                only(candidates)
+                    .filter(store -> !storesWithChannel.isEmpty() || !isOneChannel(store)))
         .map(Broker::of)
-        .orElse(new Broker(technology.equals(ANY) ? "" : technology, Optional.empty()));
+        .orElse(new Broker(technology.equals(ANY_BROKER) ? "" : technology, Optional.empty()));
   }
 
   private static Broker of(Cluster cluster) {
@@ -67,6 +85,7 @@ public record Broker(String technology, Optional<Cluster> cluster) {
   private static boolean fits(Cluster cluster, String technology) {
     return cluster.runs(technology)
         || cluster.type().word().equals(technology)
+        // Valkey is a fork of Redis, and Redis clients work with it.
         || (technology.equals("redis") && cluster.runs("valkey"));
   }
 
@@ -85,12 +104,19 @@ public record Broker(String technology, Optional<Cluster> cluster) {
             .isPresent();
   }
 
-  /** Whether the deployment has no broker, and the client sends with a library that needs none. */
+  /**
+   * Whether the deployment has no broker, and the client sends with a library that supports several
+   * protocols, so that Redis may be its transport.
+   */
   private static boolean sendsToAnyProtocol(Design design, String client) {
     return design.clusters().stream().noneMatch(store -> store.type() == ComponentType.BROKER)
         && design.derived(Senders.class, Broker::sendersToAnyProtocol).ids().contains(client);
   }
 
+  /**
+   * The components that send with a library for several protocols. The type is the key under which
+   * the design caches them.
+   */
   private record Senders(Set<String> ids) {}
 
   private static Senders sendersToAnyProtocol(Design design) {
@@ -100,12 +126,14 @@ public record Broker(String technology, Optional<Cluster> cluster) {
                 handler ->
                     handler.effects().stream()
                         .flatMap(it -> it.options().text(HandlerOption.CONFIRMED).stream())
+                        // Only a library for several protocols leaves the confirmation to the
+                        // protocol.
                         .anyMatch("by-protocol"::equals))
             .map(Handler::owner)
             .collect(Collectors.toSet()));
   }
 
-  private static boolean defines(Design design, Cluster cluster, String channel) {
+  private static boolean definesChannel(Design design, Cluster cluster, String channel) {
     return isOneChannel(cluster)
         ? cluster.id().equals(channel)
         : design.channels().stream()
@@ -121,7 +149,10 @@ public record Broker(String technology, Optional<Cluster> cluster) {
     return clusters.size() == 1 ? Optional.of(clusters.get(0)) : Optional.empty();
   }
 
-  /** Whether its product is known, and no component of a deployment may be of that product. */
+  /**
+   * Whether the product of this broker is known, and no component of the deployment can be that
+   * product. A broker of unknown product could be it.
+   */
   boolean isMissingFrom(Design design) {
     return !technology.isEmpty()
         && cluster.stream().allMatch(store -> isOnlyImplied(store, design))
@@ -133,7 +164,10 @@ public record Broker(String technology, Optional<Cluster> cluster) {
                         || (store.type() == ComponentType.BROKER && store.technology().isEmpty()));
   }
 
-  /** Whether a client library is all that suggests it. */
+  /**
+   * Whether a client library is the only evidence for the cluster. Such a cluster is named after
+   * its product, and no file runs, declares or addresses it.
+   */
   static boolean isOnlyImplied(Cluster cluster, Design design) {
     return cluster.runs(cluster.id())
         && !isStarted(cluster)
@@ -142,7 +176,7 @@ public record Broker(String technology, Optional<Cluster> cluster) {
         && design.linksTo(cluster.id()).stream().noneMatch(DependencyLink::isNamed);
   }
 
-  /** Whether the files of the deployment run it. */
+  /** Whether the files of the deployment run the cluster. */
   static boolean isStarted(Cluster cluster) {
     return cluster.facts().mentions(Attributes.ORCHESTRATOR)
         || cluster.facts().mentions(Attributes.PLATFORM);

@@ -31,44 +31,49 @@ import java.util.regex.Pattern;
  * actual call.
  */
 public final class CallChains {
-  private static final Set<ComponentType> WAITING =
+
+  /** The types of component that wait for the response to a call of their own. */
+  private static final Set<ComponentType> WAITING_TYPES =
       Set.of(ComponentType.SERVICE, ComponentType.WEB_APP);
 
   /** Limits the search for call chains, so that it also ends on a dense graph. */
   private static final int STEPS_MAX = 20_000;
 
   /** The maximum number of services that one search for a cycle visits. */
-  private static final int CIRCLE_MAX = 1_000;
+  private static final int CYCLE_VISITS_MAX = 1_000;
 
-  private static final Pattern SOURCE = Pattern.compile(".*\\.(java|kt)");
+  /** Matches the path of a Java or Kotlin file, such as {@code src/OrderClient.java}. */
+  private static final Pattern SOURCE_FILE = Pattern.compile(".*\\.(java|kt)");
 
   /** For each caller, its callees and the fact that shows each call to be synchronous. */
   private final Map<String, SortedMap<String, Fact<Boolean>>> calls = new TreeMap<>();
 
-  private final Set<String> called = new HashSet<>();
+  private final Set<String> calledServices = new HashSet<>();
 
-  private int steps;
+  private int searchSteps;
 
   private CallChains() {}
 
   /** The graph of observed calls. */
   public static CallChains seen(Design design) {
-    return both(design).chains();
+    return graphsOf(design).observed();
   }
 
   /** The graph of observed calls and of calls that a configured address makes possible. */
   public static CallChains possible(Design design) {
-    return both(design).possible();
+    return graphsOf(design).possible();
   }
 
-  private record Both(CallChains chains, CallChains possible) {}
+  /** The two graphs of a design, which are cached together. */
+  private record Both(CallChains observed, CallChains possible) {}
 
-  private static Both both(Design design) {
+  private static Both graphsOf(Design design) {
     return design.derived(
         Both.class,
         it ->
             new Both(
                 of(it, fact -> fact.value().orElse(false)),
+                // A connection that is not known to be synchronous or asynchronous may be a call.
                 of(it, fact -> fact.value().orElse(true))));
   }
 
@@ -81,33 +86,33 @@ public final class CallChains {
     return link.kind() == ConnectionKind.CALL && !link.source().equals(link.target());
   }
 
-  private static CallChains of(Design design, Predicate<Fact<Boolean>> counts) {
+  private static CallChains of(Design design, Predicate<Fact<Boolean>> countsAsCall) {
     Set<String> services = new HashSet<>();
     for (Service service : design.services()) {
-      if (WAITING.contains(service.type())) {
+      if (WAITING_TYPES.contains(service.type())) {
         services.add(service.id());
       }
     }
     CallChains graph = new CallChains();
     for (DependencyLink link : DependencyGraph.of(design).uses()) {
-      Fact<Boolean> waits = link.fact(Attributes.SYNCHRONOUS);
+      Fact<Boolean> synchronous = link.fact(Attributes.SYNCHRONOUS);
       if (isCall(link)
           && services.contains(link.source())
           && services.contains(link.target())
-          && counts.test(waits)) {
+          && countsAsCall.test(synchronous)) {
         graph
             .calls
             .computeIfAbsent(link.source(), unused -> new TreeMap<>())
-            .merge(link.target(), waits, CallChains::known);
-        graph.called.add(link.target());
+            .merge(link.target(), synchronous, CallChains::preferKnown);
+        graph.calledServices.add(link.target());
       }
     }
     return graph;
   }
 
   /** Two services may have two connections, of which only one is an observed call. */
-  private static Fact<Boolean> known(Fact<Boolean> one, Fact<Boolean> other) {
-    return one.value().isPresent() ? one : other;
+  private static Fact<Boolean> preferKnown(Fact<Boolean> first, Fact<Boolean> second) {
+    return first.value().isPresent() ? first : second;
   }
 
   /** The services that a service calls, sorted. */
@@ -121,7 +126,7 @@ public final class CallChains {
 
   /** Whether a service has a caller. */
   public boolean isCalled(String service) {
-    return called.contains(service);
+    return calledServices.contains(service);
   }
 
   /**
@@ -129,21 +134,21 @@ public final class CallChains {
    * none.
    */
   public List<String> shortestCycle(String service) {
-    Map<String, String> from = new HashMap<>();
-    ArrayDeque<String> open = new ArrayDeque<>(List.of(service));
-    while (!open.isEmpty() && from.size() < CIRCLE_MAX) {
-      String at = open.remove();
-      for (String next : calledBy(at)) {
+    Map<String, String> callerByService = new HashMap<>();
+    ArrayDeque<String> queue = new ArrayDeque<>(List.of(service));
+    while (!queue.isEmpty() && callerByService.size() < CYCLE_VISITS_MAX) {
+      String current = queue.remove();
+      for (String next : calledBy(current)) {
         if (next.equals(service)) {
-          List<String> way = new ArrayList<>(List.of(service));
-          for (String back = at; back != null; back = from.get(back)) {
-            way.add(back);
+          List<String> cycle = new ArrayList<>(List.of(service));
+          for (String caller = current; caller != null; caller = callerByService.get(caller)) {
+            cycle.add(caller);
           }
-          Collections.reverse(way);
-          return way;
+          Collections.reverse(cycle);
+          return cycle;
         }
-        if (from.putIfAbsent(next, at) == null) {
-          open.add(next);
+        if (callerByService.putIfAbsent(next, current) == null) {
+          queue.add(next);
         }
       }
     }
@@ -152,54 +157,55 @@ public final class CallChains {
 
   /** The longest call chain that starts at a service and visits none twice. */
   public List<String> longestChain(String service) {
-    steps = 0;
-    List<String> best = new ArrayList<>();
-    follow(service, new ArrayList<>(), best);
-    return List.copyOf(best);
+    searchSteps = 0;
+    List<String> longest = new ArrayList<>();
+    extendChain(service, new ArrayList<>(), longest);
+    return List.copyOf(longest);
   }
 
-  private void follow(String at, List<String> way, List<String> best) {
-    way.add(at);
-    steps++;
-    if (way.size() > best.size()) {
-      best.clear();
-      best.addAll(way);
+  private void extendChain(String service, List<String> chain, List<String> longest) {
+    chain.add(service);
+    searchSteps++;
+    if (chain.size() > longest.size()) {
+      longest.clear();
+      longest.addAll(chain);
     }
-    for (String next : calledBy(at)) {
-      if (!way.contains(next) && steps < STEPS_MAX) {
-        follow(next, way, best);
+    for (String next : calledBy(service)) {
+      if (!chain.contains(next) && searchSteps < STEPS_MAX) {
+        extendChain(next, chain, longest);
       }
     }
-    way.remove(way.size() - 1);
+    chain.remove(chain.size() - 1);
   }
 
   /** Each call of a chain with its best location, preferring code to configuration. */
-  public List<CodeFlowStep> steps(List<String> row) {
-    List<CodeFlowStep> found = new ArrayList<>();
-    for (int i = 0; i + 1 < row.size(); i++) {
-      String step = row.get(i) + " calls " + row.get(i + 1);
-      Optional.ofNullable(calls(row.get(i)).get(row.get(i + 1)))
+  public List<CodeFlowStep> steps(List<String> chain) {
+    List<CodeFlowStep> callSteps = new ArrayList<>();
+    for (int i = 0; i + 1 < chain.size(); i++) {
+      String description = chain.get(i) + " calls " + chain.get(i + 1);
+      Optional.ofNullable(calls(chain.get(i)).get(chain.get(i + 1)))
           .flatMap(CallChains::place)
-          .ifPresent(at -> found.add(new CodeFlowStep(step, at)));
+          .ifPresent(location -> callSteps.add(new CodeFlowStep(description, location)));
     }
-    return found;
+    return callSteps;
   }
 
   private static Optional<SourceLocation> place(Fact<Boolean> call) {
     List<SourceLocation> places =
         call.origins().stream().flatMap(origin -> origin.place().stream()).toList();
     return places.stream()
-        .filter(at -> SOURCE.matcher(at.file()).matches())
+        .filter(location -> SOURCE_FILE.matcher(location.file()).matches())
         .findFirst()
         .or(() -> places.stream().findFirst());
   }
 
   /** The facts that show each call of a chain to be synchronous. */
-  public List<Fact<Boolean>> facts(List<String> row) {
-    List<Fact<Boolean>> found = new ArrayList<>();
-    for (int i = 0; i + 1 < row.size(); i++) {
-      Optional.ofNullable(calls(row.get(i)).get(row.get(i + 1))).ifPresent(found::add);
+  public List<Fact<Boolean>> facts(List<String> chain) {
+    List<Fact<Boolean>> synchronousFacts = new ArrayList<>();
+    for (int i = 0; i + 1 < chain.size(); i++) {
+      Optional.ofNullable(calls(chain.get(i)).get(chain.get(i + 1)))
+          .ifPresent(synchronousFacts::add);
     }
-    return found;
+    return synchronousFacts;
   }
 }

@@ -19,10 +19,14 @@ import java.util.stream.Stream;
  * @param channel the topic, queue, subject, routing key or task; empty if unknown
  */
 public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, String channel) {
-  /** The URL or the ARN of a queue ends with its name. */
-  private static final Pattern ADDRESS = Pattern.compile("^(https?://.*/|arn:.*:)");
 
-  /** One for each channel that a handler receives from, and for each that it sends to. */
+  /**
+   * Matches the part of a queue's URL or ARN before its name, such as {@code
+   * arn:aws:sqs:eu-west-1:123456789012:}.
+   */
+  private static final Pattern ADDRESS_PREFIX = Pattern.compile("^(https?://.*/|arn:.*:)");
+
+  /** One end for each channel that a handler receives from, and one for each that it sends to. */
   static Stream<ChannelEnd> allOf(Design design, Handler handler) {
     Stream<ChannelEnd> sends =
         IntStream.range(0, handler.effects().size())
@@ -38,11 +42,13 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
   private static Stream<ChannelEnd> of(
       Design design, Handler handler, OptionalInt send, String target) {
     List<String> names = options(handler, send).names(HandlerOption.CHANNEL);
+    // An end whose channel is unknown still counts, under an empty name.
     return (names.isEmpty() ? Stream.of("") : names.stream())
-        .map(name -> ADDRESS.matcher(name).replaceFirst(""))
+        .map(name -> ADDRESS_PREFIX.matcher(name).replaceFirst(""))
         .map(
             name -> {
               Broker broker = Broker.of(design, handler.owner(), target, name);
+              // If the broker is a single queue, its id is the name of the channel.
               String channel =
                   broker
                       .cluster()
@@ -86,7 +92,10 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
     return send.isPresent() && !exchange.isEmpty() ? exchange + "/" + channel : channel;
   }
 
-  /** A queue that the broker names has a description in parentheses. */
+  /**
+   * Whether this end uses a RabbitMQ queue that the code names. A queue that the broker names has a
+   * description in parentheses instead.
+   */
   boolean isNamedRabbitQueue() {
     boolean isRabbit =
         broker.technology().equals("rabbitmq")
@@ -107,14 +116,17 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
 
   /** Whether the broker passes what this end sends on to a consumer. */
   boolean reaches(ChannelEnd consumer) {
-    boolean isBetweenGuesses =
+    // If the owners of both ends are only presumed, nothing shows a message between two different
+    // components.
+    boolean hasDifferentGuessedOwners =
         hasPresumedOwner()
             && consumer.hasPresumedOwner()
             && !handler.owner().equals(consumer.handler.owner());
-    if (isBetweenGuesses || !broker.mayBe(consumer.broker)) {
+    if (hasDifferentGuessedOwners || !broker.mayBe(consumer.broker)) {
       return false;
     }
     String exchange = options().text(HandlerOption.EXCHANGE).orElse("");
+    // Without an exchange, the sender addresses the channel by its name.
     if (exchange.isEmpty()) {
       String technology =
           consumer.broker.technology().isEmpty()
@@ -123,6 +135,7 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
       return !channel.isEmpty()
           && (channel.equals(consumer.channel)
               || namesFunctionOf(consumer)
+              // A NATS subscription can have wildcards, such as "orders.*".
               || (technology.equals("nats")
                   && Wildcards.matchesSubject(consumer.channel, channel)));
     }

@@ -38,16 +38,16 @@ public record Cover(String text) {
   }
 
   /**
-   * The members that the items keep: a list that covers only a part of them takes that part away,
-   * unless it is all the work of a service that the items name.
+   * The functions that belong to one list of items. Another list that covers only a part of them
+   * takes that part away, unless the part is all the work of a service that the items name.
    *
-   * @param all the items of each function of the users
+   * @param allItemLists the items of each user function
    */
   public static List<SystemFunction> ownMembers(
-      List<String> items, List<List<String>> all, List<SystemFunction> functions) {
+      List<String> items, List<List<String>> allItemLists, List<SystemFunction> functions) {
     List<SystemFunction> covered = members(items, functions);
-    Set<SystemFunction> taken =
-        all.stream()
+    Set<SystemFunction> takenByNarrowerLists =
+        allItemLists.stream()
             .map(it -> members(it, functions))
             .filter(it -> it.size() < covered.size() && covered.containsAll(it))
             .flatMap(List::stream)
@@ -56,11 +56,13 @@ public record Cover(String text) {
         items.stream()
             .filter(
                 item -> covered.stream().anyMatch(it -> it.starts().get(0).handler().equals(item)))
-            .filter(service -> taken.containsAll(members(List.of(service), covered)))
+            .filter(service -> takenByNarrowerLists.containsAll(members(List.of(service), covered)))
             .toList();
-    members(lostServices, covered).forEach(taken::remove);
-    List<SystemFunction> rest = covered.stream().filter(it -> !taken.contains(it)).toList();
-    return rest.isEmpty() ? covered : rest;
+    members(lostServices, covered).forEach(takenByNarrowerLists::remove);
+    List<SystemFunction> remaining =
+        covered.stream().filter(it -> !takenByNarrowerLists.contains(it)).toList();
+    // A list that would lose every function keeps them all.
+    return remaining.isEmpty() ? covered : remaining;
   }
 
   /** The name of a function without the service that tells it apart from an equal one. */
@@ -68,7 +70,10 @@ public record Cover(String text) {
     return withoutService(function.name(), function.starts().get(0).handler());
   }
 
-  /** A text without {@code of SERVICE} at its end. It is asked for each item and each route. */
+  /**
+   * A text without {@code of SERVICE} at its end. It avoids concatenation because it runs for each
+   * pair of item and route.
+   */
   private static String withoutService(String text, String service) {
     int end = text.length() - service.length() - OF.length();
     return text.endsWith(service) && text.startsWith(OF, end) ? text.substring(0, end) : text;
@@ -78,10 +83,12 @@ public record Cover(String text) {
     for (SystemFunction.Start start : function.starts()) {
       String service = start.handler().replace(",", "");
       String pattern = withoutService(text, service);
-      String part = start.by() == SystemFunction.Cause.REQUEST ? REQUESTS : BACKGROUND;
+      String workKind = start.by() == SystemFunction.Cause.REQUEST ? REQUESTS : BACKGROUND;
       if (text.equals(service)
-          || (pattern.length() < text.length() && pattern.equals(part))
+          // The words "requests" and "background work" only count if "of SERVICE" followed them.
+          || (pattern.length() < text.length() && pattern.equals(workKind))
           || matches(pattern, entry)
+          // "* /orders" also covers the entry "/orders", which names no method.
           || (pattern.startsWith(ANY_METHOD + "/")
               && matches(pattern.substring(ANY_METHOD.length()), entry))) {
         return true;
@@ -95,15 +102,15 @@ public record Cover(String text) {
     if (firstStar < 0 || !entry.regionMatches(0, pattern, 0, firstStar)) {
       return pattern.equals(entry);
     }
-    String[] parts = pattern.split("\\*", -1);
-    int from = parts[0].length();
-    for (int i = 1; i < parts.length - 1; i++) {
-      int found = entry.indexOf(parts[i], from);
-      if (found < 0) {
+    String[] literals = pattern.split("\\*", -1);
+    int searchStart = literals[0].length();
+    for (int i = 1; i < literals.length - 1; i++) {
+      int matchStart = entry.indexOf(literals[i], searchStart);
+      if (matchStart < 0) {
         return false;
       }
-      from = found + parts[i].length();
+      searchStart = matchStart + literals[i].length();
     }
-    return entry.substring(from).endsWith(parts[parts.length - 1]);
+    return entry.substring(searchStart).endsWith(literals[literals.length - 1]);
   }
 }

@@ -25,8 +25,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The components and shared parts of one deployment, and the typed edges between them. */
 public final class DependencyGraph {
-  /** Who only watches or copies a component does not depend on it. */
-  private static final Set<ConnectionKind> NO_USE =
+
+  /**
+   * A component that only monitors, administers or replicates another does not depend on it. Users
+   * are not nodes of the graph.
+   */
+  private static final Set<ConnectionKind> NON_DEPENDENCY_KINDS =
       EnumSet.of(
           ConnectionKind.METRICS,
           ConnectionKind.ADMIN,
@@ -35,7 +39,13 @@ public final class DependencyGraph {
 
   private final Design design;
   private final Map<String, RuleSubject> nodes = new LinkedHashMap<>();
+
+  /**
+   * The shared parts by name: infrastructure such as an ingress or a load balancer, which is no
+   * component of the design.
+   */
   private final Map<String, Wiring.Part> parts = new HashMap<>();
+
   private @Nullable Map<String, List<Edge>> edges;
   private @Nullable List<SystemFunction> functions;
 
@@ -66,11 +76,11 @@ public final class DependencyGraph {
         part.name(), List.of(part.name()), ComponentType.LOAD_BALANCER, false, facts.facts());
   }
 
-  private static <T> void add(Facts.Collector facts, ObservedValue<T> it) {
+  private static <T> void add(Facts.Collector facts, ObservedValue<T> observed) {
     facts.add(
-        it.attribute(),
-        it.value(),
-        new FactOrigin.Detected(it.at(), "wiring", it.directness(), it.key()));
+        observed.attribute(),
+        observed.value(),
+        new FactOrigin.Detected(observed.at(), "wiring", observed.directness(), observed.key()));
   }
 
   /** The stores, the services and the shared parts. */
@@ -99,7 +109,7 @@ public final class DependencyGraph {
 
   private static List<DependencyLink> uses(List<DependencyLink> links) {
     return links.stream()
-        .filter(it -> !NO_USE.contains(it.kind()) && !it.source().equals(it.target()))
+        .filter(it -> !NON_DEPENDENCY_KINDS.contains(it.kind()) && !it.source().equals(it.target()))
         .toList();
   }
 
@@ -138,7 +148,7 @@ public final class DependencyGraph {
     if (edges == null) {
       UnusedAddresses unused = new UnusedAddresses(design, this);
       edges = new HashMap<>(new EdgeBuilder(design, this).bySource());
-      edges.replaceAll((id, own) -> own.stream().map(unused::narrowed).toList());
+      edges.replaceAll((id, sourceEdges) -> sourceEdges.stream().map(unused::narrowed).toList());
     }
     return edges.getOrDefault(source, List.of());
   }

@@ -6,15 +6,17 @@ import godmode.core.vocabulary.EdgeType;
 import java.util.List;
 
 /**
- * A component or a shared part needs another.
+ * A dependency of one component or shared part (the source) on another (the target).
  *
  * @param route the route, listener or schedule of the source that has this need; empty for all its
  *     work
  * @param targetRoute the route that is called; empty if unknown
+ * @param type what happens to the source's work if the target is down
  * @param certain false if only the source is known to use the target, and not each piece of its
  *     work
  * @param forwards whether the source is a proxy that passes some of its requests on to the target
- * @param because one clause
+ * @param basis the kind of evidence from which the type is derived
+ * @param because the reason for reports, as one clause such as "api uses db"
  */
 public record Edge(
     String source,

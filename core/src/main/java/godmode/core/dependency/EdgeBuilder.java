@@ -26,7 +26,12 @@ import java.util.stream.Stream;
  * its connection.
  */
 final class EdgeBuilder {
-  private static final String TECHNOLOGY = "technology:";
+
+  /**
+   * The prefix of a target that names a product or a role instead of a component, as in {@code
+   * technology:redis}.
+   */
+  private static final String TECHNOLOGY_PREFIX = "technology:";
 
   private final Design design;
   private final DependencyGraph graph;
@@ -44,74 +49,83 @@ final class EdgeBuilder {
 
   Map<String, List<Edge>> bySource() {
     Map<Pair, List<Edge>> byPair = new LinkedHashMap<>();
-    Set<Edge> messages =
+    Set<Edge> messageEdges =
         MessagePath.allOf(design).stream()
             .flatMap(MessagePath::edges)
             .collect(Collectors.toCollection(LinkedHashSet::new));
-    Set<Pair> joined = new HashSet<>();
-    for (Edge message : messages) {
-      joined.add(new Pair(message.source(), message.target()));
-      joined.add(new Pair(message.target(), message.source()));
+    Set<Pair> pairsWithMessages = new HashSet<>();
+    for (Edge message : messageEdges) {
+      pairsWithMessages.add(new Pair(message.source(), message.target()));
+      pairsWithMessages.add(new Pair(message.target(), message.source()));
     }
-    design.wiring().stream().flatMap(this::toStoreAsBroker).forEach(messages::add);
+    design.wiring().stream().flatMap(this::toStoreAsBroker).forEach(messageEdges::add);
     Stream.of(
+            // Between the ends of a message path, the messages explain a start order.
             graph.uses().stream()
                 .filter(
-                    it -> !isStartOrder(it) || !joined.contains(new Pair(it.source(), it.target())))
+                    link ->
+                        !isStartOrder(link)
+                            || !pairsWithMessages.contains(new Pair(link.source(), link.target())))
                 .flatMap(this::ofConnection),
             design.wiring().stream().flatMap(this::ofNeed).flatMap(this::withProxy),
-            messages.stream())
+            messageEdges.stream())
         .flatMap(edges -> edges)
         .filter(
-            it ->
-                graph.node(it.source()).isPresent()
-                    && graph.node(it.target()).isPresent()
-                    && !it.source().equals(it.target()))
+            edge ->
+                graph.node(edge.source()).isPresent()
+                    && graph.node(edge.target()).isPresent()
+                    && !edge.source().equals(edge.target()))
         .forEach(
-            it ->
+            edge ->
                 byPair
                     .computeIfAbsent(
-                        new Pair(it.source(), it.target()), unused -> new ArrayList<>())
-                    .add(it));
+                        new Pair(edge.source(), edge.target()), unused -> new ArrayList<>())
+                    .add(edge));
     return byPair.values().stream()
-        .flatMap(edges -> bestEvidence(edges, messages))
+        .flatMap(edges -> bestEvidence(edges, messageEdges))
         .distinct()
         .collect(Collectors.groupingBy(Edge::source));
   }
 
-  /** Between the ends of a message path, the messages explain such a link. */
+  /**
+   * Whether a link only orders the start of two components, as {@code depends_on} does in Compose.
+   */
   private static boolean isStartOrder(DependencyLink link) {
     return link.kind() == ConnectionKind.DEPENDENCY && link.protocol().isEmpty();
   }
 
   /**
-   * A need at the start, or of a probe, says nothing about the work itself, so the connection stays
-   * beside it. Nor does a message say anything about a direct connection to its consumer, or about
-   * the data in a store that carries it.
+   * Selects among the edges between two components. The design record overrides everything, and
+   * evidence from code or settings replaces the edge that only a connection suggests.
+   *
+   * <p>A need at the start, or of a probe, says nothing about the work itself, so the connection
+   * stays beside it. Nor does a message say anything about a direct connection to its consumer, or
+   * about the data in a store that carries it.
    */
-  private Stream<Edge> bestEvidence(List<Edge> edges, Set<Edge> messages) {
+  private Stream<Edge> bestEvidence(List<Edge> edges, Set<Edge> messageEdges) {
     if (edges.stream().anyMatch(it -> it.basis() == Wiring.Basis.DECLARED)) {
       return declared(edges);
     }
-    boolean isTyped =
+    boolean hasEvidenceForWork =
         edges.stream()
-            .filter(it -> !messages.contains(it))
+            .filter(it -> !messageEdges.contains(it))
             .anyMatch(
-                it ->
-                    (it.basis() == Wiring.Basis.FILES || it.basis() == Wiring.Basis.TOKENS)
-                        && it.type() != EdgeType.STARTUP);
+                edge ->
+                    (edge.basis() == Wiring.Basis.FILES || edge.basis() == Wiring.Basis.TOKENS)
+                        && edge.type() != EdgeType.STARTUP);
     return edges.stream()
         .filter(
-            it ->
-                !isTyped
-                    || it.basis() != Wiring.Basis.CONNECTION
-                    || it.forwards()
-                    || isPossibleNeed(it));
+            edge ->
+                !hasEvidenceForWork
+                    || edge.basis() != Wiring.Basis.CONNECTION
+                    || edge.forwards()
+                    || isPossibleNeed(edge));
   }
 
   /**
-   * A proxy goes on passing only some requests to a target that the design record gives a type. If
-   * that says nothing new about its route, it means that the proxy asks the target about all.
+   * The edges that the design record declares. A proxy that forwarded to the target still forwards
+   * only some requests. It also needs the target for all requests if the target signs users in, or
+   * if the declaration would otherwise add nothing to the known route.
    */
   private Stream<Edge> declared(List<Edge> edges) {
     boolean forwards = edges.stream().anyMatch(Edge::forwards);
@@ -119,17 +133,23 @@ final class EdgeBuilder {
     return edges.stream()
         .filter(it -> it.basis() == Wiring.Basis.DECLARED)
         .flatMap(
-            it -> {
+            declaredEdge -> {
               if (!forwards) {
-                return Stream.of(it);
+                return Stream.of(declaredEdge);
               }
-              boolean isForAll =
-                  roles.signsUsersIn(it.target()) || (!wasUnknown && isOnlyDeclaredNeed(it));
-              return isForAll ? Stream.of(it.forwarding(), it) : Stream.of(it.forwarding());
+              boolean isNeededForAllRequests =
+                  roles.signsUsersIn(declaredEdge.target())
+                      || (!wasUnknown && isOnlyDeclaredNeed(declaredEdge));
+              return isNeededForAllRequests
+                  ? Stream.of(declaredEdge.forwarding(), declaredEdge)
+                  : Stream.of(declaredEdge.forwarding());
             });
   }
 
-  /** Several targets of one proxy are rather a list of its routes. */
+  /**
+   * Whether the design record declares no other application for the edge's source. Several declared
+   * targets of one proxy are more likely a list of its routes.
+   */
   private boolean isOnlyDeclaredNeed(Edge edge) {
     return design.wiring().stream()
         .noneMatch(
@@ -154,25 +174,27 @@ final class EdgeBuilder {
     if (isStartOrder(link) && !canBeCall(link, target)) {
       return Stream.of(edge(link, EdgeType.STARTUP, false, "starts after"));
     }
-    Edge own =
+    Edge connectionEdge =
         edge(link, typeOf(link, target), link.kind() == ConnectionKind.ROUTE, verb(link.kind()));
-    if (!own.forwards()
+    if (!connectionEdge.forwards()
         || !roles.isApplication(link.target())
         || roles.hasRule(link.source(), link.target())) {
-      return Stream.of(own);
+      return Stream.of(connectionEdge);
     }
     // Without a rule, the address may as well be one that the source's own code or pages call.
     Edge call = edge(link, EdgeType.UNKNOWN, false, verb(ConnectionKind.CALL));
+    // The pages of a site call a reachable target from the browser.
     if (roles.isSite(link.source()) && !roles.isHidden(link.target())) {
       return Stream.of(call);
     }
+    // A proxy without routes in its code has no code that could call the target.
     if (roles.purposefulRoutes(link.source()) == 0) {
-      return Stream.of(own);
+      return Stream.of(connectionEdge);
     }
-    boolean passesOn =
+    boolean mayForward =
         roles.isMereGateway(link.source())
             || (roles.hasWebApi(link.target()) && !isCalledByRoute(link));
-    return passesOn ? Stream.of(own, call) : Stream.of(call);
+    return mayForward ? Stream.of(connectionEdge, call) : Stream.of(call);
   }
 
   private static Edge edge(DependencyLink link, EdgeType type, boolean forwards, String verb) {
@@ -182,6 +204,7 @@ final class EdgeBuilder {
         link.target(),
         "",
         type,
+        // An address does not show that all the work of the source waits for the target.
         type != EdgeType.UNKNOWN && type != EdgeType.WAITS,
         forwards,
         Wiring.Basis.CONNECTION,
@@ -189,7 +212,10 @@ final class EdgeBuilder {
         link.places());
   }
 
-  /** A site has the address of another that users open themselves in order to send them there. */
+  /**
+   * Whether a site only links to another site: it has the address in order to send users there, and
+   * does not depend on it.
+   */
   private boolean isHyperlink(DependencyLink link) {
     return roles.isSite(link.source())
         && roles.isSite(link.target())
@@ -202,22 +228,27 @@ final class EdgeBuilder {
   private boolean isSharedSetting(DependencyLink link, RuleSubject target) {
     ComponentType type = DependencyGraph.typeOf(target);
     return type.keepsState()
+        // A web proxy can serve files directly from an object store.
         && type != ComponentType.OBJECT_STORE
         && roles.isWebProxy(link.source());
   }
 
-  /** Nobody calls a worker, a service does not call its site, and a web server uses no store. */
+  /**
+   * Whether a start order may also stand for calls. It cannot if the target is a worker or a tool,
+   * if a service would call the gateway or site in front of it, or if a web server would use a
+   * store.
+   */
   private boolean canBeCall(DependencyLink link, RuleSubject target) {
     String source = link.source();
     if (DependencyGraph.typeOf(target).keepsState()) {
       return !roles.hasType(source, it -> it == ComponentType.WEB_SERVER);
     }
-    boolean isFront = roles.isGateway(source) || roles.isSite(source);
+    boolean isSourceInFront = roles.isGateway(source) || roles.isSite(source);
     return design.cluster(source).isEmpty()
         && !roles.takesNoRequests(link.target())
         && !(roles.isTool(link.target())
             && roles.hasType(link.target(), it -> it == ComponentType.SERVICE))
-        && (isFront
+        && (isSourceInFront
             || roles.isBackground(source)
             || roles.isTool(source)
             || !isInFront(link.target()));
@@ -242,6 +273,7 @@ final class EdgeBuilder {
     ComponentType role = DependencyGraph.typeOf(target);
     return switch (link.kind()) {
       case ROUTE -> EdgeType.WAITS;
+      // Work fails without its database, whereas it may survive the loss of a cache.
       case DATA -> role == ComponentType.DATABASE ? EdgeType.WAITS : EdgeType.UNKNOWN;
       case CONSUME -> EdgeType.QUEUED;
       case CONFIG, DISCOVERY -> EdgeType.STARTUP;
@@ -253,7 +285,10 @@ final class EdgeBuilder {
     };
   }
 
-  /** Running clients keep the settings of a config server, and the addresses of a registry. */
+  /**
+   * Whether a target is needed only at the start: a job such as a migration has ended by then, and
+   * running clients keep the settings of a config server and the addresses of a registry.
+   */
   private static boolean isOnlyForStart(RuleSubject target) {
     ComponentType role = DependencyGraph.typeOf(target);
     return role == ComponentType.JOB
@@ -276,16 +311,20 @@ final class EdgeBuilder {
     if (!(detected.wiring() instanceof Wiring.Need need)) {
       return Stream.empty();
     }
-    List<String> direct = graph.targets(need.source(), need.target());
-    List<String> connected =
-        direct.isEmpty() ? proxies.storesBehind(need.source(), need.target()) : direct;
-    return connected.isEmpty()
+    List<String> directTargets = graph.targets(need.source(), need.target());
+    List<String> connectedTargets =
+        directTargets.isEmpty()
+            ? proxies.storesBehind(need.source(), need.target())
+            : directTargets;
+    return connectedTargets.isEmpty()
         ? edges(need, likelyTargets(need), detected).map(Edge::uncertain)
-        : edges(need, connected, detected)
+        : edges(need, connectedTargets, detected)
+            // A need in a branch is uncertain, but a branch that uses the database is ordinary
+            // work.
             .map(it -> need.isConditional() && !isDatabase(it.target()) ? it.uncertain() : it);
   }
 
-  /** A branch in which a handler uses its database is its ordinary work. */
+  /** Whether the component is a store with the role of a database. */
   private boolean isDatabase(String id) {
     return design.cluster(id).filter(store -> store.type() == ComponentType.DATABASE).isPresent();
   }
@@ -300,23 +339,24 @@ final class EdgeBuilder {
    * issuer of tokens, or the only database that is named after the service.
    */
   private List<String> likelyTargets(Wiring.Need need) {
-    boolean isDatabase = need.target().equals(TECHNOLOGY + ComponentType.DATABASE.word());
+    boolean isDatabase = need.target().equals(TECHNOLOGY_PREFIX + ComponentType.DATABASE.word());
     if (need.basis() != Wiring.Basis.TOKENS
         && !(isDatabase && need.basis() == Wiring.Basis.FILES)) {
       return List.of();
     }
-    List<String> fitting =
+    List<String> candidates =
         graph.fitting(need.target()).stream()
+            // Matches "orders-db" or "orders_database" for the service "orders".
             .filter(
                 it -> !isDatabase || it.matches(Pattern.quote(need.source()) + "[-_](db|database)"))
             .toList();
-    return fitting.size() == 1 ? fitting : List.of();
+    return candidates.size() == 1 ? candidates : List.of();
   }
 
   /** A job library's broker can be a store, such as Redis. */
   private Stream<Edge> toStoreAsBroker(DetectedWiring detected) {
     if (!(detected.wiring() instanceof Wiring.Need need)
-        || !need.target().equals(TECHNOLOGY + ComponentType.BROKER.word())
+        || !need.target().equals(TECHNOLOGY_PREFIX + ComponentType.BROKER.word())
         || !graph.targets(need.source(), need.target()).isEmpty()) {
       return Stream.empty();
     }
@@ -328,6 +368,7 @@ final class EdgeBuilder {
 
   private static Stream<Edge> edges(
       Wiring.Need need, List<String> targets, DetectedWiring detected) {
+    // If several targets fit, it is unknown which one the source uses.
     boolean certain = need.type() != EdgeType.UNKNOWN && targets.size() == 1;
     return targets.stream()
         .map(
@@ -346,7 +387,7 @@ final class EdgeBuilder {
   }
 
   static List<String> targets(DependencyGraph graph, String source, String target) {
-    if (!target.startsWith(TECHNOLOGY)) {
+    if (!target.startsWith(TECHNOLOGY_PREFIX)) {
       return List.of(target);
     }
     return graph.usesBy(source).stream()
@@ -358,18 +399,18 @@ final class EdgeBuilder {
   }
 
   private static boolean isMeant(String description, DependencyLink link, RuleSubject target) {
-    return description.equals(TECHNOLOGY + link.protocol()) || fits(description, target);
+    return description.equals(TECHNOLOGY_PREFIX + link.protocol()) || fits(description, target);
   }
 
   static boolean fits(String description, RuleSubject target) {
-    return description.equals(TECHNOLOGY + DependencyGraph.typeOf(target).word())
+    return description.equals(TECHNOLOGY_PREFIX + DependencyGraph.typeOf(target).word())
         || (target instanceof Cluster store
             && store
                 .technology()
                 .filter(
                     it ->
                         CompatibleProtocols.areCompatible(
-                            description.substring(TECHNOLOGY.length()), it.id()))
+                            description.substring(TECHNOLOGY_PREFIX.length()), it.id()))
                 .isPresent());
   }
 }

@@ -14,8 +14,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the way from the users to each application. What users can only reach through a gateway or
- * another caller has that caller on its way, whether or not its routes were read.
+ * Finds the way ({@link Access}) from the users to each application. If users can only reach an
+ * application through a gateway or another caller, that caller is on the way, whether or not its
+ * routes were read.
+ *
+ * <p>A rule is a routing rule of an ingress, a load balancer or a gateway. A site serves the pages
+ * that users open. A hidden application accepts connections only from its own deployment.
  */
 final class Entrances {
   /** A longer chain of callers is not followed. */
@@ -28,13 +32,21 @@ final class Entrances {
   /** The applications to which a published port or a rule leads. */
   private final List<String> entrances;
 
-  /** What can pass requests on to applications that the files do not name. */
+  /**
+   * The gateways whose routes were not read, which can pass requests on to applications that the
+   * files do not name.
+   */
   private final List<String> unreadGateways;
 
-  /** Only some addresses of their targets may be known. */
+  /**
+   * The reachable proxies whose rules were not read. Only some addresses of their targets may be
+   * known.
+   */
   private final List<String> proxiesWithoutRules;
 
   private final List<String> apiGateways;
+
+  /** Whether any application has a web API, or a name that suggests one. */
   private final boolean hasServer;
 
   /** The sites whose calls were not found. Their pages may ask any API. */
@@ -46,8 +58,10 @@ final class Entrances {
   /** Authentication proxies that no rule names, and what they use. Any rule may ask them. */
   private final List<String> unplacedGatekeepers;
 
-  private final Map<String, Access> known = new HashMap<>();
-  private final Set<String> open = new HashSet<>();
+  private final Map<String, Access> accessByApplication = new HashMap<>();
+
+  /** The applications whose way is being computed, so that a cycle of callers ends. */
+  private final Set<String> inProgress = new HashSet<>();
 
   Entrances(Design design, DependencyGraph graph, Requests requests) {
     this.requests = requests;
@@ -61,6 +75,8 @@ final class Entrances {
     this.entrances =
         applications.stream()
             .filter(it -> roles.isPublished(it) || !roles.entries(it).isEmpty())
+            // Users visit an authentication server only to sign in, so it is no way into the
+            // system.
             .filter(it -> !roles.hasType(it, type -> type == ComponentType.AUTH_SERVER))
             .toList();
     this.unreadGateways = applications.stream().filter(this::isUnreadGateway).toList();
@@ -113,12 +129,13 @@ final class Entrances {
       return false;
     }
     if (!roles.isGateway(id)) {
+      // A site that is the only entrance must be the way to the other applications.
       return roles.isSite(id) && entrances.equals(List.of(id)) && requests.hasNoKnownTarget(id);
     }
     return requests.hasNoKnownTarget(id) || !roles.routes(id).isEmpty();
   }
 
-  /** Whether users ask for its routes although other applications call it. */
+  /** Whether users call an application's routes although other applications call it too. */
   boolean servesUsersToo(String id) {
     boolean isApiOfSite =
         (roles.hasWebApi(id)
@@ -132,24 +149,27 @@ final class Entrances {
                 .anyMatch(it -> !it.equals(id) && (roles.isMereGateway(it) || roles.isSite(it))));
   }
 
-  /** Whether each of its routes is there for another service, whatever ports it publishes. */
+  /**
+   * Whether each route of an application is meant for other services, whatever ports it publishes.
+   */
   boolean servesOnlyServices(String id) {
-    List<Edge> calls =
+    List<Edge> callsFromServices =
         requests.to(id).stream()
             .filter(it -> !roles.isSite(it.source()) && !roles.isGateway(it.source()))
             .toList();
-    return !calls.isEmpty()
-        && calls.size() == requests.to(id).size()
+    return !callsFromServices.isEmpty()
+        && callsFromServices.size() == requests.to(id).size()
         && roles.entries(id).isEmpty()
         && !roles.isSite(id)
         && roles.purposefulRoutes(id) > 0
+        // A gateway with known routes would have one to this application if users needed it.
         && (hasRoutingGateway
             || roles
                 .routeNames(id)
                 .allMatch(
                     route ->
                         !Roles.isForBrowsers(route)
-                            || calls.stream().anyMatch(it -> asksFor(it, route))));
+                            || callsFromServices.stream().anyMatch(it -> asksFor(it, route))));
   }
 
   private static boolean asksFor(Edge call, String route) {
@@ -160,15 +180,23 @@ final class Entrances {
 
   /** The way to the first component of a rule, and from there to its handler. */
   Access accessBy(Wiring.Entry rule) {
-    List<String> way =
+    List<String> passedComponents =
         Stream.concat(rule.through().stream(), rule.gatekeepers().stream())
             .filter(it -> graph.node(it).isPresent() && !it.equals(rule.handler()))
             .toList();
-    boolean beginsInside =
-        !way.isEmpty() && rule.through().contains(way.get(0)) && !open.contains(way.get(0));
-    Access outer =
-        beginsInside && roles.isApplication(way.get(0)) ? accessTo(way.get(0)) : Access.DIRECT;
-    return outer.past(way).perhapsPast(sitesOf(rule.handler())).perhapsPast(unplacedGatekeepers);
+    // A proxy that is an application may itself be behind another proxy.
+    boolean beginsAtProxy =
+        !passedComponents.isEmpty()
+            && rule.through().contains(passedComponents.get(0))
+            && !inProgress.contains(passedComponents.get(0));
+    Access accessToProxy =
+        beginsAtProxy && roles.isApplication(passedComponents.get(0))
+            ? accessTo(passedComponents.get(0))
+            : Access.DIRECT;
+    return accessToProxy
+        .past(passedComponents)
+        .perhapsPast(sitesOf(rule.handler()))
+        .perhapsPast(unplacedGatekeepers);
   }
 
   /** The sites whose users may be the ones that ask an API. */
@@ -182,20 +210,23 @@ final class Entrances {
 
   /** The way that all requests of users to an application take. */
   Access accessTo(String id) {
-    Access access = known.get(id);
-    if (access == null && open.size() == DEPTH_MAX) {
+    Access access = accessByApplication.get(id);
+    if (access == null && inProgress.size() == DEPTH_MAX) {
       return Access.UNKNOWN;
     }
     if (access == null) {
-      open.add(id);
-      access = find(id).perhapsPast(sitesOf(id));
-      open.remove(id);
-      known.put(id, access);
+      inProgress.add(id);
+      access = computeAccess(id).perhapsPast(sitesOf(id));
+      inProgress.remove(id);
+      accessByApplication.put(id, access);
     }
     return access;
   }
 
-  /** The same, for an application that users are said to reach. */
+  /**
+   * The way to an application that users reach according to the design record. If the files show
+   * none, it may lead through any entrance.
+   */
   Access declaredAccessTo(String id) {
     Access access = accessTo(id);
     return access.isInternal()
@@ -204,27 +235,31 @@ final class Entrances {
         : access;
   }
 
-  private Access find(String id) {
-    List<Access> routed = new ArrayList<>();
-    roles.entries(id).forEach(it -> routed.add(accessBy(it)));
-    routed.addAll(
+  private Access computeAccess(String id) {
+    List<Access> routedWays = new ArrayList<>();
+    roles.entries(id).forEach(it -> routedWays.add(accessBy(it)));
+    routedWays.addAll(
         behindEach(
             requests.to(id).stream()
                 .filter(requests::passesOn)
                 .map(Edge::source)
+                // The way by a rule of the proxy was added above.
                 .filter(it -> !roles.hasRule(it, id))));
-    if (!routed.isEmpty()) {
-      return Access.anyOf(routed);
+    if (!routedWays.isEmpty()) {
+      return Access.anyOf(routedWays);
     }
     List<String> gateways =
         roles.isGateway(id)
             ? List.of()
             : unreadGateways.stream().filter(it -> !it.equals(id)).toList();
-    return roles.isHidden(id) ? ofHidden(id, gateways) : ofPublished(id, gateways);
+    return roles.isHidden(id) ? accessToHidden(id, gateways) : accessToPublished(id, gateways);
   }
 
-  /** Ports beside an API gateway are published for developers. */
-  private Access ofPublished(String id, List<String> gateways) {
+  /**
+   * The way to an application that is open to the outside. If exactly one unread gateway stands
+   * before an API, users take that way: the API's own port is published for developers.
+   */
+  private Access accessToPublished(String id, List<String> gateways) {
     if (!roles.hasWebApi(id) || roles.isSite(id)) {
       // In a cloud, events that were not read can start what no route leads to.
       boolean isUnexplained =
@@ -244,10 +279,10 @@ final class Entrances {
     return ways.size() == 1 ? ways.get(0) : Access.DIRECT.perhapsPast(gateways);
   }
 
-  private Access ofHidden(String id, List<String> gateways) {
-    List<Access> ofGateways = behindEach(gateways.stream());
-    if (isServer(id) && !ofGateways.isEmpty() && !servesOnlyServices(id)) {
-      return Access.anyOf(ofGateways);
+  private Access accessToHidden(String id, List<String> gateways) {
+    List<Access> waysThroughGateways = behindEach(gateways.stream());
+    if (isServer(id) && !waysThroughGateways.isEmpty() && !servesOnlyServices(id)) {
+      return Access.anyOf(waysThroughGateways);
     }
     if (entrances.isEmpty()) {
       // The way in is not in the repository. It leads to the front, if there is one.
@@ -258,10 +293,12 @@ final class Entrances {
     if (balancesCallsOfServices(id)) {
       return Access.INTERNAL;
     }
-    List<Access> ofCallers = behindEach(requests.to(id).stream().map(Edge::source));
-    if (!ofCallers.isEmpty()) {
-      return Access.anyOf(Stream.concat(ofCallers.stream(), ofGateways.stream()).toList());
+    List<Access> waysThroughCallers = behindEach(requests.to(id).stream().map(Edge::source));
+    if (!waysThroughCallers.isEmpty()) {
+      return Access.anyOf(
+          Stream.concat(waysThroughCallers.stream(), waysThroughGateways.stream()).toList());
     }
+    // A gateway that nothing in the deployment calls is there for users.
     if (roles.isGateway(id) || roles.hasRules(id)) {
       return Access.DIRECT;
     }
@@ -269,19 +306,25 @@ final class Entrances {
       // The address in one of their routes may not have been resolved.
       return Access.UNKNOWN.perhapsPast(apiGateways);
     }
+    // An application with a database probably serves users through a proxy whose rules were not
+    // read.
     if (requests.uses(id, ComponentType.DATABASE) && !proxiesWithoutRules.isEmpty()) {
       return Access.UNKNOWN.perhapsPast(proxiesWithoutRules);
     }
-    return ofGateways.isEmpty()
+    return waysThroughGateways.isEmpty()
         ? Access.INTERNAL
         : Access.UNKNOWN.perhapsPast(
-            ofGateways.stream().flatMap(it -> it.through().stream()).toList());
+            waysThroughGateways.stream().flatMap(it -> it.through().stream()).toList());
   }
 
   private boolean isServer(String id) {
     return roles.hasWebApi(id) || roles.isNamed(id, ServiceName::servesRequests);
   }
 
+  /**
+   * Whether the component is an internal load balancer: it has callers, and none is a site or a
+   * gateway.
+   */
   private boolean balancesCallsOfServices(String id) {
     return roles.hasType(
             id, it -> it == ComponentType.WEB_SERVER || it == ComponentType.LOAD_BALANCER)
@@ -292,7 +335,7 @@ final class Entrances {
 
   /** The ways through those of the components that users reach. */
   private List<Access> behindEach(Stream<String> components) {
-    return components.distinct().filter(it -> !open.contains(it)).toList().stream()
+    return components.distinct().filter(it -> !inProgress.contains(it)).toList().stream()
         .map(this::behind)
         .filter(it -> !it.isInternal())
         .toList();

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the functions of a deployment. A public entry is followed through proxies to the routes in
- * the code, as far as these are known. An application that nothing leads to is a function itself.
+ * Finds the functions of a deployment, which are the pieces of work that requests, messages and
+ * schedules start. A public entry is followed through proxies to the routes in the code, as far as
+ * these are known. An application that nothing leads to is a function itself.
  */
 final class FunctionFinder {
   private final Design design;
@@ -29,8 +30,10 @@ final class FunctionFinder {
   private final Roles roles;
   private final Requests requests;
   private final Entrances entrances;
-  private final Map<String, Set<SystemFunction.Start>> starts = new LinkedHashMap<>();
-  private final Set<String> entered = new HashSet<>();
+  private final Map<String, Set<SystemFunction.Start>> startsByFunction = new LinkedHashMap<>();
+
+  /** The components whose functions have been added, or which an added function passes. */
+  private final Set<String> enteredComponents = new HashSet<>();
 
   FunctionFinder(Design design, DependencyGraph graph) {
     this.design = design;
@@ -44,10 +47,12 @@ final class FunctionFinder {
     entries(Wiring.EntryKind.PUBLIC).forEach(this::addPublic);
     design.links().stream()
         .filter(it -> it.kind() == ConnectionKind.USER)
+        // A port is not there for users if only other services or a gateway's code call it.
         .filter(
-            it ->
-                !entrances.servesOnlyServices(it.target())
-                    && !requests.isCalledByGatewayCode(it.target()))
+            link ->
+                !entrances.servesOnlyServices(link.target())
+                    && !requests.isCalledByGatewayCode(link.target()))
+        // Proxies come first, so that their targets are entered through them.
         .sorted(Comparator.comparing(it -> requests.isBehindProxy(it.target())))
         .forEach(it -> addUnlessEntered(it.target(), it.places()));
     design.wiring().forEach(this::addMailServer);
@@ -55,11 +60,11 @@ final class FunctionFinder {
         .filter(detected -> graph.node(entry(detected).handler()).isPresent())
         .forEach(this::addBackgroundWork);
     boolean hasRequests =
-        starts.values().stream()
+        startsByFunction.values().stream()
             .flatMap(Set::stream)
             .anyMatch(it -> it.by() == SystemFunction.Cause.REQUEST);
     // Without any known request, the application that its workers call is the one that users reach.
-    Set<String> needed =
+    Set<String> neededByApplications =
         graph.edges().stream()
             .filter(it -> roles.isApplication(it.source()))
             .filter(it -> !mayActAsUser(it) && (hasRequests || !roles.isBackground(it.source())))
@@ -67,22 +72,27 @@ final class FunctionFinder {
             .collect(Collectors.toSet());
     List<Service> applications =
         design.services().stream().filter(it -> roles.isApplication(it.id())).toList();
-    boolean deploysAny = applications.stream().anyMatch(FunctionFinder::isDeployed);
+    boolean isAnyDeployed = applications.stream().anyMatch(FunctionFinder::isDeployed);
     // Beside containers that only run products, the applications are started by hand.
-    boolean deploysRoutes =
+    boolean isAnyRouteDeployed =
         applications.stream().anyMatch(it -> isDeployed(it) && !roles.routes(it.id()).isEmpty());
     applications.stream()
-        .filter(it -> isDeployed(it) || !deploysAny || (!deploysRoutes && roles.hasWebApi(it.id())))
+        .filter(
+            it ->
+                isDeployed(it)
+                    || !isAnyDeployed
+                    || (!isAnyRouteDeployed && roles.hasWebApi(it.id())))
         .map(Service::id)
-        .filter(it -> !needed.contains(it) || entrances.servesUsersToo(it))
-        .sorted(Comparator.comparing(roles::isTool).thenComparing(needed::contains))
+        .filter(it -> !neededByApplications.contains(it) || entrances.servesUsersToo(it))
+        // Tools come last, because they only count if no other function was found.
+        .sorted(Comparator.comparing(roles::isTool).thenComparing(neededByApplications::contains))
         .forEach(this::addUncalled);
     addDeclaredServices();
-    return found();
+    return functionsFoundSoFar();
   }
 
-  private List<SystemFunction> found() {
-    return starts.entrySet().stream()
+  private List<SystemFunction> functionsFoundSoFar() {
+    return startsByFunction.entrySet().stream()
         .map(it -> new SystemFunction(it.getKey(), List.copyOf(it.getValue())))
         .toList();
   }
@@ -93,7 +103,7 @@ final class FunctionFinder {
         && port.isForMail()
         && !roles.isTool(port.owner())
         && roles.isApplication(port.owner())
-        && entered.add(port.owner())) {
+        && enteredComponents.add(port.owner())) {
       enter(
           port.owner(),
           Access.DIRECT,
@@ -105,24 +115,35 @@ final class FunctionFinder {
 
   /** A service that a declared function names is one that users reach, even if no file says how. */
   private void addDeclaredServices() {
-    List<SystemFunction> detected = found();
+    List<SystemFunction> detectedFunctions = functionsFoundSoFar();
     design.functions().stream()
         .flatMap(it -> it.covers().stream())
         .distinct()
         .filter(it -> graph.node(it).isPresent())
         .forEach(
-            it -> {
-              if (!entered.contains(it) && roles.purposefulRoutes(it) > 0) {
-                enter(it, entrances.declaredAccessTo(it), it, List.of(), new HashSet<>());
-              } else if (Cover.members(List.of(it), detected).isEmpty()) {
-                add(it, whole(it, entrances.declaredAccessTo(it), causeOfUncalled(it), List.of()));
+            service -> {
+              if (!enteredComponents.contains(service) && roles.purposefulRoutes(service) > 0) {
+                enter(
+                    service,
+                    entrances.declaredAccessTo(service),
+                    service,
+                    List.of(),
+                    new HashSet<>());
+              } else if (Cover.members(List.of(service), detectedFunctions).isEmpty()) {
+                add(
+                    service,
+                    startOfAllWork(
+                        service,
+                        entrances.declaredAccessTo(service),
+                        causeOfUncalled(service),
+                        List.of()));
               }
             });
   }
 
   /** A test runner or a base image is a function only in a deployment that has no other. */
   private void addUncalled(String service) {
-    if (starts.isEmpty() || !roles.routes(service).isEmpty() || !roles.isTool(service)) {
+    if (startsByFunction.isEmpty() || !roles.routes(service).isEmpty() || !roles.isTool(service)) {
       addUnlessEntered(service, List.of());
     }
   }
@@ -148,7 +169,10 @@ final class FunctionFinder {
         : SystemFunction.Cause.REQUEST;
   }
 
-  /** A route for all other paths that needs nothing only answers that they do not exist. */
+  /**
+   * Whether a route is a catch-all beside other routes that needs no component, so that it only
+   * answers "not found".
+   */
   private boolean isFallback(Wiring.Entry route) {
     return route.function().equals("/*")
         && roles.routes(route.handler()).size() > 1
@@ -175,17 +199,18 @@ final class FunctionFinder {
     Access access = entrances.accessBy(entry);
     List<String> through = access.through();
     List<SourceLocation> evidence = detected.at().stream().toList();
-    entered.addAll(entry.through());
-    entered.addAll(entry.gatekeepers());
+    enteredComponents.addAll(entry.through());
+    enteredComponents.addAll(entry.gatekeepers());
     if (graph.node(entry.handler()).isPresent()) {
       enter(entry.function(), access, entry.handler(), evidence, new HashSet<>());
     } else if (!through.isEmpty()) {
-      int last = through.size() - 1;
+      // The handler is not in the deployment, so the last proxy on the way takes its place.
+      int lastIndex = through.size() - 1;
       add(
           entry.function(),
           new SystemFunction.Start(
-              new Access(through.subList(0, last), access.mayPass(), access.way()),
-              through.get(last),
+              new Access(through.subList(0, lastIndex), access.mayPass(), access.way()),
+              through.get(lastIndex),
               entry.function(),
               SystemFunction.Cause.REQUEST,
               evidence));
@@ -194,8 +219,9 @@ final class FunctionFinder {
 
   private void addBackgroundWork(DetectedWiring detected) {
     Wiring.Entry entry = entry(detected);
+    // An application that also has routes still needs to be entered for them.
     if (roles.routes(entry.handler()).isEmpty()) {
-      entered.add(entry.handler());
+      enteredComponents.add(entry.handler());
     }
     add(
         entry.function(),
@@ -210,7 +236,7 @@ final class FunctionFinder {
   }
 
   private void addUnlessEntered(String component, List<SourceLocation> evidence) {
-    if (!entered.contains(component) && graph.node(component).isPresent()) {
+    if (!enteredComponents.contains(component) && graph.node(component).isPresent()) {
       boolean isDeclared =
           design.functions().stream().anyMatch(it -> it.covers().contains(component));
       Access access =
@@ -229,23 +255,26 @@ final class FunctionFinder {
       List<SourceLocation> evidence,
       Set<String> visited) {
     visited.add(handler);
-    entered.add(handler);
-    List<Edge> forwarded =
+    enteredComponents.add(handler);
+    List<Edge> forwardingEdges =
         requests.forwardsOf(handler).stream().filter(it -> !visited.contains(it.target())).toList();
-    for (Edge edge : forwarded) {
+    for (Edge edge : forwardingEdges) {
+      // A target with a rule is entered through that rule, which also names its authentication
+      // proxies.
       // A rule leads to its target by itself, and knows who admits the requests.
       if (!visited.contains(edge.target()) && !roles.hasRule(handler, edge.target())) {
         enter(
-            forwarded.size() == 1 && !name.equals(handler) ? name : edge.target(),
+            // The name of the entry is kept only if it leads to a single target.
+            forwardingEdges.size() == 1 && !name.equals(handler) ? name : edge.target(),
             access.past(List.of(handler)).perhapsPast(entrances.sitesOf(edge.target())),
             edge.target(),
             edge.evidence(),
             visited);
       }
     }
-    List<DetectedWiring> own =
+    List<DetectedWiring> handlerRoutes =
         roles.routes(handler).stream().filter(detected -> !isFallback(entry(detected))).toList();
-    for (DetectedWiring route : own) {
+    for (DetectedWiring route : handlerRoutes) {
       add(
           entry(route).function(),
           new SystemFunction.Start(
@@ -255,17 +284,19 @@ final class FunctionFinder {
               SystemFunction.Cause.REQUEST,
               route.at().stream().toList()));
     }
-    boolean isProxy = !forwarded.isEmpty() || (roles.isGateway(handler) && roles.hasRules(handler));
+    boolean isProxy =
+        !forwardingEdges.isEmpty() || (roles.isGateway(handler) && roles.hasRules(handler));
+    // Without routes that do real work, the application as a whole is the function.
     if (!isProxy && roles.purposefulRoutes(handler) == 0) {
       boolean isUncalled = name.equals(handler) && evidence.isEmpty();
       SystemFunction.Cause cause =
           isUncalled ? causeOfUncalled(handler) : SystemFunction.Cause.REQUEST;
-      add(name, whole(handler, access, cause, evidence));
+      add(name, startOfAllWork(handler, access, cause, evidence));
     }
   }
 
   /** The start of all the work of a component. Messages and schedules do not come from users. */
-  private static SystemFunction.Start whole(
+  private static SystemFunction.Start startOfAllWork(
       String handler, Access access, SystemFunction.Cause cause, List<SourceLocation> evidence) {
     return new SystemFunction.Start(
         cause == SystemFunction.Cause.REQUEST ? access : Access.DIRECT,
@@ -277,13 +308,13 @@ final class FunctionFinder {
 
   /** Equal routes of two services are two functions. */
   private void add(String name, SystemFunction.Start start) {
-    boolean isTaken =
+    boolean isNameTaken =
         !start.route().isEmpty()
-            && starts.getOrDefault(name, Set.of()).stream()
+            && startsByFunction.getOrDefault(name, Set.of()).stream()
                 .anyMatch(it -> !it.handler().equals(start.handler()));
-    starts
+    startsByFunction
         .computeIfAbsent(
-            isTaken ? name + " of " + start.handler() : name, unused -> new LinkedHashSet<>())
+            isNameTaken ? name + " of " + start.handler() : name, unused -> new LinkedHashSet<>())
         .add(start);
   }
 }

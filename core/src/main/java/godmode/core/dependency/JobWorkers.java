@@ -25,7 +25,8 @@ public final class JobWorkers {
    * The handlers of a deployment. A worker runs its library's tasks, and the others run the rest.
    */
   static List<Handler> handlersIn(Design design) {
-    Map<List<Object>, List<Handler>> byCode =
+    // Components that run the same code each have a copy of its handlers.
+    Map<List<Object>, List<Handler>> copiesByCode =
         design.wiring().stream()
             .map(DetectedWiring::wiring)
             .filter(Handler.class::isInstance)
@@ -36,24 +37,34 @@ public final class JobWorkers {
                     it -> List.of(it.name(), it.trigger().kind(), it.trigger().at()),
                     LinkedHashMap::new,
                     Collectors.toList()));
-    return byCode.values().stream().flatMap(copies -> running(design, copies).stream()).toList();
+    return copiesByCode.values().stream()
+        .flatMap(copies -> runningCopies(design, copies).stream())
+        .toList();
   }
 
-  private static List<Handler> running(Design design, List<Handler> copies) {
-    List<Handler> tasks =
+  /**
+   * Selects the copies of one handler that really run: those in workers of its library, or else
+   * those in components that are no workers, or else all.
+   */
+  private static List<Handler> runningCopies(Design design, List<Handler> copies) {
+    List<Handler> copiesInWorkers =
         copies.stream()
             .filter(it -> it.trigger().kind() == Handler.TriggerKind.MESSAGE)
             .filter(
-                it ->
-                    started(design, it)
-                        .filter(it.trigger().library()::equalsIgnoreCase)
+                handler ->
+                    startedJobLibrary(design, handler)
+                        .filter(handler.trigger().library()::equalsIgnoreCase)
                         .isPresent())
             .toList();
-    List<Handler> others = copies.stream().filter(it -> started(design, it).isEmpty()).toList();
-    return Stream.of(tasks, others).filter(it -> !it.isEmpty()).findFirst().orElse(copies);
+    List<Handler> copiesOutsideWorkers =
+        copies.stream().filter(it -> startedJobLibrary(design, it).isEmpty()).toList();
+    return Stream.of(copiesInWorkers, copiesOutsideWorkers)
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .orElse(copies);
   }
 
-  private static Optional<String> started(Design design, Handler handler) {
+  private static Optional<String> startedJobLibrary(Design design, Handler handler) {
     return design.service(handler.owner()).flatMap(it -> it.fact(STARTED).value());
   }
 }

@@ -25,18 +25,20 @@ import java.util.stream.Stream;
  * The way from one producer through a channel to one consumer. One side can be outside the
  * repository.
  *
- * @param sends those of one component
+ * @param sends the sends of the producer; empty if no producer was found
+ * @param receiver the consumer's end; empty if no consumer was found
  */
 public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver) {
   public MessagePath {
     sends = List.copyOf(sends);
   }
 
+  /** The paths of a design, split by whether the deployment has their broker. */
   private record All(List<MessagePath> used, List<MessagePath> withoutBroker) {}
 
   /** The paths that a deployment uses, which are found once. */
   public static List<MessagePath> allOf(Design design) {
-    return design.derived(All.class, MessagePath::find).used();
+    return design.derived(All.class, MessagePath::findPaths).used();
   }
 
   /**
@@ -44,64 +46,73 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
    * connector. Nothing shows that they carry a message.
    */
   public static List<MessagePath> withoutBroker(Design design) {
-    return design.derived(All.class, MessagePath::find).withoutBroker();
+    return design.derived(All.class, MessagePath::findPaths).withoutBroker();
   }
 
-  private static All find(Design design) {
+  private static All findPaths(Design design) {
     List<MessagePath> paths = join(design);
     // Files that start no store at all say nothing about the brokers beside the code.
     boolean startsStores = design.clusters().stream().anyMatch(Broker::isStarted);
-    Set<String> withBroker =
+    Set<String> componentsWithBroker =
         paths.stream()
-            .filter(it -> it.broker().filter(one -> one.type() == ComponentType.BROKER).isPresent())
+            .filter(
+                it ->
+                    it.broker()
+                        .filter(cluster -> cluster.type() == ComponentType.BROKER)
+                        .isPresent())
             .filter(it -> it.broker().filter(Broker::isStarted).isPresent())
             .flatMap(it -> it.ends().stream())
             .map(it -> it.handler().owner())
             .collect(Collectors.toSet());
-    Map<Boolean, List<MessagePath>> byAbsence =
+    Map<Boolean, List<MessagePath>> pathsByMissingBroker =
         paths.stream()
             .collect(
                 Collectors.partitioningBy(
-                    it -> startsStores && it.lacksBroker(design, withBroker),
+                    it -> startsStores && it.lacksBroker(design, componentsWithBroker),
                     Collectors.toUnmodifiableList()));
     return new All(
-        byAbsence.getOrDefault(false, List.of()), byAbsence.getOrDefault(true, List.of()));
+        pathsByMissingBroker.getOrDefault(false, List.of()),
+        pathsByMissingBroker.getOrDefault(true, List.of()));
   }
 
   /**
    * Code that has both ends of a path needs a broker somewhere, unless it can use another one.
    *
-   * @param withBroker the components whose code uses a broker of the deployment
+   * @param componentsWithBroker the components whose code uses a broker of the deployment
    */
-  private boolean lacksBroker(Design design, Set<String> withBroker) {
-    boolean isWhole = !sends.isEmpty() && receiver.isPresent();
+  private boolean lacksBroker(Design design, Set<String> componentsWithBroker) {
+    boolean hasBothEnds = !sends.isEmpty() && receiver.isPresent();
     return ends().stream().allMatch(it -> it.broker().isMissingFrom(design))
-        && (!isWhole || (withBroker.contains(producer()) && withBroker.contains(consumer())));
+        && (!hasBothEnds
+            || (componentsWithBroker.contains(producer())
+                && componentsWithBroker.contains(consumer())));
   }
 
   private static List<MessagePath> join(Design design) {
     List<ChannelEnd> ends =
         JobWorkers.handlersIn(design).stream().flatMap(it -> ChannelEnd.allOf(design, it)).toList();
     List<ChannelEnd> sends = ends.stream().filter(it -> it.send().isPresent()).toList();
-    Set<ChannelEnd> received = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<ChannelEnd> sendsWithConsumer = Collections.newSetFromMap(new IdentityHashMap<>());
     List<MessagePath> paths = new ArrayList<>();
     for (ChannelEnd consumer : ends.stream().filter(it -> it.send().isEmpty()).toList()) {
-      List<ChannelEnd> reaching = sends.stream().filter(it -> it.reaches(consumer)).toList();
-      received.addAll(reaching);
-      if (reaching.isEmpty()) {
+      List<ChannelEnd> reachingSends = sends.stream().filter(it -> it.reaches(consumer)).toList();
+      sendsWithConsumer.addAll(reachingSends);
+      if (reachingSends.isEmpty()) {
         paths.add(new MessagePath(List.of(), Optional.of(consumer)));
       }
-      grouped(reaching, it -> it.handler().owner())
+      grouped(reachingSends, it -> it.handler().owner())
           .forEach(it -> paths.add(new MessagePath(it, Optional.of(consumer))));
     }
+    // Sends without a consumer form one path for each channel. Those to unknown channels are told
+    // apart by their location.
     grouped(
-            sends.stream().filter(it -> !received.contains(it)).toList(),
-            it ->
+            sends.stream().filter(it -> !sendsWithConsumer.contains(it)).toList(),
+            send ->
                 List.of(
-                    it.handler().owner(),
-                    it.broker().technology(),
-                    it.broker().component(),
-                    it.name().isEmpty() ? it.at() : it.name()))
+                    send.handler().owner(),
+                    send.broker().technology(),
+                    send.broker().component(),
+                    send.name().isEmpty() ? send.at() : send.name()))
         .forEach(it -> paths.add(new MessagePath(it, Optional.empty())));
     return List.copyOf(paths);
   }
@@ -113,17 +124,17 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
         .values();
   }
 
-  /** The consumer first. */
+  /** All ends of this path, the consumer first. */
   public List<ChannelEnd> ends() {
     return Stream.concat(receiver.stream(), sends.stream()).toList();
   }
 
-  /** Empty if none was found. */
+  /** The id of the sending component; empty if none was found. */
   public String producer() {
     return sends.isEmpty() ? "" : sends.get(0).handler().owner();
   }
 
-  /** Empty if none was found. */
+  /** The id of the receiving component; empty if none was found. */
   public String consumer() {
     return receiver.map(it -> it.handler().owner()).orElse("");
   }
@@ -133,7 +144,7 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
     return !sends.isEmpty() && sends.stream().allMatch(ChannelEnd::expectsReply);
   }
 
-  /** Empty if its name is unknown. */
+  /** The name of the channel; empty if it is unknown. */
   public String channel() {
     return ends().get(0).name();
   }
@@ -152,7 +163,7 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
         + (receiver.isPresent() ? " receives" : " sends");
   }
 
-  /** Empty if the deployment does not show which one it is. */
+  /** The broker of this path; empty if the deployment does not show which one it is. */
   public Optional<Cluster> broker() {
     return ends().stream().flatMap(it -> it.broker().cluster().stream()).findFirst();
   }
@@ -183,18 +194,22 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
 
   private Edge edge(ChannelEnd send, ChannelEnd consumer) {
     Handler.Trigger trigger = send.handler().trigger();
-    boolean isFunction = trigger.kind() != Handler.TriggerKind.PROGRAM;
+    // A send that no route, message or schedule triggers cannot be assigned to a function.
+    boolean isSentByFunction = trigger.kind() != Handler.TriggerKind.PROGRAM;
     return new Edge(
         producer(),
-        isFunction ? trigger.function() : "",
+        isSentByFunction ? trigger.function() : "",
         consumer(),
         consumer.handler().trigger().function(),
+        // A sender that expects a reply may or may not wait for it.
         send.expectsReply()
             ? EdgeType.UNKNOWN
             : dropsWithoutConsumer() ? EdgeType.OPTIONAL : EdgeType.QUEUED,
-        isFunction && notDurable().isEmpty() && !send.expectsReply(),
+        isSentByFunction && notDurable().isEmpty() && !send.expectsReply(),
         false,
-        isFunction && !consumer.hasPresumedOwner() ? Wiring.Basis.FILES : Wiring.Basis.CONNECTION,
+        isSentByFunction && !consumer.hasPresumedOwner()
+            ? Wiring.Basis.FILES
+            : Wiring.Basis.CONNECTION,
         consumer() + " receives what " + producer() + " sends to " + send.name(),
         List.of(send.at(), consumer.at()));
   }

@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Gives the rule about redelivered tasks the times that the handlers of an application show. */
+/**
+ * Derives two facts for the rule about redelivered Celery tasks from an application's handlers: how
+ * long a task can stay unacknowledged, and after which time (the lease) the broker delivers it
+ * again.
+ */
 public final class HeldTasks {
   /** The rule's advice is about this library's settings. */
   private static final String LIBRARY = "celery";
@@ -31,30 +35,33 @@ public final class HeldTasks {
                     it.trigger().kind() == Handler.TriggerKind.MESSAGE
                         && it.trigger().library().equals(LIBRARY))
             .toList();
-    Stream<HandlerOptions> running =
+    // A running task stays unacknowledged only if the worker acknowledges it after it returns.
+    Stream<HandlerOptions> lateAckOptions =
         workers.stream()
             .map(it -> it.trigger().options())
             .filter(
                 it -> it.is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.ON_RETURN));
-    Stream<HandlerOptions> delayed =
+    // A task that is sent with a countdown waits unacknowledged in a worker until it is due.
+    Stream<HandlerOptions> sendOptions =
         application.stream()
             .flatMap(it -> it.effects().stream())
             .filter(it -> it.kind() == Handler.EffectKind.SEND && it.library().equals(LIBRARY))
             .map(Handler.Effect::options);
-    Optional<HandlerOptions.Setting> longest =
-        greatest(Stream.concat(running, delayed), HandlerOption.WORK_LIMIT);
+    Optional<HandlerOptions.Setting> longestHold =
+        greatest(Stream.concat(lateAckOptions, sendOptions), HandlerOption.WORK_LIMIT);
     Optional<HandlerOptions.Setting> lease =
         greatest(workers.stream().map(it -> it.trigger().options()), HandlerOption.LEASE);
-    return longest.isPresent() && lease.isPresent()
+    return longestHold.isPresent() && lease.isPresent()
         ? List.of(
-            fact(Attributes.TASK_DURATION, longest.get()),
+            fact(Attributes.TASK_DURATION, longestHold.get()),
             fact(Attributes.VISIBILITY_TIMEOUT, lease.get()))
         : List.of();
   }
 
   private static Optional<HandlerOptions.Setting> greatest(
-      Stream<HandlerOptions> all, HandlerOption option) {
-    return all.flatMap(it -> it.get(option).stream())
+      Stream<HandlerOptions> options, HandlerOption option) {
+    return options
+        .flatMap(it -> it.get(option).stream())
         .filter(it -> it.number().isPresent())
         .max(Comparator.comparing(it -> it.number().orElseThrow()));
   }

@@ -6,7 +6,10 @@ import godmode.core.evidence.Handler.Effect;
 import godmode.core.evidence.HandlerOption;
 import java.util.List;
 
-/** The steps that a handler's description shows by itself, one for each part. */
+/**
+ * The trace of a handler that is built from its trigger, effects and error handling alone, with one
+ * step for each and no intermediate calls.
+ */
 record PlainTrace(Handler handler) implements HandlerTrace {
   @Override
   public List<CodeFlowStep> start() {
@@ -23,9 +26,9 @@ record PlainTrace(Handler handler) implements HandlerTrace {
   @Override
   public List<CodeFlowStep> toEffect(int position) {
     Effect effect = handler.effects().get(position);
-    String waiting = effect.awaited() ? "" : " without waiting";
+    String waitSuffix = effect.awaited() ? "" : " without waiting";
     return List.of(
-        new CodeFlowStep(effect.function() + " " + does(position) + waiting, effect.at()));
+        new CodeFlowStep(effect.function() + " " + does(position) + waitSuffix, effect.at()));
   }
 
   @Override
