@@ -7,10 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds decisions about one data class that exclude each other, with an execution that proves it.
+ * Finds decisions about one data class that exclude each other, such as serving both sides of a
+ * partition and always returning the latest write. Each result includes a sequence of events that
+ * proves the conflict.
  */
 final class ContradictoryDecisionFinder {
-  private static final String STALE = "stale-at-most ";
+
+  /** Precedes the bound in a decision about reads, as in {@code stale-at-most 5s}. */
+  private static final String STALE_PREFIX = "stale-at-most ";
 
   private final DataClassGuarantee guarantee;
 
@@ -18,55 +22,65 @@ final class ContradictoryDecisionFinder {
     this.guarantee = guarantee;
   }
 
-  private String path(String field) {
+  private String recordPath(String field) {
     return "data." + DesignRecordKey.key(guarantee.data()) + "." + field;
   }
 
-  private ConflictingAnswers impossible(String why, List<String> run, String... fields) {
+  private ConflictingAnswers impossible(String explanation, List<String> events, String... fields) {
     return new ConflictingAnswers(
-        guarantee.data(), why, run, List.of(fields).stream().map(this::path).toList());
+        guarantee.data(),
+        explanation,
+        events,
+        List.of(fields).stream().map(this::recordPath).toList());
   }
 
   /** Decisions about the data as a whole that exclude each other, or that the product excludes. */
   Optional<ConflictingAnswers> decisions() {
     return guarantee.partition().equals("serve")
-        ? guarantee.separable().flatMap(this::serves)
+        ? guarantee.separable().flatMap(this::conflictWithServingBothSides)
         : Optional.empty();
   }
 
-  /** An answer that does not fit the number of members. */
+  /**
+   * Finds a decision about partitions that does not fit the replicas: serving both sides without
+   * replicas, or a single copy although there are several.
+   */
   Optional<ConflictingAnswers> members() {
     return switch (guarantee.partition()) {
-      case "serve" -> guarantee.separable().isPresent() ? Optional.empty() : alone();
+      case "serve" ->
+          guarantee.separable().isPresent() ? Optional.empty() : servingWithoutReplicas();
       case "single-copy" ->
-          guarantee.separable().filter(ContradictoryDecisionFinder::isCertain).map(this::several);
+          guarantee
+              .separable()
+              .filter(ContradictoryDecisionFinder::certainlyHasReplicas)
+              .map(this::singleCopyDespiteReplicas);
       default -> Optional.empty();
     };
   }
 
   /** Only a known protocol and a known number prove that there are replicas. */
-  private static boolean isCertain(StoreReplicationSummary store) {
+  private static boolean certainlyHasReplicas(StoreReplicationSummary store) {
     return store.behavior().stopsTheMinority() && store.members().filter(n -> n > 1).isPresent();
   }
 
-  private Optional<ConflictingAnswers> alone() {
+  private Optional<ConflictingAnswers> servingWithoutReplicas() {
     return guarantee.stores().stream()
         .findFirst()
         .map(
-            only ->
+            store ->
                 impossible(
-                    (only.members().equals(Optional.of(1))
-                            ? only.store() + " has one member"
-                            : "the members of " + only.store() + " do not replicate data")
+                    (store.members().equals(Optional.of(1))
+                            ? store.store() + " has one member"
+                            : "the members of " + store.store() + " do not replicate data")
                         + ", so there is no other side that could continue to answer.",
                     List.of(
-                        only.store() + " stops.",
+                        store.store() + " stops.",
                         "A client sends a request.",
                         "No other member has the data, so the request fails."),
                     "partition"));
   }
 
-  private ConflictingAnswers several(StoreReplicationSummary store) {
+  private ConflictingAnswers singleCopyDespiteReplicas(StoreReplicationSummary store) {
     return impossible(
         store.store()
             + " has "
@@ -79,20 +93,24 @@ final class ContradictoryDecisionFinder {
         "partition");
   }
 
-  private Optional<ConflictingAnswers> serves(StoreReplicationSummary store) {
-    String cut = "The network separates " + store.minority() + " from " + store.majority() + ".";
-    String written = "A client writes on the majority side; the write is acknowledged.";
+  private Optional<ConflictingAnswers> conflictWithServingBothSides(StoreReplicationSummary store) {
+    String partitionEvent =
+        "The network separates " + store.minority() + " from " + store.majority() + ".";
+    String writeEvent = "A client writes on the majority side; the write is acknowledged.";
     if (guarantee.reads().equals("latest")) {
       return Optional.of(
           impossible(
               store.store()
                   + " cannot serve both sides of a partition and always return the latest write.",
-              List.of(cut, written, "A client on the other side reads and gets the old value."),
+              List.of(
+                  partitionEvent,
+                  writeEvent,
+                  "A client on the other side reads and gets the old value."),
               "reads",
               "partition"));
     }
-    if (guarantee.reads().startsWith(STALE)) {
-      String bound = guarantee.reads().substring(STALE.length());
+    if (guarantee.reads().startsWith(STALE_PREFIX)) {
+      String bound = guarantee.reads().substring(STALE_PREFIX.length());
       return Optional.of(
           impossible(
               store.store()
@@ -100,14 +118,15 @@ final class ContradictoryDecisionFinder {
                   + bound
                   + ".",
               List.of(
-                  cut,
-                  written,
+                  partitionEvent,
+                  writeEvent,
                   "The partition lasts longer than "
                       + bound
                       + ", and the other side still returns the old value."),
               "reads",
               "partition"));
     }
+    // Even if any read is acceptable, a product that needs a majority cannot write on both sides.
     return store.behavior().stopsTheMinority()
         ? Optional.of(
             impossible(
@@ -118,7 +137,7 @@ final class ContradictoryDecisionFinder {
                         ? " accepts a write only with a majority of its members."
                         : " accepts writes only through a leader that the majority side elects."),
                 List.of(
-                    cut,
+                    partitionEvent,
                     "A client on the side of " + store.minority() + " writes.",
                     "That side has no majority, so the write fails."),
                 "partition"))
@@ -127,9 +146,10 @@ final class ContradictoryDecisionFinder {
 
   /** Finds a conflict between an RPO of zero and a rule that drops acknowledged writes. */
   Optional<ConflictingAnswers> loss(String rpo) {
-    boolean nothing = QuantityWithUnitParser.duration(rpo).filter(Duration::isZero).isPresent();
-    boolean drops = guarantee.conflicts().equals("last-writer-wins");
-    return guarantee.cap().filter("AP"::equals).isPresent() && nothing && drops
+    boolean isRpoZero = QuantityWithUnitParser.duration(rpo).filter(Duration::isZero).isPresent();
+    boolean dropsConflictingWrites = guarantee.conflicts().equals("last-writer-wins");
+    // Only a store that accepts writes on both sides of a partition gets conflicting writes.
+    return guarantee.cap().filter("AP"::equals).isPresent() && isRpoZero && dropsConflictingWrites
         ? Optional.of(
             impossible(
                 guarantee.data()
@@ -144,11 +164,17 @@ final class ContradictoryDecisionFinder {
         : Optional.empty();
   }
 
-  /** Whether an operation needs more than its data gives. */
+  /**
+   * Finds a conflict between the consistency level that an operation needs and the decisions about
+   * its data.
+   */
   Optional<ConflictingAnswers> operation(SystemConsistency.OperationLevel wanted) {
-    String level = "operations." + DesignRecordKey.key(wanted.operation()) + ".consistency";
-    boolean strong = wanted.level().equals(ConsistencyLevel.LINEARIZABLE);
-    if (strong && !guarantee.reads().isEmpty() && !guarantee.reads().equals("latest")) {
+    String levelPath = "operations." + DesignRecordKey.key(wanted.operation()) + ".consistency";
+    boolean needsLinearizability = wanted.level().equals(ConsistencyLevel.LINEARIZABLE);
+    // An empty decision about reads is still open, so it contradicts nothing.
+    if (needsLinearizability
+        && !guarantee.reads().isEmpty()
+        && !guarantee.reads().equals("latest")) {
       return Optional.of(
           new ConflictingAnswers(
               guarantee.data(),
@@ -161,8 +187,9 @@ final class ContradictoryDecisionFinder {
               List.of(
                   "A client writes to " + guarantee.names() + "; the write is acknowledged.",
                   wanted.operation() + " reads the old value and acts on it."),
-              List.of(level, path("reads"))));
+              List.of(levelPath, recordPath("reads"))));
     }
+    // Such a level needs contact between the replicas, and an AP store answers without it.
     return guarantee.cap().filter("AP"::equals).isPresent()
             && ConsistencyLevel.needsContact(wanted.level())
         ? Optional.of(
@@ -178,7 +205,7 @@ final class ContradictoryDecisionFinder {
                     "A partition separates the replicas of " + guarantee.names() + ".",
                     "A client writes on one side; the write is acknowledged.",
                     wanted.operation() + " runs on the other side without that write."),
-                List.of(level, path("partition"))))
+                List.of(levelPath, recordPath("partition"))))
         : Optional.empty();
   }
 }

@@ -9,11 +9,14 @@ import java.util.stream.Collectors;
  * What one class of data guarantees: its stores, the decisions about it, and what follows from
  * both.
  *
- * @param data name of the class
- * @param stores with their replicas; empty if the repository has none of them
- * @param reads {@code latest}, {@code stale-at-most 5s} or {@code any}; empty while undecided
- * @param partition {@code refuse}, {@code serve} or {@code single-copy}; empty while undecided
- * @param otherwise {@code latency} or {@code consistency}; empty while undecided
+ * @param data the name of the class
+ * @param stores the stores that hold the data; empty if the repository has none of them
+ * @param reads how old a read may be: {@code latest}, {@code stale-at-most 5s} or {@code any};
+ *     empty while undecided
+ * @param partition what happens in a partition: {@code refuse}, {@code serve} or {@code
+ *     single-copy}; empty while undecided
+ * @param otherwise what has priority without a partition (the "else" of PACELC): {@code latency} or
+ *     {@code consistency}; empty while undecided
  * @param conflicts how conflicting writes are resolved; empty while undecided
  */
 public record DataClassGuarantee(
@@ -30,6 +33,7 @@ public record DataClassGuarantee(
 
   /** Whether no partition can separate replicas: there is only one, so CAP asks for no choice. */
   public boolean isSingle() {
+    // Without a known store, only the decision can show that there is a single copy.
     return stores.isEmpty()
         ? partition.equals("single-copy")
         : stores.stream().noneMatch(StoreReplicationSummary::canBeSeparated)
@@ -51,8 +55,8 @@ public record DataClassGuarantee(
   /** The PACELC class; empty while undecided, and where there is only one replica. */
   public Optional<Pacelc> pacelc() {
     return cap()
-        .filter(side -> !normally().isEmpty())
-        .map(side -> Pacelc.of(side.equals("CP"), normally().equals("consistency")));
+        .filter(capClass -> !normally().isEmpty())
+        .map(capClass -> Pacelc.of(capClass.equals("CP"), normally().equals("consistency")));
   }
 
   /**

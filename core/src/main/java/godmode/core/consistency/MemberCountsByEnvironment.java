@@ -10,10 +10,12 @@ import java.util.stream.Stream;
 
 /** How many members one store has in each environment, and in each file where files disagree. */
 public final class MemberCountsByEnvironment {
-  private final List<Cluster> counted;
 
-  private MemberCountsByEnvironment(List<Cluster> counted) {
-    this.counted = counted;
+  /** The store as each counted environment deploys it. */
+  private final List<Cluster> clusters;
+
+  private MemberCountsByEnvironment(List<Cluster> clusters) {
+    this.clusters = clusters;
   }
 
   /**
@@ -21,27 +23,32 @@ public final class MemberCountsByEnvironment {
    * size is known outside development.
    */
   public static MemberCountsByEnvironment of(List<Design> designs, String store) {
-    boolean isReleased =
+    boolean isKnownOutsideDevelopment =
         designs.stream()
             .filter(design -> !design.environment().isForDevelopment())
             .flatMap(design -> design.cluster(store).stream())
-            .anyMatch(cluster -> !isUnknown(cluster));
+            .anyMatch(cluster -> !hasUnknownSize(cluster));
     return new MemberCountsByEnvironment(
         designs.stream()
             .flatMap(
                 design -> {
-                  boolean isAside = isReleased && design.environment().isForDevelopment();
-                  return design.cluster(store).filter(it -> !(isAside && isUnknown(it))).stream();
+                  boolean ignoresUnknownSize =
+                      isKnownOutsideDevelopment && design.environment().isForDevelopment();
+                  return design
+                      .cluster(store)
+                      .filter(it -> !(ignoresUnknownSize && hasUnknownSize(it)))
+                      .stream();
                 })
             .toList());
   }
 
-  private static boolean isUnknown(Cluster cluster) {
+  private static boolean hasUnknownSize(Cluster cluster) {
     return cluster.fact(Attributes.MEMBERS) instanceof Fact.Unknown;
   }
 
-  private Stream<Integer> known() {
-    return counted.stream()
+  /** Returns all known member counts, including each side of a disagreement between files. */
+  private Stream<Integer> knownCounts() {
+    return clusters.stream()
         .map(cluster -> cluster.fact(Attributes.MEMBERS))
         .flatMap(
             members ->
@@ -51,17 +58,17 @@ public final class MemberCountsByEnvironment {
   }
 
   private boolean isPartlyUnknown() {
-    return counted.stream().anyMatch(MemberCountsByEnvironment::isUnknown);
+    return clusters.stream().anyMatch(MemberCountsByEnvironment::hasUnknownSize);
   }
 
   /** Whether it has one member everywhere. */
   public boolean isOne() {
-    return !isPartlyUnknown() && known().allMatch(n -> n == 1);
+    return !isPartlyUnknown() && knownCounts().allMatch(n -> n == 1);
   }
 
   /** Whether one member holds the data everywhere, or the design keeps each item on one member. */
   boolean isSingle() {
-    return counted.stream()
+    return clusters.stream()
         .allMatch(
             store ->
                 store.fact(Attributes.MEMBERS).value().equals(Optional.of(1))
@@ -72,8 +79,11 @@ public final class MemberCountsByEnvironment {
                         .equals(Optional.of(1)));
   }
 
-  /** The largest number; one member in some environments says nothing about the others. */
+  /**
+   * Returns the largest known member count. It is empty if that is 1 and some count is unknown,
+   * because the unknown one may be larger.
+   */
   Optional<Integer> largest() {
-    return known().max(Integer::compare).filter(n -> n != 1 || !isPartlyUnknown());
+    return knownCounts().max(Integer::compare).filter(n -> n != 1 || !isPartlyUnknown());
   }
 }

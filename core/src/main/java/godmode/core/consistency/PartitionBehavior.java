@@ -34,8 +34,9 @@ public enum PartitionBehavior {
   }
 
   /**
-   * Reads the store's outcome of a partition, or its product's if the files give none. The latter
-   * includes instances that are not joined yet: the decision is about the cluster they are to form.
+   * Derives the behavior from the store's outcome of a partition. If the files do not decide that
+   * outcome, the product's usual behavior applies. This includes instances that are not joined yet,
+   * because the decision is about the cluster that they will form.
    */
   public static PartitionBehavior of(StoreAnalysis store) {
     Replication replication = store.replication();
@@ -48,25 +49,28 @@ public enum PartitionBehavior {
                 .value()
                 .filter(Orchestrator.MANAGED::equals)
                 .isPresent();
-    return read(isDecided(store) && !isManagedShards ? store : StoreVariants.ofProduct(store));
+    return fromReplication(
+        hasPartitionOutcome(store) && !isManagedShards ? store : StoreVariants.ofProduct(store));
   }
 
-  private static boolean isDecided(StoreAnalysis store) {
+  private static boolean hasPartitionOutcome(StoreAnalysis store) {
     return store.outcome(Fault.PARTITION).filter(it -> it.writes() != Writes.UNKNOWN).isPresent();
   }
 
-  private static PartitionBehavior read(StoreAnalysis store) {
+  private static PartitionBehavior fromReplication(StoreAnalysis store) {
     Replication replication = store.replication();
+    // Shards without fencing are independent servers, each with its own part of the data.
     if (replication.family().is(SINGLE_NODE)
         || (replication.family().is(SHARDS) && replication.fenced().isAbsent())) {
       return UNREPLICATED;
     }
     // A provider shows no members, and a leader is elected however many copies it writes to.
-    boolean isKnown =
+    boolean isBehaviorKnown =
         replication.family().is(SERVERLESS)
             || replication.family().is(IN_SYNC_REPLICAS)
-            || isDecided(store);
-    return isKnown && replication.fenced().is(true)
+            || hasPartitionOutcome(store);
+    // "Fenced" means that an isolated member stops accepting writes.
+    return isBehaviorKnown && replication.fenced().is(true)
         ? replication.family().value().map(PartitionBehavior::ofFenced).orElse(MAY_SERVE)
         : MAY_SERVE;
   }

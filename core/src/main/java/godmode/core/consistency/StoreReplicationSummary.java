@@ -9,22 +9,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What CAP needs to know of one store in all environments. The failure analysis has the rest.
+ * What the CAP analysis needs to know about one store across all environments.
  *
- * @param store id of the component
- * @param product its name for a sentence
- * @param members of the largest environment; empty if unknown
+ * @param store the id of the component
+ * @param product the product's name as it appears in a sentence
+ * @param members the member count of the largest environment; empty if unknown
  */
 public record StoreReplicationSummary(
     String store, String product, Optional<Integer> members, PartitionBehavior behavior) {
-  /** Of a store that one of the designs has. */
+
+  /** Summarizes a store that occurs in at least one of the designs. */
   static StoreReplicationSummary of(List<Design> designs, Cluster store) {
-    MemberCountsByEnvironment sizes = MemberCountsByEnvironment.of(designs, store.id());
-    return sizes.isSingle()
+    MemberCountsByEnvironment memberCounts = MemberCountsByEnvironment.of(designs, store.id());
+    return memberCounts.isSingle()
         ? new StoreReplicationSummary(
             store.id(), store.product(), Optional.of(1), PartitionBehavior.UNREPLICATED)
         : new StoreReplicationSummary(
-            store.id(), store.product(), sizes.largest(), behavior(designs, store.id()));
+            store.id(), store.product(), memberCounts.largest(), behavior(designs, store.id()));
   }
 
   /**
@@ -40,6 +41,7 @@ public record StoreReplicationSummary(
                     .filter(it -> !it.fact(Attributes.MEMBERS).value().equals(Optional.of(1)))
                     .map(it -> PartitionBehavior.of(FailureModel.of(design, it)))
                     .stream())
+        // PartitionBehavior is ordered from the fewest choices to the most.
         .max(Comparator.naturalOrder())
         .orElse(PartitionBehavior.UNREPLICATED);
   }
@@ -53,11 +55,12 @@ public record StoreReplicationSummary(
   String minority() {
     return members
         .filter(n -> n > 1)
+        // (n - 1) / 2 is the largest minority. Two members have none, so one is separated.
         .map(n -> Math.max(1, (n - 1) / 2) + " of the " + n + " members of " + store)
         .orElse("one member of " + store);
   }
 
-  /** The members that remain connected. */
+  /** The members outside the {@link #minority()} as a phrase: {@code the other 2}. */
   String majority() {
     return members
         .filter(n -> n > 1)

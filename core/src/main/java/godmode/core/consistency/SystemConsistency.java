@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
  * about them. Everything that names CAP or PACELC asks this model.
  */
 public final class SystemConsistency {
-  private final List<DataClassGuarantee> data;
-  private final Map<String, OperationLevel> operations;
-  private final Map<String, String> rpo;
+  private final List<DataClassGuarantee> guarantees;
+  private final Map<String, OperationLevel> operationsById;
+  private final Map<String, String> rpoByDataClass;
 
   /**
    * An operation and the level it needs.
@@ -37,11 +37,11 @@ public final class SystemConsistency {
 
   private SystemConsistency(
       List<DataClassGuarantee> data,
-      Map<String, OperationLevel> operations,
-      Map<String, String> rpo) {
-    this.data = List.copyOf(data);
-    this.operations = operations;
-    this.rpo = rpo;
+      Map<String, OperationLevel> operationsById,
+      Map<String, String> rpoByDataClass) {
+    this.guarantees = List.copyOf(data);
+    this.operationsById = operationsById;
+    this.rpoByDataClass = rpoByDataClass;
   }
 
   /** Creates the model of one environment. */
@@ -56,39 +56,42 @@ public final class SystemConsistency {
    * @param declared decisions, also about data of which the repository shows no store
    */
   public static SystemConsistency of(List<Design> designs, DeclaredValues declared) {
-    Map<String, Cluster> clusters = new LinkedHashMap<>();
-    Map<String, Cluster> aside = new LinkedHashMap<>();
+    Map<String, Cluster> storesById = new LinkedHashMap<>();
+    // An internal store holds only the state of other infrastructure, such as a broker.
+    Map<String, Cluster> internalStores = new LinkedHashMap<>();
     for (Design design : designs) {
       for (Cluster cluster : design.clusters()) {
         if (cluster.type().keepsState()) {
-          (Design.isInternalStore(designs, cluster.id()) ? aside : clusters)
+          (Design.isInternalStore(designs, cluster.id()) ? internalStores : storesById)
               .putIfAbsent(cluster.id(), cluster);
         }
       }
     }
-    decided(aside, clusters);
-    Set<String> names = new LinkedHashSet<>(declared.keys("data"));
-    names.addAll(new TreeSet<>(clusters.values().stream().map(Cluster::dataClass).toList()));
-    List<DataClassGuarantee> data = new ArrayList<>();
-    Map<String, String> rpo = new LinkedHashMap<>();
-    for (String name : names) {
+    addInternalStoresWithDecisions(internalStores, storesById);
+    Set<String> dataClasses = new LinkedHashSet<>(declared.keys("data"));
+    dataClasses.addAll(
+        new TreeSet<>(storesById.values().stream().map(Cluster::dataClass).toList()));
+    List<DataClassGuarantee> guarantees = new ArrayList<>();
+    Map<String, String> rpoByDataClass = new LinkedHashMap<>();
+    for (String name : dataClasses) {
       List<Cluster> stores =
-          clusters.values().stream().filter(store -> store.dataClass().equals(name)).toList();
-      data.add(guarantee(designs, declared, name, stores));
+          storesById.values().stream().filter(store -> store.dataClass().equals(name)).toList();
+      guarantees.add(guarantee(designs, declared, name, stores));
       declared
           .text(DesignRecordKey.of(Attributes.RPO.record(), name))
-          .ifPresent(time -> rpo.put(name, time));
+          .ifPresent(time -> rpoByDataClass.put(name, time));
     }
-    Map<String, OperationLevel> operations = new LinkedHashMap<>();
+    Map<String, OperationLevel> operationsById = new LinkedHashMap<>();
+    // Operations come from the design record, which all environments share.
     for (BusinessOperation operation : designs.get(0).operations()) {
-      operations.put(
+      operationsById.put(
           operation.id(),
           new OperationLevel(
               operation.id(),
               operation.dataClass(),
               operation.fact(Attributes.CONSISTENCY).value().orElse("")));
     }
-    return new SystemConsistency(data, operations, rpo);
+    return new SystemConsistency(guarantees, operationsById, rpoByDataClass);
   }
 
   /** What one store guarantees in one environment, by the decisions about its data. */
@@ -101,27 +104,32 @@ public final class SystemConsistency {
     return new DataClassGuarantee(
         name,
         stores.stream().map(store -> StoreReplicationSummary.of(designs, store)).toList(),
-        text(declared, designs, stores, name, Attributes.READS),
-        text(declared, designs, stores, name, Attributes.PARTITION),
-        text(declared, designs, stores, name, Attributes.NORMAL_OPERATION_PRIORITY),
-        text(declared, designs, stores, name, Attributes.CONFLICTS));
+        decisionText(declared, designs, stores, name, Attributes.READS),
+        decisionText(declared, designs, stores, name, Attributes.PARTITION),
+        decisionText(declared, designs, stores, name, Attributes.NORMAL_OPERATION_PRIORITY),
+        decisionText(declared, designs, stores, name, Attributes.CONFLICTS));
   }
 
   /** A decision about data counts even if only a broker keeps its state in that store. */
-  private static void decided(Map<String, Cluster> aside, Map<String, Cluster> clusters) {
-    Set<String> classes =
-        clusters.values().stream().map(Cluster::dataClass).collect(Collectors.toSet());
-    aside.values().stream()
-        .filter(store -> !classes.contains(store.dataClass()))
+  private static void addInternalStoresWithDecisions(
+      Map<String, Cluster> internalStores, Map<String, Cluster> storesById) {
+    Set<String> coveredDataClasses =
+        storesById.values().stream().map(Cluster::dataClass).collect(Collectors.toSet());
+    internalStores.values().stream()
+        .filter(store -> !coveredDataClasses.contains(store.dataClass()))
         .filter(
             store ->
                 store.declared().get(Attributes.READS).value().isPresent()
                     || store.declared().get(Attributes.PARTITION).value().isPresent())
-        .forEach(store -> clusters.put(store.id(), store));
-    aside.keySet().removeAll(clusters.keySet());
+        .forEach(store -> storesById.put(store.id(), store));
+    internalStores.keySet().removeAll(storesById.keySet());
   }
 
-  private static String text(
+  /**
+   * Returns a decision from the design record, or else from the first store that has the fact;
+   * empty while undecided.
+   */
+  private static String decisionText(
       DeclaredValues declared,
       List<Design> designs,
       List<Cluster> stores,
@@ -132,7 +140,9 @@ public final class SystemConsistency {
         .or(
             () ->
                 stores.stream()
-                    .flatMap(store -> designs.stream().flatMap(d -> d.cluster(store.id()).stream()))
+                    .flatMap(
+                        store ->
+                            designs.stream().flatMap(design -> design.cluster(store.id()).stream()))
                     .flatMap(store -> store.fact(attribute).value().stream())
                     .map(Object::toString)
                     .findFirst())
@@ -141,23 +151,23 @@ public final class SystemConsistency {
 
   /** Every class of data: those of the design record in its order, then the others. */
   public List<DataClassGuarantee> data() {
-    return data;
+    return guarantees;
   }
 
   /** The class of data of that name. */
   public Optional<DataClassGuarantee> data(String name) {
-    return data.stream().filter(guarantee -> guarantee.data().equals(name)).findFirst();
+    return guarantees.stream().filter(guarantee -> guarantee.data().equals(name)).findFirst();
   }
 
   /** The documented operations with the level they need. */
   public List<OperationLevel> operations() {
-    return List.copyOf(operations.values());
+    return List.copyOf(operationsById.values());
   }
 
   /** {@code CP}, {@code AP} or {@code mixed}; empty while undecided, and without replicas. */
   public Optional<String> cap() {
-    return joined(
-        data.stream().flatMap(guarantee -> guarantee.cap().stream()).toList(),
+    return commonClass(
+        guarantees.stream().flatMap(guarantee -> guarantee.cap().stream()).toList(),
         isDecided(),
         "mixed");
   }
@@ -165,39 +175,44 @@ public final class SystemConsistency {
   /** The PACELC classes in use; empty while undecided, and without replicas. */
   public Optional<String> pacelc() {
     List<String> words =
-        data.stream().flatMap(guarantee -> guarantee.pacelc().stream()).map(Pacelc::word).toList();
-    boolean all =
-        data.stream().allMatch(guarantee -> guarantee.isSingle() || guarantee.pacelc().isPresent());
-    return joined(words, all, String.join(", ", new TreeSet<>(words)));
+        guarantees.stream()
+            .flatMap(guarantee -> guarantee.pacelc().stream())
+            .map(Pacelc::word)
+            .toList();
+    boolean isDecidedForAll =
+        guarantees.stream()
+            .allMatch(guarantee -> guarantee.isSingle() || guarantee.pacelc().isPresent());
+    return commonClass(words, isDecidedForAll, String.join(", ", new TreeSet<>(words)));
   }
 
   /** Whether CAP is decided for all data; also true where no data has replicas. */
   public boolean isDecided() {
-    return !data.isEmpty() && data.stream().allMatch(DataClassGuarantee::isDecided);
+    return !guarantees.isEmpty() && guarantees.stream().allMatch(DataClassGuarantee::isDecided);
   }
 
   /** Whether no partition can separate replicas of any store. */
   public boolean isSingle() {
-    return !data.isEmpty() && data.stream().allMatch(DataClassGuarantee::isSingle);
+    return !guarantees.isEmpty() && guarantees.stream().allMatch(DataClassGuarantee::isSingle);
   }
 
-  private static Optional<String> joined(List<String> words, boolean all, String several) {
-    Set<String> different = new LinkedHashSet<>(words);
-    if (!all || different.isEmpty()) {
+  private static Optional<String> commonClass(
+      List<String> words, boolean isDecidedForAll, String labelIfMixed) {
+    Set<String> distinctWords = new LinkedHashSet<>(words);
+    if (!isDecidedForAll || distinctWords.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(different.size() == 1 ? different.iterator().next() : several);
+    return Optional.of(distinctWords.size() == 1 ? distinctWords.iterator().next() : labelIfMixed);
   }
 
   /**
    * The model with further answers, by their path in the design record; other paths are ignored.
    */
   public SystemConsistency with(Map<String, String> answers) {
-    List<DataClassGuarantee> changed = new ArrayList<>();
-    Map<String, String> losses = new LinkedHashMap<>(rpo);
-    for (DataClassGuarantee guarantee : data) {
+    List<DataClassGuarantee> updatedGuarantees = new ArrayList<>();
+    Map<String, String> updatedRpos = new LinkedHashMap<>(rpoByDataClass);
+    for (DataClassGuarantee guarantee : guarantees) {
       String path = "data." + DesignRecordKey.key(guarantee.data()) + ".";
-      changed.add(
+      updatedGuarantees.add(
           new DataClassGuarantee(
               guarantee.data(),
               guarantee.stores(),
@@ -206,25 +221,26 @@ public final class SystemConsistency {
               answers.getOrDefault(path + "else", guarantee.otherwise()),
               answers.getOrDefault(path + "conflicts.strategy", guarantee.conflicts())));
       if (answers.containsKey(path + "rpo")) {
-        losses.put(guarantee.data(), answers.getOrDefault(path + "rpo", ""));
+        updatedRpos.put(guarantee.data(), answers.getOrDefault(path + "rpo", ""));
       }
     }
-    Map<String, OperationLevel> needs = new LinkedHashMap<>();
-    operations.forEach(
-        (name, it) ->
-            needs.put(
+    Map<String, OperationLevel> updatedOperations = new LinkedHashMap<>();
+    operationsById.forEach(
+        (name, operation) ->
+            updatedOperations.put(
                 name,
                 new OperationLevel(
                     name,
-                    it.data(),
+                    operation.data(),
                     answers.getOrDefault(
-                        DesignRecordKey.of(Attributes.CONSISTENCY.record(), name), it.level()))));
-    return new SystemConsistency(changed, needs, losses);
+                        DesignRecordKey.of(Attributes.CONSISTENCY.record(), name),
+                        operation.level()))));
+    return new SystemConsistency(updatedGuarantees, updatedOperations, updatedRpos);
   }
 
   /** Every combination of answers that cannot hold, by class of data. */
   public List<ConflictingAnswers> impossible() {
-    return found(true);
+    return findConflicts(true);
   }
 
   /**
@@ -232,24 +248,24 @@ public final class SystemConsistency {
    * impossible, but it decides nothing and so is not a contradiction.
    */
   public List<ConflictingAnswers> contradictions() {
-    return found(false);
+    return findConflicts(false);
   }
 
-  private List<ConflictingAnswers> found(boolean withMembers) {
-    List<ConflictingAnswers> found = new ArrayList<>();
-    for (DataClassGuarantee guarantee : data) {
-      ContradictoryDecisionFinder limits = new ContradictoryDecisionFinder(guarantee);
-      limits
+  private List<ConflictingAnswers> findConflicts(boolean checksMemberCounts) {
+    List<ConflictingAnswers> conflicts = new ArrayList<>();
+    for (DataClassGuarantee guarantee : guarantees) {
+      ContradictoryDecisionFinder finder = new ContradictoryDecisionFinder(guarantee);
+      finder
           .decisions()
-          .or(() -> withMembers ? limits.members() : Optional.empty())
-          .or(() -> limits.loss(rpo.getOrDefault(guarantee.data(), "")))
-          .ifPresent(found::add);
-      for (OperationLevel operation : operations.values()) {
+          .or(() -> checksMemberCounts ? finder.members() : Optional.empty())
+          .or(() -> finder.loss(rpoByDataClass.getOrDefault(guarantee.data(), "")))
+          .ifPresent(conflicts::add);
+      for (OperationLevel operation : operationsById.values()) {
         if (operation.data().equals(guarantee.data()) && !operation.level().isEmpty()) {
-          limits.operation(operation).ifPresent(found::add);
+          finder.operation(operation).ifPresent(conflicts::add);
         }
       }
     }
-    return List.copyOf(found);
+    return List.copyOf(conflicts);
   }
 }

@@ -33,21 +33,23 @@ final class BrokerStage {
     if (!broker.facts().mentions(Attributes.ORCHESTRATOR)) {
       return Optional.empty();
     }
-    StoreAnalysis store = FailureModel.of(design, broker);
+    StoreAnalysis analysis = FailureModel.of(design, broker);
     Optional<DeliveryCause> loss =
-        OrdinaryLosses.ofAllData(store)
-            .map(it -> cause(Hazard.BROKER_LOSES_DATA, design, store, it))
+        // The loss of all data is worse than the loss of recent writes, so only the worse is
+        // reported.
+        OrdinaryLosses.ofAllData(analysis)
+            .map(it -> cause(Hazard.BROKER_LOSES_DATA, design, analysis, it))
             .or(
                 () ->
-                    store
+                    analysis
                         .outcome(Fault.MEMBER)
                         .filter(it -> it.loss() == Loss.RECENT)
-                        .or(() -> OrdinaryLosses.inFailover(store))
-                        .map(it -> cause(Hazard.BROKER_LOSES_WRITES, design, store, it)));
+                        .or(() -> OrdinaryLosses.inFailover(analysis))
+                        .map(it -> cause(Hazard.BROKER_LOSES_WRITES, design, analysis, it)));
     List<Judgment.Unknown> unknowns =
-        store.outcome(Fault.RESTART).filter(it -> it.loss() == Loss.UNKNOWN).stream()
+        analysis.outcome(Fault.RESTART).filter(it -> it.loss() == Loss.UNKNOWN).stream()
             .map(
-                it ->
+                restart ->
                     new Judgment.Unknown(
                         "whether " + broker.id() + " keeps its data in a restart", false))
             .toList();
@@ -62,7 +64,7 @@ final class BrokerStage {
 
   private static DeliveryCause cause(
       Hazard hazard, Design design, StoreAnalysis store, FailureOutcome outcome) {
-    String action = Remedies.durability(design, store, outcome).text();
+    String remedy = Remedies.durability(design, store, outcome).text();
     return hazard
         .in(store.component(), outcome.evidence())
         .told(
@@ -71,7 +73,8 @@ final class BrokerStage {
                 + FaultWords.of(outcome.fault()).predicate()
                 + ": "
                 + outcome.because())
-        .changedBy(action.replaceFirst("\\.$", ""));
+        // The advice of a cause has no final period.
+        .changedBy(remedy.replaceFirst("\\.$", ""));
   }
 
   private static Optional<DeliveryCause> eviction(Cluster broker) {
@@ -97,13 +100,15 @@ final class BrokerStage {
   }
 
   private static Optional<HandlerOptions.Setting> option(
-      HandlerOption option, Fact<String> fact, String change) {
+      HandlerOption option, Fact<String> fact, String advice) {
     return fact.value()
         .flatMap(
             value ->
                 places(fact).stream()
                     .findFirst()
-                    .map(at -> new HandlerOptions.Setting(option, value, false, change, at)));
+                    .map(
+                        location ->
+                            new HandlerOptions.Setting(option, value, false, advice, location)));
   }
 
   private static Fact<String> setting(Cluster broker, String key) {

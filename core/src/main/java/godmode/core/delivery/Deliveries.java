@@ -16,8 +16,13 @@ import java.util.stream.Stream;
 /** Judges the message paths of one deployment. */
 public final class Deliveries {
   private final Design design;
+
+  /**
+   * Whether some send goes to an unknown channel, so that it may be the producer of any consumer.
+   */
   private final boolean hasUnmatchedSends;
-  private final Map<String, Optional<Judgment>> brokers = new HashMap<>();
+
+  private final Map<String, Optional<Judgment>> judgmentsByBrokerId = new HashMap<>();
 
   private Deliveries(Design design) {
     this.design = design;
@@ -26,7 +31,7 @@ public final class Deliveries {
             .anyMatch(it -> it.receiver().isEmpty() && it.channel().isEmpty());
   }
 
-  /** The most important first. */
+  /** Judges all message paths of a deployment, and returns the most important first. */
   public static List<Delivery> of(Design design) {
     return of(
         design,
@@ -46,18 +51,18 @@ public final class Deliveries {
   private Delivery judge(MessagePath path) {
     List<Judgment> sends =
         path.sends().stream()
-            .flatMap(end -> send(path, end).map(it -> ofAnyOwner(it, end)))
+            .flatMap(end -> judgeSend(path, end).map(it -> namingAllPossibleOwners(it, end)))
             .toList();
     return new Delivery(
         path,
         sends.isEmpty() ? Optional.empty() : Optional.of(Judgment.ofAll(sends)),
-        channel(path),
-        path.receiver().map(it -> ofAnyOwner(receive(path, it.handler()), it)),
+        judgeChannel(path),
+        path.receiver().map(it -> namingAllPossibleOwners(judgeReceive(path, it.handler()), it)),
         hasUnmatchedSends);
   }
 
   /** Where it is unknown which container runs the code, a cause names all that may. */
-  private Judgment ofAnyOwner(Judgment judgment, ChannelEnd end) {
+  private Judgment namingAllPossibleOwners(Judgment judgment, ChannelEnd end) {
     if (!end.hasPresumedOwner()) {
       return judgment;
     }
@@ -76,67 +81,74 @@ public final class Deliveries {
   }
 
   /** Waiting for replicas helps only where the broker has any. */
-  private Stream<Judgment> send(MessagePath path, ChannelEnd end) {
+  private Stream<Judgment> judgeSend(MessagePath path, ChannelEnd end) {
     Optional<Judgment> leaderOnly =
         end.options()
             .get(HandlerOption.LEADER_ONLY)
             .filter(it -> end.options().is(HandlerOption.LEADER_ONLY, true))
             .filter(
-                it ->
+                setting ->
                     path.broker()
                         .filter(broker -> BrokerStage.hasReplicas(design, broker))
                         .isPresent())
-            .map(it -> having(Hazard.CONFIRMED_BY_LEADER_ONLY.in(end.handler().owner(), it)));
+            .map(it -> judgmentWith(Hazard.CONFIRMED_BY_LEADER_ONLY.in(end.handler().owner(), it)));
     return Stream.concat(
         Stream.of(SendStage.of(end.handler(), end.send().orElseThrow(), end.broker().technology())),
         leaderOnly.stream());
   }
 
-  private Optional<Judgment> channel(MessagePath path) {
-    Optional<Judgment> broker =
+  private Optional<Judgment> judgeChannel(MessagePath path) {
+    Optional<Judgment> brokerJudgment =
         path.broker()
             .flatMap(
-                store -> brokers.computeIfAbsent(store.id(), id -> BrokerStage.of(design, store)));
-    String declarer =
+                store ->
+                    judgmentsByBrokerId.computeIfAbsent(
+                        store.id(), id -> BrokerStage.of(design, store)));
+    String queueDeclarer =
         path.ends().stream()
             .filter(it -> it.options().is(HandlerOption.DURABLE, false))
             .map(it -> it.handler().owner())
             .findFirst()
             .orElse("");
-    Optional<Judgment> queue =
+    Optional<Judgment> queueJudgment =
         path.notDurable()
-            .map(it -> Hazard.NOT_DURABLE.in(declarer, it))
+            .map(it -> Hazard.NOT_DURABLE.in(queueDeclarer, it))
             .map(
-                it ->
+                cause ->
+                    // A queue that outlives its consumer loses messages only when the broker
+                    // restarts.
                     path.dropsWithoutConsumer()
-                        ? it
-                        : it.told("the broker restarts: the queue is not durable"))
-            .map(Deliveries::having);
+                        ? cause
+                        : cause.told("the broker restarts: the queue is not durable"))
+            .map(Deliveries::judgmentWith);
     // A message that the broker does not store does not depend on its disks.
-    return queue.or(() -> broker);
+    return queueJudgment.or(() -> brokerJudgment);
   }
 
-  private Judgment receive(MessagePath path, Handler consumer) {
-    boolean isFunction =
+  private Judgment judgeReceive(MessagePath path, Handler consumer) {
+    boolean isCloudFunction =
         design
             .service(consumer.owner())
             .filter(it -> it.facts().mentions(Attributes.MANAGED_SERVICE))
             .isPresent();
-    HandlerOptions queue =
+    HandlerOptions queueOptions =
         path.broker()
-            .map(store -> BrokerStage.queueOptions(store, isFunction))
+            .map(store -> BrokerStage.queueOptions(store, isCloudFunction))
             .orElse(HandlerOptions.NONE);
-    HandlerOptions options = consumer.trigger().options().completedBy(queue);
-    Stream<Judgment> delayed =
+    HandlerOptions options = consumer.trigger().options().completedBy(queueOptions);
+    // On a send, the work limit is a delay such as a countdown, during which the worker holds the
+    // message.
+    Stream<Judgment> delaysBeyondLease =
         path.sends().stream()
             .flatMap(it -> it.options().get(HandlerOption.WORK_LIMIT).stream())
             .flatMap(delay -> Leases.outlivedByDelay(consumer.owner(), options, delay).stream())
-            .map(Deliveries::having);
+            .map(Deliveries::judgmentWith);
     return Judgment.ofAll(
-        Stream.concat(Stream.of(ReceiveStage.of(consumer, queue)), delayed).toList());
+        Stream.concat(Stream.of(ReceiveStage.of(consumer, queueOptions)), delaysBeyondLease)
+            .toList());
   }
 
-  private static Judgment having(DeliveryCause cause) {
+  private static Judgment judgmentWith(DeliveryCause cause) {
     return new Judgment(List.of(cause), List.of(), false);
   }
 }

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * What can happen to a message on one path. A stage that the repository does not show is empty, and
  * the path is judged without it.
  *
+ * @param send the judgment of the producer
+ * @param channel the judgment of the queue and its broker
+ * @param receive the judgment of the consumer
  * @param hasUnmatchedSends whether its deployment has sends whose channel is unknown
  */
 public record Delivery(
@@ -21,7 +24,11 @@ public record Delivery(
     Optional<Judgment> channel,
     Optional<Judgment> receive,
     boolean hasUnmatchedSends) {
-  /** Losses first, then repeats that do harm, then what is unknown; whole paths before halves. */
+
+  /**
+   * Orders losses first, then repeats that do harm, then unknown guarantees, and paths with both
+   * ends before those with one. Each key is negated because false sorts first.
+   */
   static final Comparator<Delivery> BY_IMPORTANCE =
       Comparator.comparing((Delivery it) -> it.whole().losses().isEmpty())
           .thenComparing(it -> it.harmOfRepeat().isEmpty())
@@ -45,18 +52,21 @@ public record Delivery(
 
   /** All stages together. The consumer's causes come first, and the broker's last. */
   public Judgment whole() {
-    Judgment found =
+    Judgment knownStages =
         Judgment.ofAll(Stream.of(receive, send, channel).flatMap(Optional::stream).toList());
-    if (receive.isEmpty() && found.guarantee() != Guarantee.NEITHER) {
-      return Judgment.ofAll(List.of(found, MISSING_CONSUMER));
+    // If a message can already be both lost and repeated, no consumer could change the guarantee.
+    if (receive.isEmpty() && knownStages.guarantee() != Guarantee.NEITHER) {
+      return Judgment.ofAll(List.of(knownStages, MISSING_CONSUMER));
     }
-    return send.isEmpty() && hasUnmatchedSends && found.losses().isEmpty()
-        ? Judgment.ofAll(List.of(found, UNMATCHED_PRODUCER))
-        : found;
+    // An unmatched send could be the producer and could add a loss, unless one is known already.
+    return send.isEmpty() && hasUnmatchedSends && knownStages.losses().isEmpty()
+        ? Judgment.ofAll(List.of(knownStages, UNMATCHED_PRODUCER))
+        : knownStages;
   }
 
   /** Whether its channel passes a message on only to those who listen at that moment. */
   public boolean isBroadcast() {
+    // A RabbitMQ producer does not show whether a consumer elsewhere binds a durable queue.
     return path.dropsWithoutConsumer()
         && (receive.isPresent() || !path.ends().get(0).broker().technology().equals("rabbitmq"));
   }

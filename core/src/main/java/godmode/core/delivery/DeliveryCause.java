@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /**
  * One reason why a message can be lost or repeated.
  *
- * @param component whose code or settings have it
- * @param when a clause: {@code mailer stops during the work}
- * @param change what removes it, as a sentence without a full stop
- * @param evidence the line to change first
+ * @param component the component whose code or settings have the hazard
+ * @param when the situation as a clause: {@code mailer stops during the work}
+ * @param change the advice that removes the hazard, as a sentence without a final period
+ * @param evidence the lines that show the hazard, starting with the one to change
  */
 public record DeliveryCause(
     Hazard hazard, String component, String when, String change, List<SourceLocation> evidence) {
@@ -36,6 +36,7 @@ public record DeliveryCause(
     if (!owners.contains(component)) {
       return this;
     }
+    // Matches the component only as a whole name: "api", but not the "api" in "api-worker".
     String clause =
         when.replaceFirst(
             "(?<![\\w-])" + Pattern.quote(component) + "(?![\\w-])",
@@ -43,6 +44,7 @@ public record DeliveryCause(
     return new DeliveryCause(hazard, owners.get(0), clause, change, evidence);
   }
 
+  /** Returns the same cause with a more exact description of when it happens. */
   DeliveryCause told(String clause) {
     return new DeliveryCause(hazard, component, clause, change, evidence);
   }

@@ -16,12 +16,15 @@ public enum FailedWork {
   UNKNOWN,
   LOST;
 
-  /** So many attempts, with their growing pauses, outlast an outage. */
+  /** With this many attempts and their growing pauses, the retries outlast an outage. */
   private static final int LASTING_ATTEMPTS = 20;
 
-  /** Unknown for a path without a consumer, or one that retries only some of its work. */
+  /**
+   * Returns what becomes of failing work on a path. It is unknown without a consumer, and for a
+   * consumer that retries but ignores some errors.
+   */
   public static FailedWork of(MessagePath path) {
-    HandlerOptions queue =
+    HandlerOptions queueOptions =
         path.broker()
             .map(store -> BrokerStage.queueOptions(store, false))
             .orElse(HandlerOptions.NONE);
@@ -29,21 +32,22 @@ public enum FailedWork {
         .map(ChannelEnd::handler)
         .flatMap(
             consumer ->
-                Optional.of(of(consumer, queue))
+                Optional.of(of(consumer, queueOptions))
                     .filter(it -> it != RETRIED || !ReceiveStage.ignoresErrors(consumer)))
         .orElse(UNKNOWN);
   }
 
-  private static FailedWork of(Handler consumer, HandlerOptions queue) {
-    HandlerOptions options = consumer.trigger().options().completedBy(queue);
-    boolean isAcknowledged =
+  private static FailedWork of(Handler consumer, HandlerOptions queueOptions) {
+    HandlerOptions options = consumer.trigger().options().completedBy(queueOptions);
+    boolean isAutoAcknowledged =
         options.is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.ON_DELIVERY)
             || options.is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.ON_TIMER);
     Handler.Ending ending = ReceiveStage.endingOf(consumer);
+    // The code passes the message on, and its fate there is not followed.
     if (ending == Handler.Ending.FORWARDS) {
       return UNKNOWN;
     }
-    Judgment judgment = ReceiveStage.of(consumer, queue);
+    Judgment judgment = ReceiveStage.of(consumer, queueOptions);
     if (judgment.has(Hazard.DROPPED_AFTER_FAILURE)
         || judgment.has(Hazard.SKIPPED_AFTER_FAILURE)
         || judgment.has(Hazard.ATTEMPTS_EXHAUSTED)) {
@@ -51,17 +55,22 @@ public enum FailedWork {
     }
     boolean isManual = options.is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.MANUAL);
     return switch (ending) {
-      case REQUEUES -> isAcknowledged && !hasLimit(options) ? UNKNOWN : afterAttempts(options);
+      // The broker cannot requeue an acknowledged message, unless the library counts attempts
+      // itself.
+      case REQUEUES ->
+          isAutoAcknowledged && !hasAttemptLimit(options) ? UNKNOWN : afterAttempts(options);
       case REJECTS -> ReceiveStage.hasDeadLetters(options) ? SET_ASIDE : LOST;
       case ACKNOWLEDGES -> LOST;
-      case RETURNS -> isAcknowledged ? LOST : isManual ? afterAttempts(options) : UNKNOWN;
-      case THROWS -> afterThrow(options, isAcknowledged, isManual);
+      // After a swallowed error, only a message that still awaits a manual acknowledgment returns.
+      case RETURNS -> isAutoAcknowledged ? LOST : isManual ? afterAttempts(options) : UNKNOWN;
+      case THROWS -> afterThrow(options, isAutoAcknowledged, isManual);
       case FORWARDS, UNKNOWN -> UNKNOWN;
     };
   }
 
   private static FailedWork afterThrow(
-      HandlerOptions options, boolean isAcknowledged, boolean isManual) {
+      HandlerOptions options, boolean isAutoAcknowledged, boolean isManual) {
+    // The application's own error handler decides, and it is not analyzed.
     if (options.is(HandlerOption.ERROR_HANDLER, true)) {
       return UNKNOWN;
     }
@@ -74,7 +83,7 @@ public enum FailedWork {
     boolean isRedelivered =
         isManual || options.is(HandlerOption.ON_THROW, HandlerOption.OnThrow.REDELIVER);
     // Only the library's own attempts bring back a message that is acknowledged.
-    if (isRedelivered && (!isAcknowledged || options.allowsRetries())) {
+    if (isRedelivered && (!isAutoAcknowledged || options.allowsRetries())) {
       return afterAttempts(options);
     }
     return options.is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.ON_DELIVERY)
@@ -82,6 +91,7 @@ public enum FailedWork {
         : UNKNOWN;
   }
 
+  /** Returns the fate of a message that is delivered again after each failure. */
   private static FailedWork afterAttempts(HandlerOptions options) {
     if (ReceiveStage.hasDeadLetters(options)
         || options.is(HandlerOption.ON_THROW, HandlerOption.OnThrow.KEEP)) {
@@ -89,10 +99,10 @@ public enum FailedWork {
           ? RETRIED
           : SET_ASIDE;
     }
-    return hasLimit(options) ? LOST : RETRIED;
+    return hasAttemptLimit(options) ? LOST : RETRIED;
   }
 
-  private static boolean hasLimit(HandlerOptions options) {
+  private static boolean hasAttemptLimit(HandlerOptions options) {
     return options.number(HandlerOption.ATTEMPTS).isPresent();
   }
 }

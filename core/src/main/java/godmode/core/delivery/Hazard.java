@@ -5,7 +5,10 @@ import godmode.core.fact.SourceLocation;
 import godmode.core.vocabulary.SharedPhrases;
 import java.util.List;
 
-/** The ways in which a message is lost or repeated. */
+/**
+ * The ways in which a message is lost or repeated. Each has a clause that says when it happens, and
+ * the advice that removes it.
+ */
 public enum Hazard {
   UNCONFIRMED(
       Harm.LOSS,
@@ -126,13 +129,16 @@ public enum Hazard {
   }
 
   private final Harm harm;
-  private final String when;
-  private final String change;
 
-  Hazard(Harm harm, String when, String change) {
+  /** When the hazard occurs; {@code %s} stands for the component. */
+  private final String clauseTemplate;
+
+  private final String generalAdvice;
+
+  Hazard(Harm harm, String clauseTemplate, String generalAdvice) {
     this.harm = harm;
-    this.when = when;
-    this.change = change;
+    this.clauseTemplate = clauseTemplate;
+    this.generalAdvice = generalAdvice;
   }
 
   public Harm harm() {
@@ -142,7 +148,11 @@ public enum Hazard {
   /** This hazard in a component, with the general advice. */
   DeliveryCause in(String component, List<SourceLocation> evidence) {
     return new DeliveryCause(
-        this, component, when.replace("%s", SharedPhrases.component(component)), change, evidence);
+        this,
+        component,
+        clauseTemplate.replace("%s", SharedPhrases.component(component)),
+        generalAdvice,
+        evidence);
   }
 
   /** This hazard as the result of an option, with the advice for its library if there is any. */

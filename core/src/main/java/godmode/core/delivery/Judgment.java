@@ -6,6 +6,8 @@ import java.util.Optional;
 /**
  * What can happen to a message in one stage of its path, or on all of it.
  *
+ * @param causes the known reasons for a loss or a repeat
+ * @param unknowns the missing facts that could show further causes
  * @param idempotent whether evidence shows that a repeat changes nothing
  */
 public record Judgment(List<DeliveryCause> causes, List<Unknown> unknowns, boolean idempotent) {

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Compares the time for which a consumer can hold a message with its lease. */
+/**
+ * Compares the time for which a consumer can hold a message with its lease: the time after which
+ * the broker gives an unacknowledged message to another consumer, such as the visibility timeout of
+ * SQS.
+ */
 public final class Leases {
   private Leases() {}
 
@@ -25,33 +29,35 @@ public final class Leases {
     }
   }
 
-  /** Empty unless both times are known. */
+  /**
+   * Returns how long a consumer can hold a message; empty unless that time and the lease are known.
+   */
   public static Optional<Held> held(Handler consumer) {
     return held(consumer.trigger().options(), consumer.effects());
   }
 
   /**
-   * Without a limit for the work, the timeouts that its calls state are one. A default batch size
-   * is only a maximum that few consumers reach, so it does not count.
+   * Without a limit for the work, the sum of the timeouts of its calls serves as the limit. A
+   * default batch size is only a maximum that few consumers reach, so it does not count.
    */
   private static Optional<Held> held(HandlerOptions options, List<Effect> effects) {
     List<Setting> limits =
         options
             .get(HandlerOption.WORK_LIMIT)
             .map(List::of)
-            .orElseGet(() -> writtenTimeouts(effects));
-    double batch =
+            .orElseGet(() -> explicitTimeouts(effects));
+    double batchSize =
         options
             .get(HandlerOption.BATCH)
             .filter(it -> !it.isDefault())
             .flatMap(Setting::number)
             .orElse(1.0);
-    double seconds =
-        batch * limits.stream().flatMap(it -> it.number().stream()).mapToDouble(it -> it).sum();
+    double heldSeconds =
+        batchSize * limits.stream().flatMap(it -> it.number().stream()).mapToDouble(it -> it).sum();
     return options
         .get(HandlerOption.LEASE)
-        .filter(lease -> seconds > 0 && !options.is(HandlerOption.LEASE_RENEWED, true))
-        .flatMap(lease -> lease.number().map(it -> new Held(seconds, limits, lease, it)));
+        .filter(lease -> heldSeconds > 0 && !options.is(HandlerOption.LEASE_RENEWED, true))
+        .flatMap(lease -> lease.number().map(it -> new Held(heldSeconds, limits, lease, it)));
   }
 
   static Optional<DeliveryCause> outlived(
@@ -59,34 +65,37 @@ public final class Leases {
     return held(options, effects)
         .filter(it -> it.seconds >= it.leaseSeconds)
         .map(
-            it ->
+            holding ->
                 Hazard.OUTLIVES_LEASE
                     .in(
                         owner,
-                        Stream.concat(Stream.of(it.lease), it.limits.stream())
+                        Stream.concat(Stream.of(holding.lease), holding.limits.stream())
                             .map(Setting::at)
                             .toList())
-                    .changedBy(it.lease.change())
+                    .changedBy(holding.lease.change())
                     .told(
                         owner
                             + " holds a message for "
-                            + seconds(it.seconds)
+                            + formatSeconds(holding.seconds)
                             + ", and its lease ends after "
-                            + seconds(it.leaseSeconds)));
+                            + formatSeconds(holding.leaseSeconds)));
   }
 
   /** A worker holds a delayed message until it is due, however early it acknowledges. */
   static Optional<DeliveryCause> outlivedByDelay(
       String owner, HandlerOptions options, Setting delay) {
-    Stream<Setting> lease =
+    Stream<Setting> leaseSettings =
         Stream.of(HandlerOption.LEASE, HandlerOption.LEASE_RENEWED)
             .flatMap(it -> options.get(it).stream());
     return outlived(
-        owner, new HandlerOptions(Stream.concat(Stream.of(delay), lease).toList()), List.of());
+        owner,
+        new HandlerOptions(Stream.concat(Stream.of(delay), leaseSettings).toList()),
+        List.of());
   }
 
-  private static List<Setting> writtenTimeouts(List<Effect> effects) {
+  private static List<Setting> explicitTimeouts(List<Effect> effects) {
     return effects.stream()
+        // The lease ends with the acknowledgment, so later calls do not count.
         .takeWhile(it -> it.kind() != Handler.EffectKind.ACKNOWLEDGE)
         .filter(Effect::awaited)
         .flatMap(it -> it.options().get(HandlerOption.TIMEOUT).stream())
@@ -94,7 +103,8 @@ public final class Leases {
         .toList();
   }
 
-  private static String seconds(double value) {
+  /** Formats a time to the millisecond, without trailing zeros: {@code 1.5 s}. */
+  private static String formatSeconds(double value) {
     return BigDecimal.valueOf(Math.round(value * 1000), 3).stripTrailingZeros().toPlainString()
         + " s";
   }

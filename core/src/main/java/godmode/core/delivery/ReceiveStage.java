@@ -17,8 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Judges a consumer: when it acknowledges, what a failure does, and whether a repeat does harm. */
+/**
+ * Judges a consumer: when it acknowledges, what a failure does, and whether a repeat does harm. The
+ * "work" of a consumer is those of its effects that must be done before the message may be
+ * acknowledged.
+ */
 public final class ReceiveStage {
+
+  /** The kinds of effect that can change something outside the consumer. */
   static final Set<EffectKind> CHANGES =
       EnumSet.of(EffectKind.CALL, EffectKind.WRITE, EffectKind.COMMIT, EffectKind.SEND);
 
@@ -28,7 +34,7 @@ public final class ReceiveStage {
   private final List<Effect> effects;
 
   /** The position of the first acknowledgment in the code; the end if there is none. */
-  private final int acknowledgment;
+  private final int acknowledgmentIndex;
 
   /** Unrecognized code counts as the work only where no effect is known. */
   private final Set<EffectKind> workKinds;
@@ -36,12 +42,12 @@ public final class ReceiveStage {
   private final List<DeliveryCause> causes = new ArrayList<>();
   private final List<Judgment.Unknown> unknowns = new ArrayList<>();
 
-  private ReceiveStage(Handler handler, HandlerOptions queue) {
+  private ReceiveStage(Handler handler, HandlerOptions queueOptions) {
     this.handler = handler;
     this.owner = handler.owner();
-    this.options = handler.trigger().options().completedBy(queue);
+    this.options = handler.trigger().options().completedBy(queueOptions);
     this.effects = handler.effects();
-    this.acknowledgment =
+    this.acknowledgmentIndex =
         IntStream.range(0, effects.size())
             .filter(i -> effects.get(i).kind() == EffectKind.ACKNOWLEDGE)
             .findFirst()
@@ -60,10 +66,10 @@ public final class ReceiveStage {
   /**
    * Judges a handler of messages.
    *
-   * @param queue what other files say about its queue, such as its lease
+   * @param queueOptions what other files say about its queue, such as its lease
    */
-  public static Judgment of(Handler consumer, HandlerOptions queue) {
-    return new ReceiveStage(consumer, queue).judge();
+  public static Judgment of(Handler consumer, HandlerOptions queueOptions) {
+    return new ReceiveStage(consumer, queueOptions).judge();
   }
 
   private Judgment judge() {
@@ -85,11 +91,12 @@ public final class ReceiveStage {
 
   /** Returns false if the code acknowledges a message before all its work. */
   private boolean judgeOrder() {
-    List<Effect> later = work(acknowledgment, effects.size());
-    if (later.isEmpty()) {
+    List<Effect> workAfterAcknowledgment = work(acknowledgmentIndex, effects.size());
+    if (workAfterAcknowledgment.isEmpty()) {
       return true;
     }
-    boolean worksBefore = !work(0, acknowledgment).isEmpty();
+    boolean worksBefore = !work(0, acknowledgmentIndex).isEmpty();
+    // Unrecognized code on both sides of the acknowledgment does not show which part is the work.
     if (worksBefore && workKinds.contains(EffectKind.WORK)) {
       unknowns.add(
           new Judgment.Unknown(
@@ -97,7 +104,8 @@ public final class ReceiveStage {
     } else {
       causes.add(
           Hazard.ACKNOWLEDGED_BEFORE_WORK.in(
-              owner, List.of(effects.get(acknowledgment).at(), later.get(0).at())));
+              owner,
+              List.of(effects.get(acknowledgmentIndex).at(), workAfterAcknowledgment.get(0).at())));
     }
     return worksBefore;
   }
@@ -114,21 +122,25 @@ public final class ReceiveStage {
     if (options.is(HandlerOption.ACKNOWLEDGES, Acknowledgement.ON_TIMER)) {
       add(Hazard.ACKNOWLEDGED_ON_TIMER, HandlerOption.ACKNOWLEDGES);
     }
-    IntStream.range(0, acknowledgment)
+    // Work that is started but not awaited may still be running when the message is acknowledged.
+    IntStream.range(0, acknowledgmentIndex)
         .filter(
             i ->
                 workKinds.contains(effects.get(i).kind())
-                    && !SendStage.isAwaited(effects.subList(0, acknowledgment), i))
+                    && !SendStage.isAwaited(effects.subList(0, acknowledgmentIndex), i))
         .findFirst()
         .ifPresent(
             i -> causes.add(Hazard.WORK_NOT_AWAITED.in(owner, List.of(effects.get(i).at()))));
-    SourceLocation at = acknowledges() ? effects.get(acknowledgment).at() : handler.trigger().at();
+    SourceLocation location =
+        acknowledges() ? effects.get(acknowledgmentIndex).at() : handler.trigger().at();
+    // A temporary queue is deleted with its consumer, so the message is lost instead of
+    // redelivered.
     Hazard hazard =
         hasTemporaryQueue() ? Hazard.QUEUE_ENDS_WITH_CONSUMER : Hazard.STOPS_BEFORE_ACKNOWLEDGMENT;
-    causes.add(hazard.in(owner, List.of(at)));
+    causes.add(hazard.in(owner, List.of(location)));
   }
 
-  /** A queue that the broker names has a description in parentheses. */
+  /** A queue that the broker names has a description in parentheses in place of a name. */
   private boolean hasTemporaryQueue() {
     return options.is(HandlerOption.DURABLE, false)
         && options.text(HandlerOption.CHANNEL).filter(it -> it.startsWith("(")).isPresent();
@@ -138,6 +150,7 @@ public final class ReceiveStage {
     switch (ending()) {
       case THROWS -> judgeThrow();
       case RETURNS -> {
+        // A caught error looks like success to a library that acknowledges automatically.
         if (isManual()) {
           judgeUnacknowledged();
         } else if (options.get(HandlerOption.ACKNOWLEDGES).isPresent()) {
@@ -153,6 +166,7 @@ public final class ReceiveStage {
       case REQUEUES -> judgeAttempts();
       case FORWARDS -> {}
       case UNKNOWN -> {
+        // A consumer that never acknowledges cannot drop a failed message.
         if (!isManual() || acknowledges()) {
           addUnknownFailure();
         }
@@ -171,13 +185,16 @@ public final class ReceiveStage {
     return new ReceiveStage(consumer, HandlerOptions.NONE).ending();
   }
 
-  /** Where the code has no line that decides it, the effects show what becomes of an error. */
+  /**
+   * Returns how the handler ends after a failure. If no line decides it and all work passes its
+   * errors on, the handler throws.
+   */
   private Ending ending() {
     List<Effect> work = work(0, effects.size());
-    boolean passesAll =
+    boolean passesAllErrors =
         !work.isEmpty() && work.stream().allMatch(it -> it.onError() == Handler.OnError.PASSED);
-    Ending stated = handler.afterFailure().ending();
-    return stated == Ending.UNKNOWN && passesAll ? Ending.THROWS : stated;
+    Ending statedEnding = handler.afterFailure().ending();
+    return statedEnding == Ending.UNKNOWN && passesAllErrors ? Ending.THROWS : statedEnding;
   }
 
   private void judgeThrow() {
@@ -190,6 +207,7 @@ public final class ReceiveStage {
     } else if (options.is(HandlerOption.ON_THROW, OnThrow.REDELIVER)) {
       judgeAttempts();
     } else if (options.get(HandlerOption.ON_THROW).isEmpty()) {
+      // With manual acknowledgment, the failed message stays unacknowledged and is redelivered.
       if (isManual()) {
         judgeAttempts();
       } else {
@@ -199,6 +217,7 @@ public final class ReceiveStage {
   }
 
   private void judgeUnacknowledged() {
+    // A cumulative acknowledgment, such as a Kafka offset, also covers the earlier, failed message.
     if (acknowledges() && options.is(HandlerOption.CUMULATIVE, true)) {
       addAtEnding(Hazard.SKIPPED_AFTER_FAILURE);
     } else {
@@ -207,6 +226,7 @@ public final class ReceiveStage {
   }
 
   private void judgeAttempts() {
+    // Limited attempts lose a message only if nothing keeps it after the last one.
     if (options.number(HandlerOption.ATTEMPTS).isPresent()
         && !hasDeadLetters(options)
         && !options.is(HandlerOption.ON_THROW, OnThrow.KEEP)) {
@@ -214,7 +234,10 @@ public final class ReceiveStage {
     }
   }
 
-  /** Such a message runs again only if it is retried, or the broker learns of it too late. */
+  /**
+   * A message that is acknowledged early runs again only if it is retried, or if the acknowledgment
+   * reaches the broker too late.
+   */
   private void judgeEarlyAcknowledgment() {
     if (options.is(HandlerOption.ACKNOWLEDGMENT_LAGS, true)) {
       add(Hazard.ACKNOWLEDGMENT_LAGS, HandlerOption.ACKNOWLEDGMENT_LAGS);
@@ -244,6 +267,7 @@ public final class ReceiveStage {
   }
 
   private boolean isIdempotent() {
+    // A commit only completes earlier writes, and unrecognized work may change anything.
     List<Effect> changes =
         effects.stream()
             .filter(
@@ -265,9 +289,10 @@ public final class ReceiveStage {
   }
 
   private boolean acknowledges() {
-    return acknowledgment < effects.size();
+    return acknowledgmentIndex < effects.size();
   }
 
+  /** The option holds the name of the dead-letter queue, {@code true} or {@code false}. */
   static boolean hasDeadLetters(HandlerOptions options) {
     return options.get(HandlerOption.DEAD_LETTER).isPresent()
         && !options.is(HandlerOption.DEAD_LETTER, false);

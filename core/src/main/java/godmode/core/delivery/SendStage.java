@@ -13,29 +13,39 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Judges a send: whether the broker surely has the message, and how it relates to the commit. */
+/**
+ * Judges a send: whether the broker certainly has the message, and how the send relates to the
+ * commit of the data that the message announces.
+ */
 public final class SendStage {
-  /** A message does not announce what is written to these. */
+
+  /** The caches, whose writes do not count as data that a message announces. */
   private static final Set<String> CACHES =
       Set.of("technology:cache", "technology:redis", "technology:memcached");
 
   /** The brokers whose protocol answers each send. */
-  private static final Set<String> ANSWERING = Set.of("redis", "valkey", "sqs-sns");
+  private static final Set<String> CONFIRMING_BROKERS = Set.of("redis", "valkey", "sqs-sns");
 
-  /** The names of code that stores a message in order to send it again. */
+  /**
+   * Matches the names of functions that store a message in order to send it again, such as {@code
+   * saveToOutbox}, {@code event_log} and {@code markAsPublished}.
+   */
   private static final Pattern OUTBOX_CODE =
       Pattern.compile("(?i)outbox|event_?log|mark\\w*(published|sent|dispatched)");
 
   private final Handler handler;
   private final List<Effect> effects;
+
+  /** The index of the send among the effects. */
   private final int position;
+
   private final Effect send;
-  private final String broker;
+  private final String brokerTechnology;
   private final List<DeliveryCause> causes = new ArrayList<>();
   private final List<Judgment.Unknown> unknowns = new ArrayList<>();
 
-  private SendStage(Handler handler, int position, String broker) {
-    this.broker = broker;
+  private SendStage(Handler handler, int position, String brokerTechnology) {
+    this.brokerTechnology = brokerTechnology;
     this.handler = handler;
     this.effects = handler.effects();
     this.position = position;
@@ -47,9 +57,9 @@ public final class SendStage {
     return of(producer, position, "");
   }
 
-  /** Judges a send to a broker with a catalog id, which is empty if unknown. */
-  static Judgment of(Handler producer, int position, String broker) {
-    return new SendStage(producer, position, broker).judge();
+  /** Judges a send to the broker with the given catalog id, which is empty if unknown. */
+  static Judgment of(Handler producer, int position, String brokerTechnology) {
+    return new SendStage(producer, position, brokerTechnology).judge();
   }
 
   /** What becomes of a message that the broker cannot take. Its caller may learn of the error. */
@@ -79,13 +89,14 @@ public final class SendStage {
   }
 
   /** Some flushes return normally after a send has failed, and only its callback is told. */
-  private boolean hidesError(Effect wait) {
-    return wait.kind() == EffectKind.FLUSH
-        && wait.options().is(HandlerOption.CONFIRMED, false)
+  private boolean hidesError(Effect waitingEffect) {
+    return waitingEffect.kind() == EffectKind.FLUSH
+        && waitingEffect.options().is(HandlerOption.CONFIRMED, false)
         && !send.options().is(HandlerOption.ERROR_HANDLER, true);
   }
 
   private Judgment judge() {
+    // An outbox guarantees the handover, but its relay can send a message twice.
     if (send.options().is(HandlerOption.OUTBOX, true)) {
       add(Hazard.SEND_RETRIED, HandlerOption.OUTBOX);
     } else {
@@ -101,25 +112,29 @@ public final class SendStage {
     String owner = handler.owner();
     boolean dependsOnBroker =
         send.options().text(HandlerOption.CONFIRMED).filter("by-protocol"::equals).isPresent();
+    // RabbitMQ does not answer a send unless publisher confirms are enabled.
     if (send.options().is(HandlerOption.CONFIRMED, false)
-        || (dependsOnBroker && broker.equals("rabbitmq"))) {
+        || (dependsOnBroker && brokerTechnology.equals("rabbitmq"))) {
       add(Hazard.UNCONFIRMED, HandlerOption.CONFIRMED);
     } else if (!send.options().is(HandlerOption.CONFIRMED, true)
-        && !(dependsOnBroker && ANSWERING.contains(broker))) {
+        && !(dependsOnBroker && CONFIRMING_BROKERS.contains(brokerTechnology))) {
       unknowns.add(
           new Judgment.Unknown("whether the broker confirms what " + owner + " sends", false));
     }
-    Effect wait = waitFor(effects, position).orElse(null);
-    if (wait == null) {
+    Effect waitingEffect = waitFor(effects, position).orElse(null);
+    if (waitingEffect == null) {
       causes.add(Hazard.SEND_NOT_AWAITED.in(owner, List.of(send.at())));
-    } else if ((wait.onError() == OnError.DROPPED && !isRelayed()) || hidesError(wait)) {
+    } else if ((waitingEffect.onError() == OnError.DROPPED && !isRelayed())
+        || hidesError(waitingEffect)) {
+      // A relay may ignore the error, because the message stays in its outbox.
       causes.add(Hazard.SEND_ERROR_DROPPED.in(owner, List.of(send.at())));
-    } else if (wait.onError() != OnError.PASSED) {
+    } else if (waitingEffect.onError() != OnError.PASSED) {
       unknowns.add(new Judgment.Unknown("what " + owner + " does when a send fails", false));
     }
     if (send.options().allowsRetries() && !send.options().is(HandlerOption.IDEMPOTENT, true)) {
       add(Hazard.SEND_RETRIED, HandlerOption.ATTEMPTS);
     }
+    // A transactional send commits with the data, and a relay sends only committed messages.
     if (!send.options().is(HandlerOption.TRANSACTIONAL, true) && !isRelayed()) {
       judgeCommit();
     }
@@ -132,47 +147,56 @@ public final class SendStage {
     TriggerKind trigger = handler.trigger().kind();
     return (trigger == TriggerKind.SCHEDULE || trigger == TriggerKind.PROGRAM)
         && before().stream().anyMatch(it -> it.kind() == EffectKind.READ)
-        && after().stream().anyMatch(it -> isData(it) || it.kind() == EffectKind.COMMIT);
+        && after().stream().anyMatch(it -> isDataWrite(it) || it.kind() == EffectKind.COMMIT);
   }
 
   private void judgeCommit() {
+    // The handler stores its messages, but the relay that would send them again was not seen.
     if (effects.stream().anyMatch(SendStage::writesToOutbox)) {
       unknowns.add(
           new Judgment.Unknown(
               "whether " + handler.owner() + " sends its stored messages again", false));
       return;
     }
-    Effect committed = null;
-    Effect pending = null;
-    boolean isOpen = false;
+    Effect committedWrite = null;
+    Effect uncommittedWrite = null;
+    boolean isInTransaction = false;
     for (Effect effect : before()) {
       if (effect.kind() == EffectKind.BEGIN) {
-        isOpen = true;
+        isInTransaction = true;
       } else if (effect.kind() == EffectKind.COMMIT) {
-        committed = pending == null ? committed : pending;
-        pending = null;
-        isOpen = false;
-      } else if (isAnnounced(effect) && isOpen) {
-        pending = effect;
+        committedWrite = uncommittedWrite == null ? committedWrite : uncommittedWrite;
+        uncommittedWrite = null;
+        isInTransaction = false;
+      } else if (isAnnounced(effect) && isInTransaction) {
+        uncommittedWrite = effect;
       } else if (isAnnounced(effect)) {
-        committed = effect;
+        committedWrite = effect;
       }
     }
-    if (pending == null && committed == null && handler.trigger().kind() == TriggerKind.ROUTE) {
-      pending = after().stream().filter(this::isAnnounced).findFirst().orElse(null);
+    // A request that writes only after the send also announces data that is not committed yet.
+    if (uncommittedWrite == null
+        && committedWrite == null
+        && handler.trigger().kind() == TriggerKind.ROUTE) {
+      uncommittedWrite = after().stream().filter(this::isAnnounced).findFirst().orElse(null);
     }
-    if (pending != null && send.options().is(HandlerOption.COMMIT_HOOK, true)) {
-      causes.add(Hazard.SENT_BY_COMMIT_HOOK.in(handler.owner(), List.of(send.at(), pending.at())));
-    } else if (pending != null) {
-      causes.add(Hazard.SENT_BEFORE_COMMIT.in(handler.owner(), List.of(send.at(), pending.at())));
-    } else if (committed != null && !runsAgainAfterStop()) {
+    // A commit hook delays the send until after the commit, wherever it is written in the code.
+    if (uncommittedWrite != null && send.options().is(HandlerOption.COMMIT_HOOK, true)) {
+      causes.add(
+          Hazard.SENT_BY_COMMIT_HOOK.in(
+              handler.owner(), List.of(send.at(), uncommittedWrite.at())));
+    } else if (uncommittedWrite != null) {
+      causes.add(
+          Hazard.SENT_BEFORE_COMMIT.in(handler.owner(), List.of(send.at(), uncommittedWrite.at())));
+    } else if (committedWrite != null && !runsAgainAfterStop()) {
       Hazard gap =
           send.options().is(HandlerOption.COMMIT_HOOK, true)
               ? Hazard.SENT_BY_COMMIT_HOOK
               : Hazard.SENT_AFTER_COMMIT;
-      causes.add(gap.in(handler.owner(), List.of(send.at(), committed.at())));
+      causes.add(gap.in(handler.owner(), List.of(send.at(), committedWrite.at())));
     } else if (send.options().text(HandlerOption.ANNOUNCES).filter("unknown"::equals).isPresent()
         && !runsAgainAfterStop()) {
+      // The value "unknown" means that code that was not followed may have written before the send.
       unknowns.add(
           new Judgment.Unknown(
               "whether " + handler.owner() + " stores data before it sends", false));
@@ -188,20 +212,23 @@ public final class SendStage {
         && before().stream().noneMatch(it -> it.kind() == EffectKind.ACKNOWLEDGE);
   }
 
-  /** Where it is not known what a message announces, it is any write of its handler. */
+  /**
+   * Whether the message announces this effect. If the announced data is not known, any write of
+   * data counts.
+   */
   private boolean isAnnounced(Effect effect) {
-    Optional<String> announced = send.options().text(HandlerOption.ANNOUNCES);
-    return announced.isEmpty()
-        ? isData(effect)
+    Optional<String> announcedEntity = send.options().text(HandlerOption.ANNOUNCES);
+    return announcedEntity.isEmpty()
+        ? isDataWrite(effect)
         : effect.kind() == EffectKind.WRITE
-            && announced.equals(effect.options().text(HandlerOption.CHANGES));
+            && announcedEntity.equals(effect.options().text(HandlerOption.CHANGES));
   }
 
   private static boolean writesToOutbox(Effect effect) {
-    return isData(effect) && OUTBOX_CODE.matcher(effect.function()).find();
+    return isDataWrite(effect) && OUTBOX_CODE.matcher(effect.function()).find();
   }
 
-  private static boolean isData(Effect effect) {
+  private static boolean isDataWrite(Effect effect) {
     return effect.kind() == EffectKind.WRITE && !CACHES.contains(effect.target());
   }
 

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reports what the rules about messages need to know of handlers that have no trace of their own.
+ * Turns handlers into the claims that the rules about messages read. It serves handlers that have
+ * no trace through the code of their own, and gives them a {@link PlainTrace}.
  */
 public final class HandlerClaims {
   private HandlerClaims() {}
@@ -19,24 +20,24 @@ public final class HandlerClaims {
    * Reports the flows of the handlers of one component. A flow that would leave its rule undecided
    * is left out, because the delivery of its path already says what is unknown.
    */
-  public static void report(List<Handler> handlers, EvidenceSink.Scoped out) {
+  public static void report(List<Handler> handlers, EvidenceSink.Scoped sink) {
     for (Handler handler : handlers) {
       flows(handler)
           .filter(HandlerFlow::complete)
-          .forEach(flow -> out.inferred(claim(handler, flow), flow.steps().get(0).at()));
+          .forEach(flow -> sink.inferred(claim(handler, flow), flow.steps().get(0).at()));
     }
   }
 
   private static Stream<HandlerFlow> flows(Handler handler) {
-    HandlerFlows flows = new HandlerFlows(handler, new PlainTrace(handler));
-    List<HandlerFlow> found = new ArrayList<>();
-    flows.dualWrite().ifPresent(found::add);
+    HandlerFlows flowReader = new HandlerFlows(handler, new PlainTrace(handler));
+    List<HandlerFlow> flows = new ArrayList<>();
+    flowReader.dualWrite().ifPresent(flows::add);
     if (handler.trigger().kind() == Handler.TriggerKind.MESSAGE) {
-      found.addAll(flows.acknowledgements());
-      flows.failure().ifPresent(found::add);
-      flows.repetition().ifPresent(found::add);
+      flows.addAll(flowReader.acknowledgements());
+      flowReader.failure().ifPresent(flows::add);
+      flowReader.repetition().ifPresent(flows::add);
     }
-    return found.stream();
+    return flows.stream();
   }
 
   private static Claim claim(Handler handler, HandlerFlow flow) {

@@ -6,9 +6,10 @@ import godmode.core.evidence.ObservedValue;
 import java.util.List;
 
 /**
- * What a handler shows to one kind of rule.
+ * The steps and facts of a handler that one kind of rule about messages reads.
  *
- * @param change what removes its hazard in this library; empty if it has none
+ * @param steps the way through the code, starting at the trigger
+ * @param change the advice that removes the hazard in this library; empty if there is none
  * @param complete whether it has all facts that its rule needs
  */
 public record HandlerFlow(

@@ -27,34 +27,46 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads the flows of the rules about messages from the judgments of one handler. */
+/**
+ * Derives the flows that the rules about messages read from the judgments of one handler. An {@code
+ * int} position is an index into the handler's effects.
+ *
+ * @param trace supplies the steps through the code for each flow
+ */
 public record HandlerFlows(Handler handler, HandlerTrace trace) {
-  private static final String FIRST_FAILURE = "dropped after the first failure";
+  private static final String DROPPED_AT_FIRST_FAILURE = "dropped after the first failure";
 
   /** When a consumer acknowledges: too early, despite a failure, or else after its work. */
   public List<HandlerFlow> acknowledgements() {
     Judgment judgment = ReceiveStage.of(handler);
-    List<HandlerFlow> faults =
-        Stream.concat(early(judgment).stream(), despiteFailure(judgment).stream()).toList();
-    return faults.isEmpty()
-        ? acknowledgment()
-            .map(it -> acknowledged(MessageAckTiming.AFTER, trace.toEffect(it), ""))
+    List<HandlerFlow> hazardFlows =
+        Stream.concat(
+                earlyAcknowledgment(judgment).stream(),
+                acknowledgmentDespiteFailure(judgment).stream())
+            .toList();
+    return hazardFlows.isEmpty()
+        ? acknowledgmentPosition()
+            .map(
+                position ->
+                    acknowledgmentFlow(MessageAckTiming.AFTER, trace.toEffect(position), ""))
             .stream()
             .toList()
-        : faults;
+        : hazardFlows;
   }
 
-  private Optional<HandlerFlow> early(Judgment judgment) {
+  private Optional<HandlerFlow> earlyAcknowledgment(Judgment judgment) {
     return judgment
         .cause(Hazard.ACKNOWLEDGED_BEFORE_WORK)
         .or(() -> judgment.cause(Hazard.ACKNOWLEDGED_ON_TIMER))
         .or(() -> judgment.cause(Hazard.WORK_NOT_AWAITED))
-        .filter(unused -> hasChoice())
-        .map(cause -> acknowledged(MessageAckTiming.BEFORE, toWork(cause), cause.change()));
+        .filter(unused -> canAcknowledgeLater())
+        .map(
+            cause ->
+                acknowledgmentFlow(MessageAckTiming.BEFORE, stepsToWork(cause), cause.change()));
   }
 
   /** A subscription that knows no acknowledgments, or must not wait for them, has no remedy. */
-  private boolean hasChoice() {
+  private boolean canAcknowledgeLater() {
     return !options().is(HandlerOption.ACKNOWLEDGES, Acknowledgement.ON_DELIVERY)
         || options()
             .get(HandlerOption.ACKNOWLEDGES)
@@ -62,36 +74,44 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
             .isPresent();
   }
 
-  /** The effects that a cause cites; where it cites a setting, the first work. */
-  private List<CodeFlowStep> toWork(DeliveryCause cause) {
-    List<Integer> cited = new ArrayList<>();
-    for (SourceLocation at : cause.evidence()) {
-      int from = cited.isEmpty() ? 0 : cited.get(cited.size() - 1) + 1;
-      first(from, it -> it.at().equals(at)).ifPresent(cited::add);
+  /**
+   * Returns the steps to the effects that a cause cites, or to the first work if it cites a
+   * setting.
+   */
+  private List<CodeFlowStep> stepsToWork(DeliveryCause cause) {
+    List<Integer> citedPositions = new ArrayList<>();
+    for (SourceLocation location : cause.evidence()) {
+      // Several effects can share a location, so the search continues after the previous match.
+      int from = citedPositions.isEmpty() ? 0 : citedPositions.get(citedPositions.size() - 1) + 1;
+      firstPosition(from, it -> it.at().equals(location)).ifPresent(citedPositions::add);
     }
-    if (cited.isEmpty()) {
-      first(0, it -> it.kind() != EffectKind.READ).ifPresent(cited::add);
+    if (citedPositions.isEmpty()) {
+      firstPosition(0, it -> it.kind() != EffectKind.READ).ifPresent(citedPositions::add);
     }
-    return cited.stream().flatMap(it -> trace.toEffect(it).stream()).toList();
+    return citedPositions.stream().flatMap(it -> trace.toEffect(it).stream()).toList();
   }
 
   /** A consumer without acknowledgments of its own commits all that it has fetched when it ends. */
-  private Optional<HandlerFlow> despiteFailure(Judgment judgment) {
-    boolean wholeBatch =
+  private Optional<HandlerFlow> acknowledgmentDespiteFailure(Judgment judgment) {
+    boolean commitsWholeBatch =
         ending() == Ending.ACKNOWLEDGES
-            && acknowledgment().isEmpty()
+            && acknowledgmentPosition().isEmpty()
             && options().is(HandlerOption.CUMULATIVE, true)
             && !options().is(HandlerOption.ACKNOWLEDGES, Acknowledgement.MANUAL);
-    MessageAckTiming timing = wholeBatch ? MessageAckTiming.AT_A_FAILURE : MessageAckTiming.ALWAYS;
+    MessageAckTiming timing =
+        commitsWholeBatch ? MessageAckTiming.AT_A_FAILURE : MessageAckTiming.ALWAYS;
     return judgment
         .cause(Hazard.DROPPED_AFTER_FAILURE)
+        // Other endings that drop the message are reported by failure().
         .filter(unused -> ending() == Ending.RETURNS || ending() == Ending.ACKNOWLEDGES)
-        .map(cause -> acknowledged(timing, trace.toEnding(), cause.change()));
+        .map(cause -> acknowledgmentFlow(timing, trace.toEnding(), cause.change()));
   }
 
-  private HandlerFlow acknowledged(MessageAckTiming timing, List<CodeFlowStep> way, String change) {
-    List<CodeFlowStep> steps = steps(way);
-    ObservedValue<?> fact = ObservedValue.inferred(Attributes.ACKNOWLEDGED, timing, end(steps));
+  private HandlerFlow acknowledgmentFlow(
+      MessageAckTiming timing, List<CodeFlowStep> stepsAfterStart, String change) {
+    List<CodeFlowStep> steps = stepsFromStart(stepsAfterStart);
+    ObservedValue<?> fact =
+        ObservedValue.inferred(Attributes.ACKNOWLEDGED, timing, lastLocation(steps));
     return new HandlerFlow(CodeFlowKind.ACKNOWLEDGEMENT, steps, List.of(fact), change, true);
   }
 
@@ -99,30 +119,32 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
   public Optional<HandlerFlow> failure() {
     Judgment judgment = ReceiveStage.of(acknowledgingLast());
     boolean isGivenUp = ending() == Ending.REJECTS || judgment.has(Hazard.SKIPPED_AFTER_FAILURE);
+    // The other endings retry, forward or acknowledge the message on purpose.
     if (!isGivenUp && ending() != Ending.THROWS && ending() != Ending.UNKNOWN) {
       return Optional.empty();
     }
-    return first(
+    return firstPosition(
             0,
-            it ->
-                (it.kind() == EffectKind.WRITE || it.kind() == EffectKind.CALL)
-                    && (isGivenUp || it.onError() == Handler.OnError.PASSED))
+            effect ->
+                (effect.kind() == EffectKind.WRITE || effect.kind() == EffectKind.CALL)
+                    && (isGivenUp || effect.onError() == Handler.OnError.PASSED))
         .map(work -> failure(work, judgment, isGivenUp ? trace.toEnding() : List.of()));
   }
 
-  private HandlerFlow failure(int work, Judgment judgment, List<CodeFlowStep> toEnding) {
-    List<CodeFlowStep> steps = steps(trace.toEffect(work));
+  private HandlerFlow failure(int workPosition, Judgment judgment, List<CodeFlowStep> toEnding) {
+    List<CodeFlowStep> steps = stepsFromStart(trace.toEffect(workPosition));
     List<ObservedValue<?>> facts = new ArrayList<>();
-    facts.add(ObservedValue.inferred(Attributes.EFFECT, trace.does(work), end(steps)));
+    facts.add(
+        ObservedValue.inferred(Attributes.EFFECT, trace.does(workPosition), lastLocation(steps)));
     steps.addAll(toEnding);
     Optional<DeliveryCause> loss =
         judgment
             .cause(Hazard.ATTEMPTS_EXHAUSTED)
             .or(() -> judgment.cause(Hazard.DROPPED_AFTER_FAILURE))
             .or(() -> judgment.cause(Hazard.SKIPPED_AFTER_FAILURE));
-    SourceLocation at = loss.flatMap(DeliveryCause::at).orElse(handler.trigger().at());
-    Optional<String> fate = loss.map(this::dropped).or(this::kept);
-    fate.ifPresent(it -> facts.add(ObservedValue.inferred(Attributes.ON_FAILURE, it, at)));
+    SourceLocation location = loss.flatMap(DeliveryCause::at).orElse(handler.trigger().at());
+    Optional<String> fate = loss.map(this::describeDrop).or(this::describeKeptMessage);
+    fate.ifPresent(it -> facts.add(ObservedValue.inferred(Attributes.ON_FAILURE, it, location)));
     String change =
         loss.map(DeliveryCause::change)
             .orElse(
@@ -130,15 +152,18 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
     return new HandlerFlow(CodeFlowKind.MESSAGE_FAILURE, steps, facts, change, fate.isPresent());
   }
 
-  private String dropped(DeliveryCause loss) {
+  private String describeDrop(DeliveryCause loss) {
     long attempts = options().number(HandlerOption.ATTEMPTS).orElse(1.0).longValue();
     return loss.hazard() == Hazard.ATTEMPTS_EXHAUSTED && attempts > 1
         ? "dropped after " + attempts + " attempts"
-        : FIRST_FAILURE;
+        : DROPPED_AT_FIRST_FAILURE;
   }
 
-  /** Where a lease delays each attempt, the broker's own policy may end them. */
-  private Optional<String> kept() {
+  /**
+   * Describes where a failed message goes if it is not lost. Redelivery counts as endless only
+   * without a lease, because the broker's own policy may end attempts that a lease delays.
+   */
+  private Optional<String> describeKeptMessage() {
     if (options().is(HandlerOption.ERROR_HANDLER, true)) {
       return Optional.of("an error handler");
     }
@@ -150,14 +175,19 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
     if (options().is(HandlerOption.ON_THROW, OnThrow.KEEP)) {
       return deadLetters.or(() -> Optional.of("the failed messages"));
     }
-    boolean loops =
+    boolean isRedeliveredForever =
         options().is(HandlerOption.ON_THROW, OnThrow.REDELIVER)
             && options().text(HandlerOption.ATTEMPTS).filter("unlimited"::equals).isPresent()
             && options().get(HandlerOption.LEASE).isEmpty();
-    return loops ? Optional.of("redelivered immediately and indefinitely") : deadLetters;
+    return isRedeliveredForever
+        ? Optional.of("redelivered immediately and indefinitely")
+        : deadLetters;
   }
 
-  /** What a library does with a failure does not depend on when the code acknowledges. */
+  /**
+   * Returns the handler with its acknowledgments moved to the end, because what a library does with
+   * a failure does not depend on when the code acknowledges.
+   */
   private Handler acknowledgingLast() {
     List<Effect> effects =
         handler.effects().stream()
@@ -169,23 +199,28 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
 
   /** The effect that a repeated message does twice, or else the first that is safe to repeat. */
   public Optional<HandlerFlow> repetition() {
+    // The broker does not redeliver a message that was acknowledged on delivery.
     if (options().is(HandlerOption.ACKNOWLEDGES, Acknowledgement.ON_DELIVERY)) {
       return Optional.empty();
     }
-    Optional<Integer> harmful = first(0, it -> it.options().is(HandlerOption.IDEMPOTENT, false));
-    boolean isChecked = harmful.isEmpty() || options().is(HandlerOption.IDEMPOTENT, true);
-    return harmful
-        .or(() -> first(0, it -> it.options().is(HandlerOption.IDEMPOTENT, true)))
-        .map(position -> repetition(position, isChecked));
+    Optional<Integer> harmfulPosition =
+        firstPosition(0, it -> it.options().is(HandlerOption.IDEMPOTENT, false));
+    boolean isSafeToRepeat =
+        harmfulPosition.isEmpty() || options().is(HandlerOption.IDEMPOTENT, true);
+    return harmfulPosition
+        .or(() -> firstPosition(0, it -> it.options().is(HandlerOption.IDEMPOTENT, true)))
+        .map(position -> repetition(position, isSafeToRepeat));
   }
 
-  private HandlerFlow repetition(int position, boolean isChecked) {
-    List<CodeFlowStep> steps = steps(trace.toEffect(position));
+  private HandlerFlow repetition(int position, boolean isSafeToRepeat) {
+    List<CodeFlowStep> steps = stepsFromStart(trace.toEffect(position));
     List<ObservedValue<?>> facts =
         List.of(
-            ObservedValue.inferred(Attributes.EFFECT, trace.does(position), end(steps)),
+            ObservedValue.inferred(Attributes.EFFECT, trace.does(position), lastLocation(steps)),
             ObservedValue.inferred(
-                Attributes.IDEMPOTENT_BY, isChecked ? "a check" : "nothing", end(steps)));
+                Attributes.IDEMPOTENT_BY,
+                isSafeToRepeat ? "a check" : "nothing",
+                lastLocation(steps)));
     return new HandlerFlow(CodeFlowKind.MESSAGE_HANDLING, steps, facts, "", true);
   }
 
@@ -198,49 +233,56 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
         .findFirst();
   }
 
-  private Optional<HandlerFlow> dualWrite(int send) {
-    if (effect(send).options().is(HandlerOption.OUTBOX, true)) {
-      return first(0, it -> it.kind() == EffectKind.WRITE).map(it -> dualWrite(it, send, ""));
+  private Optional<HandlerFlow> dualWrite(int sendPosition) {
+    if (effect(sendPosition).options().is(HandlerOption.OUTBOX, true)) {
+      return firstPosition(0, it -> it.kind() == EffectKind.WRITE)
+          .map(it -> dualWrite(it, sendPosition, ""));
     }
-    Judgment judgment = SendStage.of(handler, send);
+    Judgment judgment = SendStage.of(handler, sendPosition);
     return judgment
         .cause(Hazard.SENT_BEFORE_COMMIT)
         .or(() -> judgment.cause(Hazard.SENT_AFTER_COMMIT))
         .flatMap(
             cause ->
-                first(0, it -> it.kind() == EffectKind.WRITE && cause.evidence().contains(it.at()))
-                    .map(write -> dualWrite(write, send, cause.change())));
+                firstPosition(
+                        0,
+                        it -> it.kind() == EffectKind.WRITE && cause.evidence().contains(it.at()))
+                    .map(writePosition -> dualWrite(writePosition, sendPosition, cause.change())));
   }
 
-  private HandlerFlow dualWrite(int write, int send, String change) {
-    List<CodeFlowStep> steps = steps(trace.toEffect(write));
-    steps.addAll(trace.toEffect(send));
-    String written = effect(write).options().text(HandlerOption.CHANGES).orElse("its data");
-    boolean outbox = effect(send).options().is(HandlerOption.OUTBOX, true);
+  private HandlerFlow dualWrite(int writePosition, int sendPosition, String change) {
+    List<CodeFlowStep> steps = stepsFromStart(trace.toEffect(writePosition));
+    steps.addAll(trace.toEffect(sendPosition));
+    String writtenEntity =
+        effect(writePosition).options().text(HandlerOption.CHANGES).orElse("its data");
+    boolean usesOutbox = effect(sendPosition).options().is(HandlerOption.OUTBOX, true);
     List<ObservedValue<?>> facts =
         List.of(
-            ObservedValue.inferred(Attributes.WRITTEN_TYPE, written, effect(write).at()),
             ObservedValue.inferred(
-                Attributes.MESSAGE_CLIENT, effect(send).library(), effect(send).at()),
-            ObservedValue.inferred(Attributes.OUTBOX, outbox, handler.trigger().at()));
+                Attributes.WRITTEN_TYPE, writtenEntity, effect(writePosition).at()),
+            ObservedValue.inferred(
+                Attributes.MESSAGE_CLIENT,
+                effect(sendPosition).library(),
+                effect(sendPosition).at()),
+            ObservedValue.inferred(Attributes.OUTBOX, usesOutbox, handler.trigger().at()));
     return new HandlerFlow(CodeFlowKind.DUAL_WRITE, steps, facts, change, true);
   }
 
-  private List<CodeFlowStep> steps(List<CodeFlowStep> way) {
+  private List<CodeFlowStep> stepsFromStart(List<CodeFlowStep> stepsAfterStart) {
     List<CodeFlowStep> steps = new ArrayList<>(trace.start());
-    steps.addAll(way);
+    steps.addAll(stepsAfterStart);
     return steps;
   }
 
-  private static SourceLocation end(List<CodeFlowStep> steps) {
+  private static SourceLocation lastLocation(List<CodeFlowStep> steps) {
     return steps.get(steps.size() - 1).at();
   }
 
-  private Optional<Integer> acknowledgment() {
-    return first(0, it -> it.kind() == EffectKind.ACKNOWLEDGE);
+  private Optional<Integer> acknowledgmentPosition() {
+    return firstPosition(0, it -> it.kind() == EffectKind.ACKNOWLEDGE);
   }
 
-  private Optional<Integer> first(int from, Predicate<Effect> test) {
+  private Optional<Integer> firstPosition(int from, Predicate<Effect> test) {
     return IntStream.range(from, handler.effects().size())
         .filter(position -> test.test(effect(position)))
         .boxed()
