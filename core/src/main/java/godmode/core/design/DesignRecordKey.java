@@ -12,19 +12,19 @@ public final class DesignRecordKey {
 
   /** A name as one key of a path, in quotes where it needs them. */
   public static String key(String name) {
-    boolean digits = name.chars().allMatch(c -> c >= '0' && c <= '9');
-    if (!digits && name.indexOf('.') < 0 && name.indexOf('"') < 0) {
+    boolean isAllDigits = name.chars().allMatch(c -> c >= '0' && c <= '9');
+    if (!isAllDigits && name.indexOf('.') < 0 && name.indexOf('"') < 0) {
       return name;
     }
     return '"' + name.replace("\"", "\"\"") + '"';
   }
 
-  /** A pattern of the vocabulary, such as {@code data.*.reads}, for one name. */
+  /** Replaces the {@code *} in a path pattern, such as {@code data.*.reads}, with a name. */
   public static String of(String pattern, String name) {
     return pattern.replace("*", key(name));
   }
 
-  /** The key below a path. */
+  /** Appends a key to a path, which is empty at the top level. */
   public static String below(String path, String key) {
     return path.isEmpty() ? key : path + "." + key;
   }
@@ -32,11 +32,11 @@ public final class DesignRecordKey {
   /** The names along a path, without their quotes. */
   public static List<String> split(String path) {
     List<String> names = new ArrayList<>();
-    int at = 0;
-    while (at <= path.length()) {
-      int end = endOfKey(path, at);
-      names.add(name(path.substring(at, end)));
-      at = end + 1;
+    int keyStart = 0;
+    while (keyStart <= path.length()) {
+      int end = endOfKey(path, keyStart);
+      names.add(name(path.substring(keyStart, end)));
+      keyStart = end + 1;
     }
     return names;
   }
@@ -55,11 +55,11 @@ public final class DesignRecordKey {
   }
 
   private static int endOfKey(String path, int from) {
-    boolean quoted = false;
+    boolean isInQuotes = false;
     for (int i = from; i < path.length(); i++) {
       if (path.charAt(i) == '"') {
-        quoted = !quoted;
-      } else if (path.charAt(i) == '.' && !quoted) {
+        isInQuotes = !isInQuotes;
+      } else if (path.charAt(i) == '.' && !isInQuotes) {
         return i;
       }
     }

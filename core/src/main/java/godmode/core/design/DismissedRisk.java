@@ -4,10 +4,12 @@ import godmode.core.fact.SourceLocation;
 import java.util.List;
 
 /**
- * A risk of which the design record says that it does not apply. Reports leave it out.
+ * A risk that the design record declares as not applicable. Reports leave it out.
  *
- * @param components those for which it was dismissed; the same risk of another one is reported
- * @param places its line in the design record; none until that is written
+ * @param components the components for which it was dismissed; the same risk of another component
+ *     is still reported
+ * @param because the reason that the record gives
+ * @param places its line in the design record; empty until the record is written
  */
 public record DismissedRisk(
     String id, List<String> components, String because, List<SourceLocation> places) {
@@ -19,7 +21,9 @@ public record DismissedRisk(
     places = List.copyOf(places);
   }
 
-  /** Those of a design record. An entry without a reason dismisses nothing. */
+  /**
+   * Returns the dismissed risks of a design record. An entry without a reason dismisses nothing.
+   */
   public static List<DismissedRisk> allOf(DeclaredValues declared) {
     return declared.keys("dismissed").stream()
         .flatMap(
@@ -41,10 +45,11 @@ public record DismissedRisk(
    *
    * @param cause the id of the risk without its component
    */
-  public boolean covers(String riskId, String cause, List<String> affected) {
+  public boolean covers(String riskId, String cause, List<String> affectedComponents) {
     return components.isEmpty()
         ? id.equals(riskId)
-        : components.containsAll(affected)
-            && (id.equals(riskId) || components.stream().anyMatch(it -> id.equals(cause + it)));
+        : components.containsAll(affectedComponents)
+            && (id.equals(riskId)
+                || components.stream().anyMatch(component -> id.equals(cause + component)));
   }
 }

@@ -9,9 +9,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What people require of a function. An empty part is not decided.
+ * The requirements that the design record states for a user function, such as "place an order". An
+ * empty component is not decided yet.
  *
- * @param onFailure what the failure of one instance may do to it
+ * @param onFailure what the failure of one instance may do to the function
  * @param unreachable what it does when it cannot reach something that it needs
  * @param mayLose whether work that it has accepted may be lost
  * @param mayRepeat whether its work may be done twice
@@ -46,13 +47,13 @@ public record FunctionPromise(
 
   /** What a design record says about the function with this name. */
   static FunctionPromise of(DeclaredValues declared, String function) {
-    Function<String, Optional<String>> text =
+    Function<String, Optional<String>> textAt =
         pattern -> declared.text(DesignRecordKey.of(pattern, function));
     return new FunctionPromise(
-        text.apply(ON_FAILURE).flatMap(word -> constant(OnFailure.values(), word)),
-        text.apply(UNREACHABLE).flatMap(word -> constant(WhenUnreachable.values(), word)),
-        text.apply(MAY_LOSE).map(Boolean::parseBoolean),
-        text.apply(MAY_REPEAT).map(Boolean::parseBoolean));
+        textAt.apply(ON_FAILURE).flatMap(word -> constant(OnFailure.values(), word)),
+        textAt.apply(UNREACHABLE).flatMap(word -> constant(WhenUnreachable.values(), word)),
+        textAt.apply(MAY_LOSE).map(Boolean::parseBoolean),
+        textAt.apply(MAY_REPEAT).map(Boolean::parseBoolean));
   }
 
   private static <T extends Enum<T>> Optional<T> constant(T[] constants, String word) {
@@ -62,12 +63,12 @@ public record FunctionPromise(
   /** The decided parts as the design record holds them, by path. */
   public Map<String, String> values(String function) {
     Map<String, String> values = new LinkedHashMap<>();
-    BiConsumer<String, String> put =
+    BiConsumer<String, String> putValue =
         (pattern, text) -> values.put(DesignRecordKey.of(pattern, function), text);
-    onFailure.ifPresent(it -> put.accept(ON_FAILURE, EnumSpelling.of(it)));
-    unreachable.ifPresent(it -> put.accept(UNREACHABLE, EnumSpelling.of(it)));
-    mayLose.ifPresent(it -> put.accept(MAY_LOSE, it.toString()));
-    mayRepeat.ifPresent(it -> put.accept(MAY_REPEAT, it.toString()));
+    onFailure.ifPresent(it -> putValue.accept(ON_FAILURE, EnumSpelling.of(it)));
+    unreachable.ifPresent(it -> putValue.accept(UNREACHABLE, EnumSpelling.of(it)));
+    mayLose.ifPresent(it -> putValue.accept(MAY_LOSE, it.toString()));
+    mayRepeat.ifPresent(it -> putValue.accept(MAY_REPEAT, it.toString()));
     return values;
   }
 }

@@ -11,12 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Stores that hold nothing of the application: no request waits for them, so nobody decides what
- * they do during a partition.
+ * Decides whether one store holds only infrastructure data, such as the ZooKeeper of a Kafka
+ * cluster or a metrics store. No request waits for such a store, so nobody needs to decide what it
+ * does during a partition.
  */
 final class InfrastructureOnlyStores {
   /** Connections that only monitor or replicate a store do not imply ownership. */
-  private static final Set<ConnectionKind> LOOKING =
+  private static final Set<ConnectionKind> NON_OWNING_KINDS =
       EnumSet.of(
           ConnectionKind.METRICS,
           ConnectionKind.ADMIN,
@@ -29,44 +30,50 @@ final class InfrastructureOnlyStores {
   /** The stores that keep their own state there, such as the brokers of a ZooKeeper. */
   private final TreeSet<String> owners = new TreeSet<>();
 
-  private boolean isObserving;
-  private boolean isInUse;
+  private boolean isUsedByMonitoring;
+  private boolean isUsedByApplication;
 
   InfrastructureOnlyStores(Cluster store, Design design) {
     this.store = store;
     this.design = design;
     design.linksTo(store.id()).stream()
-        .filter(link -> !LOOKING.contains(link.kind()))
-        .forEach(this::use);
+        .filter(link -> !NON_OWNING_KINDS.contains(link.kind()))
+        .forEach(this::classifyClient);
   }
 
-  private void use(DependencyLink link) {
-    Optional<Cluster> owner = design.cluster(link.source());
-    if (owner.filter(it -> isSentinel(it, design)).isPresent()) {
+  private void classifyClient(DependencyLink link) {
+    Optional<Cluster> clientStore = design.cluster(link.source());
+    // Sentinels only watch a store and keep nothing in it.
+    if (clientStore.filter(it -> isSentinel(it, design)).isPresent()) {
       return;
     }
-    if (owner.isPresent()) {
-      if (!store.technology().equals(owner.get().technology()) || isController(owner.get())) {
+    if (clientStore.isPresent()) {
+      // A link between two stores of one product shows no ownership, unless the target is a
+      // controller.
+      if (!store.technology().equals(clientStore.get().technology())
+          || isController(clientStore.get())) {
         owners.add(link.source());
       }
       return;
     }
-    Optional<ComponentType> type = design.service(link.source()).map(Service::type);
-    if (type.filter(ComponentType::observes).isPresent()) {
-      isObserving = true;
-    } else if (type.filter(ComponentType.ADMIN::equals).isEmpty() && !startsAfter(link)) {
-      isInUse = true;
+    Optional<ComponentType> clientType = design.service(link.source()).map(Service::type);
+    if (clientType.filter(ComponentType::observes).isPresent()) {
+      isUsedByMonitoring = true;
+      // Neither an administration tool nor a mere start order shows use by the application.
+    } else if (clientType.filter(ComponentType.ADMIN::equals).isEmpty()
+        && !isOnlyStartOrder(link)) {
+      isUsedByApplication = true;
     }
   }
 
   /** Starting after a coordinator does not count as using it. */
-  private boolean startsAfter(DependencyLink link) {
+  private boolean isOnlyStartOrder(DependencyLink link) {
     return link.kind() == ConnectionKind.DEPENDENCY && store.type() == ComponentType.COORDINATION;
   }
 
   /** Whether it only votes on the metadata of brokers of the same product, as KRaft has it. */
   private boolean isController(Cluster brokers) {
-    return store.technology().flatMap(known -> known.quorum("controller")).isPresent()
+    return store.technology().flatMap(technology -> technology.quorum("controller")).isPresent()
         && store.fact(Attributes.VOTERS).value().isPresent()
         && brokers.fact(Attributes.VOTERS).value().isEmpty();
   }
@@ -78,7 +85,9 @@ final class InfrastructureOnlyStores {
         && design.clusters().stream().anyMatch(it -> it.runs("redis") || it.runs("valkey"));
   }
 
-  /** Why, as a clause; empty for a store of the application. */
+  /**
+   * Returns a clause that says why the store holds no application data; empty if it may hold some.
+   */
   Optional<String> why() {
     if (store.technology().filter(it -> it.primaryRole() == TechnologyRole.SCHEDULER).isPresent()) {
       return Optional.of(store.id() + " schedules processes and holds no application data");
@@ -95,19 +104,19 @@ final class InfrastructureOnlyStores {
         && design.linksFrom(store.id()).isEmpty()) {
       return Optional.of(store.id() + " only forwards notifications, such as alarms");
     }
-    if (isInUse) {
+    if (isUsedByApplication) {
       return Optional.empty();
     }
     if (!owners.isEmpty()) {
       return Optional.of("only " + String.join(", ", owners) + " uses " + store.id());
     }
-    return isObserving
+    return isUsedByMonitoring
         ? Optional.of(store.id() + " holds logs, metrics or traces only")
         : Optional.empty();
   }
 
   /** The stores that keep their own state there; none if anything else uses it, too. */
   List<String> owners() {
-    return isInUse || isSentinel(store, design) ? List.of() : List.copyOf(owners);
+    return isUsedByApplication || isSentinel(store, design) ? List.of() : List.copyOf(owners);
   }
 }

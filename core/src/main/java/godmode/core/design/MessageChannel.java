@@ -5,7 +5,7 @@ import godmode.core.fact.Facts;
 /**
  * A topic or queue.
  *
- * @param broker the cluster it lives on
+ * @param broker the cluster that hosts it
  */
 public record MessageChannel(String id, Cluster broker, Facts facts) implements RuleSubject {
   @Override

@@ -13,15 +13,15 @@ public enum Pacelc {
   PC_EL("PC/EL"),
   PC_EC("PC/EC");
 
-  private final String word;
+  private final String label;
 
-  Pacelc(String word) {
-    this.word = word;
+  Pacelc(String label) {
+    this.label = label;
   }
 
   /** The class as it is written: {@code PC/EC}. */
   public String word() {
-    return word;
+    return label;
   }
 
   /** Whether it keeps consistency during a partition (CP). */
@@ -30,10 +30,10 @@ public enum Pacelc {
   }
 
   /** The class that follows from two decisions: refuse or serve, consistency or latency. */
-  public static Pacelc of(boolean refuses, boolean consistent) {
-    if (refuses) {
-      return consistent ? PC_EC : PC_EL;
+  public static Pacelc of(boolean refusesInPartition, boolean prefersConsistency) {
+    if (refusesInPartition) {
+      return prefersConsistency ? PC_EC : PC_EL;
     }
-    return consistent ? PA_EC : PA_EL;
+    return prefersConsistency ? PA_EC : PA_EL;
   }
 }

@@ -22,12 +22,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides what a value is that the files of one component leave unset. The design, the failure
- * model and the hazards all ask here, so they agree about versions and unread configuration.
+ * Supplies the product's default for a value that the files of one component leave unset. The
+ * design, the failure model and the hazards all ask here, so they agree about versions and unread
+ * configuration.
+ *
+ * <p>A variant is a set of defaults that the catalog gives for one mode or version range of the
+ * product. Earlier variants take precedence.
  */
 public final class ProductDefaults {
-  /** Rules read these from the design, where a default therefore stands like a written value. */
-  private static final List<Attribute<?>> IN_THE_DESIGN =
+
+  /**
+   * The attributes whose defaults are copied into the design, where rules read them like configured
+   * values.
+   */
+  private static final List<Attribute<?>> COPIED_INTO_DESIGN =
       List.of(
           Attributes.MIN_INSYNC_REPLICAS,
           Attributes.OFFSETS_REPLICATION_FACTOR,
@@ -41,18 +49,23 @@ public final class ProductDefaults {
    */
   public record Default<T>(Fact<T> fact, List<Fact<?>> conditions) {}
 
-  /** A variant of the product that applies, or may apply, with the facts that select it. */
+  /**
+   * A variant of the product that applies, or may apply.
+   *
+   * @param conditions the facts that select it
+   * @param unreadable a condition whose value is unknown; if present, the variant only may apply
+   */
   private record SelectedVariant(
       Variant variant, List<Fact<?>> conditions, Optional<Fact.Unknown<?>> unreadable) {}
 
   private final Technology product;
-  private final Facts stated;
+  private final Facts statedFacts;
   private final List<SelectedVariant> variants = new ArrayList<>();
 
   /** The defaults of a product that runs with these facts. */
-  public ProductDefaults(Technology product, Facts stated) {
+  public ProductDefaults(Technology product, Facts statedFacts) {
     this.product = product;
-    this.stated = stated;
+    this.statedFacts = statedFacts;
     product.replication().ifPresent(profile -> profile.variants().forEach(this::select));
     if (deploymentReplacesReplication()) {
       variants.clear();
@@ -72,33 +85,41 @@ public final class ProductDefaults {
 
   /** The default of an attribute; empty if the catalog has none. */
   public <T> Optional<Default<T>> of(Attribute<T> attribute) {
-    List<SelectedVariant> deciding = new ArrayList<>();
+    List<SelectedVariant> variantsWithDefault = new ArrayList<>();
     for (SelectedVariant selected : variants) {
       if (selected.variant().defaults().containsKey(attribute.name())) {
-        deciding.add(selected);
+        variantsWithDefault.add(selected);
       }
     }
-    if (deciding.isEmpty() && !IN_THE_DESIGN.contains(attribute)) {
+    if (variantsWithDefault.isEmpty() && !COPIED_INTO_DESIGN.contains(attribute)) {
       return Optional.empty();
     }
     Optional<DocumentedSetting> setting = settingOf(attribute);
-    Optional<SelectedVariant> certain =
-        deciding.stream().filter(it -> it.unreadable().isEmpty()).findFirst();
-    Optional<String> text = certain.map(it -> it.variant().defaults().get(attribute.name()));
-    for (SelectedVariant earlier : deciding) {
-      if (earlier.unreadable().isEmpty()) {
-        return Optional.of(resolve(attribute, text.orElseThrow(), setting, earlier.conditions()));
+    Optional<SelectedVariant> firstCertainVariant =
+        variantsWithDefault.stream().filter(it -> it.unreadable().isEmpty()).findFirst();
+    Optional<String> certainDefault =
+        firstCertainVariant.map(it -> it.variant().defaults().get(attribute.name()));
+    for (SelectedVariant candidate : variantsWithDefault) {
+      if (candidate.unreadable().isEmpty()) {
+        return Optional.of(
+            resolve(attribute, certainDefault.orElseThrow(), setting, candidate.conditions()));
       }
-      if (!text.equals(Optional.ofNullable(earlier.variant().defaults().get(attribute.name())))) {
-        Fact.Unknown<?> condition = earlier.unreadable().get();
-        Fact<T> open =
+      // A variant that may apply and has another default makes the result unknown.
+      if (!certainDefault.equals(
+          Optional.ofNullable(candidate.variant().defaults().get(attribute.name())))) {
+        Fact.Unknown<?> unreadableCondition = candidate.unreadable().get();
+        Fact<T> unknownDefault =
             new Fact.Unknown<>(
-                attribute, stated.owner(), condition.why(), condition.unmodelledSettings());
-        return Optional.of(new Default<>(open, List.of()));
+                attribute,
+                statedFacts.owner(),
+                unreadableCondition.why(),
+                unreadableCondition.unmodelledSettings());
+        return Optional.of(new Default<>(unknownDefault, List.of()));
       }
     }
+    // No variant decides, so the documented default counts if all possible versions agree on it.
     return setting
-        .filter(unused -> IN_THE_DESIGN.contains(attribute))
+        .filter(unused -> COPIED_INTO_DESIGN.contains(attribute))
         .map(this::possibleValues)
         .filter(values -> values.size() == 1 && attribute.parse(values.get(0)).isPresent())
         .map(values -> resolve(attribute, values.get(0), setting, List.of()));
@@ -114,12 +135,12 @@ public final class ProductDefaults {
 
   /** The stated facts, with the defaults that rules read from the design. */
   Facts applied() {
-    Facts facts = stated;
-    for (Attribute<?> attribute : IN_THE_DESIGN) {
-      if (!stated.mentions(attribute) && settingOf(attribute).isPresent()) {
-        Optional<? extends Fact<?>> known =
+    Facts facts = statedFacts;
+    for (Attribute<?> attribute : COPIED_INTO_DESIGN) {
+      if (!statedFacts.mentions(attribute) && settingOf(attribute).isPresent()) {
+        Optional<? extends Fact<?>> knownDefault =
             of(attribute).map(Default::fact).filter(fact -> fact.value().isPresent());
-        facts = known.isPresent() ? facts.with(known.get()) : facts;
+        facts = knownDefault.isPresent() ? facts.with(knownDefault.get()) : facts;
       }
     }
     return facts;
@@ -133,7 +154,8 @@ public final class ProductDefaults {
     if (text.equals(ReplicationProfile.NO_DEFAULT)) {
       return unknown(attribute, "it is not in the files");
     }
-    if (isGivenBySetting(attribute) && stated.mentions(Attributes.UNREAD_CONFIGURATION)) {
+    // Configuration that could not be read may override the default.
+    if (isGivenBySetting(attribute) && statedFacts.mentions(Attributes.UNREAD_CONFIGURATION)) {
       return unknown(attribute, "parts of the configuration are not in the repository");
     }
     List<String> sources = product.replication().map(ReplicationProfile::sources).orElse(List.of());
@@ -147,7 +169,7 @@ public final class ProductDefaults {
   }
 
   private <T> Default<T> unknown(Attribute<T> attribute, String why) {
-    return new Default<>(new Fact.Unknown<>(attribute, stated.owner(), why), List.of());
+    return new Default<>(new Fact.Unknown<>(attribute, statedFacts.owner(), why), List.of());
   }
 
   private boolean isGivenBySetting(Attribute<?> attribute) {
@@ -166,7 +188,7 @@ public final class ProductDefaults {
         .flatMap(product::setting)
         .or(
             () ->
-                IN_THE_DESIGN.contains(attribute)
+                COPIED_INTO_DESIGN.contains(attribute)
                     ? product.settings().stream()
                         .filter(setting -> setting.mappings().containsKey(attribute.name()))
                         .findFirst()
@@ -182,10 +204,13 @@ public final class ProductDefaults {
         .toList();
   }
 
-  /** Members differ during an upgrade, and then any of their versions will do. */
+  /**
+   * Returns the running version. Members differ during an upgrade, and then the first of their
+   * versions is taken.
+   */
   private Fact<String> version() {
-    Fact<String> version = stated.get(Attributes.VERSION);
-    return version instanceof Fact.Disputed<String> mixed ? mixed.sides().get(0) : version;
+    Fact<String> version = statedFacts.get(Attributes.VERSION);
+    return version instanceof Fact.Disputed<String> disputed ? disputed.sides().get(0) : version;
   }
 
   private FactOrigin origin(SourceCitations citations) {
@@ -195,12 +220,16 @@ public final class ProductDefaults {
 
   /** A provider or an operator can bring another mechanism than the product's own. */
   private boolean deploymentReplacesReplication() {
-    Optional<ReplicationFamily> family = stated.get(Attributes.REPLICATION_FAMILY).value();
+    Optional<ReplicationFamily> family = statedFacts.get(Attributes.REPLICATION_FAMILY).value();
     return family.isPresent()
-        && (stated.get(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.MANAGED))
+        && (statedFacts
+                .get(Attributes.ORCHESTRATOR)
+                .value()
+                .equals(Optional.of(Orchestrator.MANAGED))
             || !family.equals(of(Attributes.REPLICATION_FAMILY).flatMap(it -> it.fact().value())));
   }
 
+  /** Adds the variant, unless a known fact or the version rules it out. */
   private void select(Variant variant) {
     List<Fact<?>> conditions = new ArrayList<>();
     Optional<Fact.Unknown<?>> unreadable = Optional.empty();
@@ -213,7 +242,8 @@ public final class ProductDefaults {
     for (Map.Entry<String, List<String>> condition : variant.when().entrySet()) {
       String name = condition.getKey();
       Fact<?> fact =
-          stated.get(Attributes.named(name).orElseGet(() -> Attribute.setting(product.id(), name)));
+          statedFacts.get(
+              Attributes.named(name).orElseGet(() -> Attribute.setting(product.id(), name)));
       if (meets(fact, condition.getValue())) {
         conditions.add(fact);
       } else if (fact instanceof Fact.Unknown<?> unknown && !fact.isAbsent()) {
@@ -225,6 +255,10 @@ public final class ProductDefaults {
     variants.add(new SelectedVariant(variant, conditions, unreadable));
   }
 
+  /**
+   * Whether a fact meets one of the accepted conditions, where {@code -} accepts an absent fact and
+   * {@code *} any other.
+   */
   private static boolean meets(Fact<?> fact, List<String> accepted) {
     if (fact.isAbsent() || accepted.contains("*")) {
       return accepted.contains(fact.isAbsent() ? "-" : "*");
@@ -233,15 +267,20 @@ public final class ProductDefaults {
         .anyMatch(value -> accepted.stream().anyMatch(it -> meets(value.toString(), it)));
   }
 
+  /**
+   * Whether a value meets a condition: {@code >1} is a larger number, {@code !a b} is a value that
+   * contains neither word, and anything else is the value itself.
+   */
   private static boolean meets(String value, String condition) {
-    String rest = condition.substring(1);
+    String operand = condition.substring(1);
     return switch (condition.charAt(0)) {
+      // The attribute serves only as a parser of whole numbers.
       case '>' ->
           Attributes.MEMBERS
               .parse(value.strip())
-              .filter(n -> n > Integer.parseInt(rest))
+              .filter(number -> number > Integer.parseInt(operand))
               .isPresent();
-      case '!' -> Stream.of(rest.split(" ", -1)).noneMatch(value::contains);
+      case '!' -> Stream.of(operand.split(" ", -1)).noneMatch(value::contains);
       default -> BooleanSettingParser.isSame(condition, value);
     };
   }

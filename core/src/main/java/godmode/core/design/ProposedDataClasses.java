@@ -13,32 +13,38 @@ import java.util.Set;
  * share a class unless they run different products, which behave differently in a partition.
  */
 final class ProposedDataClasses {
-  private final Set<String> recorded = new HashSet<>();
-  private final Map<String, Set<String>> products = new HashMap<>();
+  private final Set<String> recordedClasses = new HashSet<>();
+  private final Map<String, Set<String>> productsByClass = new HashMap<>();
 
   /**
-   * @param unnamed the stores that no class of the record names
+   * Prepares the proposals.
+   *
+   * @param unclassifiedStores the stores that no data class of the record lists
    */
-  ProposedDataClasses(DeclaredValues declarations, List<Component> unnamed) {
-    recorded.addAll(declarations.keys("data"));
+  ProposedDataClasses(DeclaredValues declarations, List<Component> unclassifiedStores) {
+    recordedClasses.addAll(declarations.keys("data"));
     for (String operation : declarations.keys("operations")) {
       declarations
           .text(DesignRecordKey.of("operations.*.data", operation))
-          .ifPresent(recorded::add);
+          .ifPresent(recordedClasses::add);
     }
-    for (Component store : unnamed) {
-      products
-          .computeIfAbsent(of(store.type()), data -> new HashSet<>())
+    for (Component store : unclassifiedStores) {
+      productsByClass
+          .computeIfAbsent(of(store.type()), dataClass -> new HashSet<>())
           .add(store.technology().orElse(""));
     }
   }
 
-  /** A class that the record mentions keeps all its stores. */
+  /**
+   * Returns the data class for a store: that of its type, or the product's id if several products
+   * share the type. A class that the record mentions is never split.
+   */
   String of(Component component) {
-    String shared = of(component.type());
-    return recorded.contains(shared) || products.getOrDefault(shared, Set.of()).size() < 2
-        ? shared
-        : component.technology().orElse(shared);
+    String classOfType = of(component.type());
+    return recordedClasses.contains(classOfType)
+            || productsByClass.getOrDefault(classOfType, Set.of()).size() < 2
+        ? classOfType
+        : component.technology().orElse(classOfType);
   }
 
   private static String of(ComponentType type) {

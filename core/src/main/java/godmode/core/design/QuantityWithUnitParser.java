@@ -7,6 +7,11 @@ import java.util.regex.Pattern;
 
 /** Parses the quantities of a design record, which always have a unit. */
 public final class QuantityWithUnitParser {
+
+  /**
+   * Matches a duration such as {@code 20ms} or {@code 5 min}; the groups are the amount and the
+   * unit.
+   */
   private static final Pattern DURATION = Pattern.compile("(\\d{1,12})\\s*(ms|s|m|min|h|d)");
 
   private QuantityWithUnitParser() {}

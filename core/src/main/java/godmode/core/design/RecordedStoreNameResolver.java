@@ -22,12 +22,12 @@ final class RecordedStoreNameResolver {
 
   /** The record's name for a component: its id, or an alias that is not another component's id. */
   String of(Component component) {
-    Map<String, FactOrigin> recorded = recorded();
-    if (recorded.containsKey(component.id())) {
+    Map<String, FactOrigin> originsByName = recordedStores();
+    if (originsByName.containsKey(component.id())) {
       return component.id();
     }
     return component.names().stream()
-        .filter(recorded::containsKey)
+        .filter(originsByName::containsKey)
         .filter(
             name -> topology.named(name).filter(it -> it.id().equals(component.id())).isPresent())
         .findFirst()
@@ -37,49 +37,56 @@ final class RecordedStoreNameResolver {
   /** How many stores the record names, and which of them are not in the repository. */
   Facts facts(String system) {
     Facts.Collector facts = Facts.about(system);
-    Map<String, FactOrigin> recorded = recorded();
-    List<String> unresolved =
-        recorded.keySet().stream().filter(name -> topology.named(name).isEmpty()).toList();
-    if (recorded.isEmpty()) {
+    Map<String, FactOrigin> originsByName = recordedStores();
+    List<String> unresolvedNames =
+        originsByName.keySet().stream().filter(name -> topology.named(name).isEmpty()).toList();
+    if (originsByName.isEmpty()) {
       return facts.facts();
     }
-    recorded
+    originsByName
         .values()
-        .forEach(origin -> facts.add(Attributes.RECORDED_STORES, recorded.size(), origin));
-    String names = String.join(", ", unresolved);
-    if (!unresolved.isEmpty() && !topology.unread().isEmpty()) {
+        .forEach(origin -> facts.add(Attributes.RECORDED_STORES, originsByName.size(), origin));
+    String unresolvedList = String.join(", ", unresolvedNames);
+    // A store that was not found may be defined in a file that could not be read.
+    if (!unresolvedNames.isEmpty() && !topology.unread().isEmpty()) {
       facts.unknown(
           Attributes.UNRESOLVED_NAMES,
-          names + " may stand in what could not be read, first " + topology.unread().get(0).at());
+          unresolvedList
+              + " may stand in what could not be read, first "
+              + topology.unread().get(0).at());
       return facts.facts();
     }
-    recorded.forEach(
+    originsByName.forEach(
         (name, origin) -> {
-          if (unresolved.isEmpty() || unresolved.contains(name)) {
-            facts.add(Attributes.UNRESOLVED_NAMES, names, origin);
+          // If every name resolves, the empty list is stated at all of them; otherwise only at the
+          // unresolved ones.
+          if (unresolvedNames.isEmpty() || unresolvedNames.contains(name)) {
+            facts.add(Attributes.UNRESOLVED_NAMES, unresolvedList, origin);
           }
         });
     return facts.facts();
   }
 
   /** Every store that the record names, with the first place that does. */
-  private Map<String, FactOrigin> recorded() {
-    Map<String, FactOrigin> names = new LinkedHashMap<>();
+  private Map<String, FactOrigin> recordedStores() {
+    Map<String, FactOrigin> originsByName = new LinkedHashMap<>();
     for (String name : declarations.keys("stores")) {
-      first(DesignRecordKey.of("stores.*", name)).ifPresent(at -> names.putIfAbsent(name, at));
+      firstOriginUnder(DesignRecordKey.of("stores.*", name))
+          .ifPresent(origin -> originsByName.putIfAbsent(name, origin));
     }
     for (String dataClass : declarations.keys("data")) {
       String path = DesignRecordKey.of("data.*.stores", dataClass);
       for (String key : declarations.keys(path)) {
         declarations
             .at(path + "." + key)
-            .ifPresent(given -> names.putIfAbsent(given.text(), given.origin()));
+            .ifPresent(
+                storeName -> originsByName.putIfAbsent(storeName.text(), storeName.origin()));
       }
     }
-    return names;
+    return originsByName;
   }
 
-  private Optional<FactOrigin> first(String path) {
+  private Optional<FactOrigin> firstOriginUnder(String path) {
     return declarations.all().entrySet().stream()
         .filter(entry -> entry.getKey().equals(path) || entry.getKey().startsWith(path + "."))
         .map(entry -> entry.getValue().origin())

@@ -10,15 +10,15 @@ import java.util.Optional;
 /** An ordered list of subjects with lookup by id. */
 final class RuleSubjectIndex<T extends RuleSubject> extends AbstractList<T> {
   private final List<T> subjects;
-  private final Map<String, T> byId = new HashMap<>();
+  private final Map<String, T> subjectsById = new HashMap<>();
 
   RuleSubjectIndex(Collection<T> subjects) {
     this.subjects = List.copyOf(subjects);
-    this.subjects.forEach(subject -> byId.putIfAbsent(subject.id(), subject));
+    this.subjects.forEach(subject -> subjectsById.putIfAbsent(subject.id(), subject));
   }
 
   Optional<T> with(String id) {
-    return Optional.ofNullable(byId.get(id));
+    return Optional.ofNullable(subjectsById.get(id));
   }
 
   @Override

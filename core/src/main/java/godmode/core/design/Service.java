@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param names all its names, including the id
  * @param technology its catalog entry, if there is one
+ * @param onOneHost whether all its instances run on a single host
  */
 public record Service(
     String id,

@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Finds the components that names stand for, and notes what cannot be found. */
+/**
+ * Resolves the names and addresses in claims to component drafts. It creates a draft for a server
+ * outside the repository, and lists the names that it cannot resolve as unread input.
+ */
 final class AddressResolver {
   /** The prefix of an address that names a technology instead of a host. */
   static final String TECHNOLOGY = "tech:";
@@ -22,7 +25,7 @@ final class AddressResolver {
   private static final String CLIENT = "client:";
 
   /** The types of components that several applications share. */
-  private static final Set<ComponentType> SHARED =
+  private static final Set<ComponentType> SHARED_TYPES =
       EnumSet.of(
           ComponentType.DATABASE,
           ComponentType.CACHE,
@@ -37,22 +40,30 @@ final class AddressResolver {
   private final ComponentDraftIndex drafts;
   private final IndependentSystems systems;
   private final TechnologyTypeLookup types;
-  private final HostListGrouper lists;
-  private final List<Running> own;
+  private final HostListGrouper hostLists;
+  private final List<Running> ownServers;
+
+  /** The types of the cloud resources whose engine the files do not show. */
   private final Set<ComponentType> managedWithoutEngine = EnumSet.noneOf(ComponentType.class);
+
   private final List<UnreadInput> unread = new ArrayList<>();
+
+  /**
+   * The drafts created for servers that are used but not deployed here, by technology and, if
+   * known, database.
+   */
   private final Map<String, ComponentDraft> notDeployed = new HashMap<>();
 
   AddressResolver(
       ComponentDraftIndex drafts,
       IndependentSystems systems,
       TechnologyTypeLookup types,
-      HostListGrouper lists) {
-    this.lists = lists;
+      HostListGrouper hostLists) {
+    this.hostLists = hostLists;
     this.drafts = drafts;
     this.systems = systems;
     this.types = types;
-    this.own =
+    this.ownServers =
         drafts.all().stream()
             .filter(ComponentDraft::isOwn)
             .map(draft -> Running.of(draft, types))
@@ -61,8 +72,8 @@ final class AddressResolver {
     drafts.all().stream()
         .filter(draft -> draft.key().name().startsWith("cloud:"))
         .map(draft -> ResolvedComponentType.of(draft, types))
-        .filter(kind -> kind.technology().isEmpty())
-        .forEach(kind -> managedWithoutEngine.add(kind.type()));
+        .filter(resolvedType -> resolvedType.technology().isEmpty())
+        .forEach(resolvedType -> managedWithoutEngine.add(resolvedType.type()));
   }
 
   /** A component of this repository and its technology, looked up once. */
@@ -100,32 +111,35 @@ final class AddressResolver {
       String address, Evidence evidence, List<ComponentDraft> callers, String protocol) {
     if (address.startsWith(TECHNOLOGY)) {
       String technology = ScopedComponentName.fold(address.substring(TECHNOLOGY.length()));
-      return running(technology, evidence, callers)
-          .or(() -> notDeployed(technology, evidence, callers))
+      return findServer(technology, evidence, callers)
+          .or(() -> undeployedServer(technology, evidence, callers))
           .map(List::of)
           .orElse(List.of());
     }
     if (isClient(address)) {
       String technology = ScopedComponentName.fold(address.substring(CLIENT.length()));
-      return running(technology, evidence, callers)
+      return findServer(technology, evidence, callers)
           .or(() -> usedElsewhere(technology, evidence, callers))
           .map(List::of)
           .orElse(List.of());
     }
-    List<ComponentDraft> found = drafts.addressed(address, evidence, systems);
-    if (!found.isEmpty() || address.startsWith("path:")) {
-      return found;
+    List<ComponentDraft> addressedDrafts = drafts.addressed(address, evidence, systems);
+    // A generated "path:" name stands for a folder, so it cannot be an external host.
+    if (!addressedDrafts.isEmpty() || address.startsWith("path:")) {
+      return addressedDrafts;
     }
     String host = HostNameClassifier.withoutPort(address);
     if (HostNameClassifier.isExternal(host)) {
-      ComponentDraft outside = listed(host, evidence, protocol);
+      ComponentDraft externalHost = externalStore(host, evidence, protocol);
       if (types.of(protocol).filter(ComponentType.DATABASE::equals).isPresent()) {
-        callers.forEach(caller -> callDatabaseOf(outside, caller, evidence));
+        callers.forEach(caller -> addCallerAlias(externalHost, caller, evidence));
       }
-      return List.of(outside);
+      return List.of(externalHost);
     }
-    if (!HostNameClassifier.isLoopback(host) && isElsewhere(protocol, evidence)) {
-      return List.of(listed(host, evidence, protocol));
+    // A short host name also counts as external if the repository runs no server of that
+    // technology.
+    if (!HostNameClassifier.isLoopback(host) && runsElsewhere(protocol, evidence)) {
+      return List.of(externalStore(host, evidence, protocol));
     }
     unread.add(
         new UnreadInput(
@@ -133,6 +147,7 @@ final class AddressResolver {
             HostNameClassifier.isLoopback(host)
                 ? host + " is addressed here, which stands for whatever runs beside the caller"
                 : host + " is addressed here, and no single component has this name",
+            // The gap is only a detail, unless a store may be missing from the design.
             HostNameClassifier.isLoopback(host)
                 || types.of(protocol).filter(ComponentType::keepsState).isEmpty()));
     return List.of();
@@ -142,13 +157,13 @@ final class AddressResolver {
    * Whether the technology is used but absent from this repository. If it is present, an unknown
    * name in its namespace may be an alias of it.
    */
-  private boolean isElsewhere(String technology, Evidence evidence) {
+  private boolean runsElsewhere(String technology, Evidence evidence) {
     return evidence.claim() instanceof Claim.ConnectionSeen
-        && types.of(technology).filter(SHARED::contains).isPresent()
+        && types.of(technology).filter(SHARED_TYPES::contains).isPresent()
         && !evidence.source().environment().isForDevelopment()
-        && own.stream()
-            .filter(one -> CompatibleProtocols.areCompatible(one.technology, technology))
-            .noneMatch(one -> systems.mayReach(evidence, one.draft));
+        && ownServers.stream()
+            .filter(server -> CompatibleProtocols.areCompatible(server.technology, technology))
+            .noneMatch(server -> systems.mayReach(evidence, server.draft));
   }
 
   /**
@@ -156,9 +171,9 @@ final class AddressResolver {
    * connection string that names it, because a driver alone is often a leftover. Two databases
    * become two components, since nothing shows that they share a server.
    */
-  private Optional<ComponentDraft> notDeployed(
+  private Optional<ComponentDraft> undeployedServer(
       String technology, Evidence evidence, List<ComponentDraft> callers) {
-    if (!isElsewhere(technology, evidence)
+    if (!runsElsewhere(technology, evidence)
         || callers.stream().anyMatch(ComponentDraft::isDeployed)) {
       return Optional.empty();
     }
@@ -167,19 +182,20 @@ final class AddressResolver {
           ? Optional.empty()
           : Optional.of(
               notDeployed.computeIfAbsent(
-                  technology, unused -> outside(technology, evidence, technology)));
+                  technology, unused -> createExternal(technology, evidence, technology)));
     }
     // Schemas of one database are in one server; two databases may be in two.
     String database = database(evidence).orElse("").replaceFirst("/.*$", "");
-    ComponentDraft known = notDeployed.get(technology + " " + database);
-    if (known == null && drafts.addressed(technology, evidence, systems).isEmpty()) {
-      known = outside(technology, evidence, technology);
-    } else if (known == null) {
-      known = outside(technology + "-" + database, evidence, technology);
+    ComponentDraft draft = notDeployed.get(technology + " " + database);
+    // A database gets the name of its technology; if that is taken, its own name is appended.
+    if (draft == null && drafts.addressed(technology, evidence, systems).isEmpty()) {
+      draft = createExternal(technology, evidence, technology);
+    } else if (draft == null) {
+      draft = createExternal(technology + "-" + database, evidence, technology);
     }
-    notDeployed.put(technology + " " + database, known);
-    ComponentDraft store = known;
-    callers.forEach(caller -> callDatabaseOf(store, caller, evidence));
+    notDeployed.put(technology + " " + database, draft);
+    ComponentDraft store = draft;
+    callers.forEach(caller -> addCallerAlias(store, caller, evidence));
     return Optional.of(store);
   }
 
@@ -189,15 +205,16 @@ final class AddressResolver {
    */
   private Optional<ComponentDraft> usedElsewhere(
       String technology, Evidence evidence, List<ComponentDraft> callers) {
-    if (!isElsewhere(technology, evidence) || callers.isEmpty() || mayBeManaged(technology)) {
+    if (!runsElsewhere(technology, evidence) || callers.isEmpty() || mayBeManaged(technology)) {
       return Optional.empty();
     }
     return Optional.of(
         notDeployed.computeIfAbsent(
             "client " + technology,
             unused -> {
-              boolean taken = !drafts.addressed(technology, evidence, systems).isEmpty();
-              return outside(taken ? technology + "-external" : technology, evidence, technology);
+              boolean isNameTaken = !drafts.addressed(technology, evidence, systems).isEmpty();
+              return createExternal(
+                  isNameTaken ? technology + "-external" : technology, evidence, technology);
             }));
   }
 
@@ -207,16 +224,19 @@ final class AddressResolver {
   }
 
   private static Optional<String> database(Evidence evidence) {
-    return evidence.claim() instanceof Claim.ConnectionSeen seen
-        ? seen.properties().stream()
+    return evidence.claim() instanceof Claim.ConnectionSeen connection
+        ? connection.properties().stream()
             .filter(observed -> observed.attribute().equals(Attributes.DATABASE))
             .map(observed -> observed.value().toString())
             .findFirst()
         : Optional.empty();
   }
 
-  /** Also names a database that is only addressed after its users. */
-  private static void callDatabaseOf(
+  /**
+   * Gives a database that is only known by its address an alias after its caller, such as {@code
+   * database-orders}.
+   */
+  private static void addCallerAlias(
       ComponentDraft database, ComponentDraft caller, Evidence evidence) {
     for (String name : ComponentIdAssigner.names(caller)) {
       database.add(
@@ -230,20 +250,20 @@ final class AddressResolver {
   }
 
   /** An external store, shared by all hosts that the same setting lists. */
-  private ComponentDraft listed(String host, Evidence evidence, String protocol) {
-    List<String> hosts = lists.of(evidence);
-    Optional<ComponentDraft> known =
+  private ComponentDraft externalStore(String host, Evidence evidence, String protocol) {
+    List<String> hosts = hostLists.of(evidence);
+    Optional<ComponentDraft> existingStore =
         hosts.stream()
-            .flatMap(other -> drafts.addressed(other, evidence, systems).stream())
+            .flatMap(listedHost -> drafts.addressed(listedHost, evidence, systems).stream())
             .filter(draft -> !draft.isOwn())
             .findFirst();
-    ComponentDraft store = known.orElseGet(() -> outside(host, evidence, protocol));
-    for (String other : hosts) {
-      if (drafts.addressed(other, evidence, systems).isEmpty()) {
-        drafts.addName(store, systems.key(other, evidence));
+    ComponentDraft store = existingStore.orElseGet(() -> createExternal(host, evidence, protocol));
+    for (String listedHost : hosts) {
+      if (drafts.addressed(listedHost, evidence, systems).isEmpty()) {
+        drafts.addName(store, systems.key(listedHost, evidence));
         store.add(
             new Evidence(
-                new Claim.CalledAlso(store.key().name(), other),
+                new Claim.CalledAlso(store.key().name(), listedHost),
                 evidence.at(),
                 evidence.detector(),
                 evidence.directness(),
@@ -253,18 +273,18 @@ final class AddressResolver {
     return store;
   }
 
-  private ComponentDraft outside(String host, Evidence evidence, String protocol) {
+  private ComponentDraft createExternal(String host, Evidence evidence, String protocol) {
     Optional<ComponentType> type = types.of(protocol);
-    Claim.ComponentSeen seen =
+    Claim.ComponentSeen claim =
         new Claim.ComponentSeen(
             host,
             type.or(() -> Optional.of(ComponentType.EXTERNAL_SERVICE)),
-            type.map(known -> protocol),
+            type.map(unused -> protocol),
             ExistenceEvidenceKind.ADDRESSED);
     ComponentDraft draft = new ComponentDraft(systems.key(host, evidence));
     draft.add(
         new Evidence(
-            seen, evidence.at(), evidence.detector(), evidence.directness(), evidence.source()));
+            claim, evidence.at(), evidence.detector(), evidence.directness(), evidence.source()));
     draft.name(host);
     drafts.add(draft);
     return draft;
@@ -274,50 +294,54 @@ final class AddressResolver {
    * The one component that runs a technology where the callers run; of several, the one of their
    * system.
    */
-  private Optional<ComponentDraft> running(
+  private Optional<ComponentDraft> findServer(
       String technology, Evidence evidence, List<ComponentDraft> callers) {
     Set<Environment> environments = new TreeSet<>();
     environments.add(evidence.source().environment());
     if (ClaimEnvironments.isGeneral(evidence)) {
       callers.forEach(caller -> environments.addAll(caller.environments()));
     }
-    List<ComponentDraft> running = runningIn(environments, technology);
-    if (running.isEmpty()
+    List<ComponentDraft> candidates = runningIn(environments, technology);
+    if (candidates.isEmpty()
         && ClaimEnvironments.isGeneral(evidence)
         && callers.stream().noneMatch(ComponentDraft::isDeployed)) {
       // Manually started applications use the containers that developers run next to them.
-      running = runningIn(Set.of(Environment.DEV), technology);
+      candidates = runningIn(Set.of(Environment.DEV), technology);
     }
-    if (running.size() > 1) {
-      NavigableSet<Integer> mine = new TreeSet<>();
-      callers.forEach(caller -> mine.add(caller.system(systems)));
-      List<ComponentDraft> near =
-          running.stream().filter(draft -> mine.contains(draft.system(systems))).toList();
-      running = near.isEmpty() ? running : near;
+    if (candidates.size() > 1) {
+      NavigableSet<Integer> callerSystems = new TreeSet<>();
+      callers.forEach(caller -> callerSystems.add(caller.system(systems)));
+      List<ComponentDraft> inCallerSystems =
+          candidates.stream()
+              .filter(draft -> callerSystems.contains(draft.system(systems)))
+              .toList();
+      candidates = inCallerSystems.isEmpty() ? candidates : inCallerSystems;
     }
-    if (running.size() > 1) {
-      running = nearest(running, FolderPaths.of(evidence.at().file()));
+    if (candidates.size() > 1) {
+      candidates = nearest(candidates, FolderPaths.of(evidence.at().file()));
     }
-    if (running.size() > 1) {
+    if (candidates.size() > 1) {
       unread.add(
           new UnreadInput(
               evidence.at(),
               String.format(
-                  "%s is used here, and it does not say which of %s", technology, ids(running))));
+                  "%s is used here, and it does not say which of %s",
+                  technology, ids(candidates))));
       return Optional.empty();
     }
-    return running.stream().findFirst();
+    return candidates.stream().findFirst();
   }
 
   private List<ComponentDraft> runningIn(Set<Environment> environments, String technology) {
-    List<Running> there =
-        own.stream()
-            .filter(one -> one.environments.stream().anyMatch(environments::contains))
+    List<Running> serversThere =
+        ownServers.stream()
+            .filter(server -> server.environments.stream().anyMatch(environments::contains))
             .toList();
-    List<ComponentDraft> same = that(there, id -> id.equals(technology));
-    return same.isEmpty()
-        ? that(there, id -> CompatibleProtocols.areCompatible(id, technology))
-        : same;
+    List<ComponentDraft> exactMatches = withTechnology(serversThere, id -> id.equals(technology));
+    // A compatible product counts only if the technology itself does not run there.
+    return exactMatches.isEmpty()
+        ? withTechnology(serversThere, id -> CompatibleProtocols.areCompatible(id, technology))
+        : exactMatches;
   }
 
   /**
@@ -325,19 +349,26 @@ final class AddressResolver {
    * own.
    */
   private static List<ComponentDraft> nearest(List<ComponentDraft> candidates, String folder) {
-    int deepest = candidates.stream().mapToInt(draft -> depth(draft, folder)).max().orElseThrow();
-    return candidates.stream().filter(draft -> depth(draft, folder) == deepest).toList();
+    int maxSharedDepth =
+        candidates.stream().mapToInt(draft -> sharedFolderDepth(draft, folder)).max().orElseThrow();
+    return candidates.stream()
+        .filter(draft -> sharedFolderDepth(draft, folder) == maxSharedDepth)
+        .toList();
   }
 
-  private static int depth(ComponentDraft draft, String folder) {
+  private static int sharedFolderDepth(ComponentDraft draft, String folder) {
     return draft.seen(draft.presence()).stream()
         .mapToInt(evidence -> FolderPaths.shared(folder, FolderPaths.of(evidence.at().file())))
         .max()
         .orElse(0);
   }
 
-  private static List<ComponentDraft> that(List<Running> there, Predicate<String> wanted) {
-    return there.stream().filter(one -> wanted.test(one.technology)).map(Running::draft).toList();
+  private static List<ComponentDraft> withTechnology(
+      List<Running> servers, Predicate<String> isWanted) {
+    return servers.stream()
+        .filter(server -> isWanted.test(server.technology))
+        .map(Running::draft)
+        .toList();
   }
 
   static String ids(Collection<ComponentDraft> drafts) {

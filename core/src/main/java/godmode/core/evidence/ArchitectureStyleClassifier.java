@@ -22,88 +22,99 @@ import java.util.stream.Stream;
  * do not make a system distributed.
  */
 final class ArchitectureStyleClassifier {
-  private static final int NAMED_MAX = 5;
+
+  /** The number of components that a message names before it says "and 3 more". */
+  private static final int MAX_LISTED_NAMES = 5;
 
   /** A system is a monolith if at least one in this many services shares a database. */
-  private static final int SHARING_PART = 3;
+  private static final int MONOLITH_ONE_IN = 3;
 
   /** Uses of a broker that do not make a system event-driven. */
-  private static final Set<ConnectionKind> ELSEWISE =
+  private static final Set<ConnectionKind> OPERATIONAL_KINDS =
       EnumSet.of(
           ConnectionKind.CONFIG, ConnectionKind.LOG, ConnectionKind.METRICS, ConnectionKind.TRACE);
 
+  /** The folders of the independent systems in the repository. */
   private final List<String> systems;
-  private final SortedSet<String> services;
+
+  private final SortedSet<String> serviceIds;
   private final List<Component> stores;
-  private final SortedSet<String> brokers;
+  private final SortedSet<String> brokerIds;
   private final List<Connection> connections;
-  private final SortedMap<String, Component> components = new TreeMap<>();
+  private final SortedMap<String, Component> componentsById = new TreeMap<>();
 
   private ArchitectureStyleClassifier(
-      Collection<Component> all, Collection<Connection> connections, List<String> systems) {
+      Collection<Component> components, Collection<Connection> connections, List<String> systems) {
     this.systems = List.copyOf(systems);
-    this.services = ids(all, ComponentType.SERVICE);
-    this.stores = all.stream().filter(one -> one.type().keepsState()).toList();
-    this.brokers = ids(all, ComponentType.BROKER);
+    this.serviceIds = ids(components, ComponentType.SERVICE);
+    this.stores = components.stream().filter(component -> component.type().keepsState()).toList();
+    this.brokerIds = ids(components, ComponentType.BROKER);
     this.connections = connections.stream().sorted().toList();
-    all.forEach(one -> components.put(one.id(), one));
+    components.forEach(component -> componentsById.put(component.id(), component));
   }
 
-  private static SortedSet<String> ids(Collection<Component> all, ComponentType type) {
-    return all.stream()
-        .filter(one -> one.type() == type)
+  private static SortedSet<String> ids(Collection<Component> components, ComponentType type) {
+    return components.stream()
+        .filter(component -> component.type() == type)
         .map(Component::id)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /**
-   * Classifies.
+   * Returns the style of the system that these components form.
    *
-   * @param systems the folders of independent systems, if it is no single one
+   * @param systems the folders of the independent systems, if the repository has several
    */
   static ArchitectureStyle classify(
-      Collection<Component> all, Collection<Connection> connections, List<String> systems) {
-    return new ArchitectureStyleClassifier(all, connections, systems).classify();
+      Collection<Component> components, Collection<Connection> connections, List<String> systems) {
+    return new ArchitectureStyleClassifier(components, connections, systems).classify();
   }
 
   private ArchitectureStyle classify() {
-    if (services.isEmpty() && stores.isEmpty()) {
+    if (serviceIds.isEmpty() && stores.isEmpty()) {
       return new ArchitectureStyle("unknown", "no service and no store was found");
     }
-    if (services.size() <= 1
+    if (serviceIds.size() <= 1
         && stores.size() <= 1
-        && stores.stream().allMatch(ArchitectureStyleClassifier::isSingle)) {
-      return new ArchitectureStyle("not-distributed", counted() + "; " + change());
+        && stores.stream().allMatch(ArchitectureStyleClassifier::hasSingleMember)) {
+      return new ArchitectureStyle(
+          "not-distributed", describeCounts() + "; " + whatWouldDistributeIt());
     }
-    if (services.isEmpty()) {
-      return replicated().orElseGet(() -> new ArchitectureStyle("unknown", counted()));
+    if (serviceIds.isEmpty()) {
+      return replicatedStoreStyle()
+          .orElseGet(() -> new ArchitectureStyle("unknown", describeCounts()));
     }
     if (systems.size() > 1) {
       return new ArchitectureStyle(
           "several-systems",
           count(systems, "system") + " that share nothing; review each by its folder");
     }
-    Optional<String> shared = services.size() < 2 ? Optional.empty() : shared();
-    if (shared.isPresent()) {
-      return new ArchitectureStyle("distributed-monolith", shared.get());
+    Optional<String> sharedDatabaseReason =
+        serviceIds.size() < 2 ? Optional.empty() : describeSharedDatabase();
+    if (sharedDatabaseReason.isPresent()) {
+      return new ArchitectureStyle("distributed-monolith", sharedDatabaseReason.get());
     }
-    if (services.size() >= 2 && brokered().isPresent()) {
-      return new ArchitectureStyle("event-driven", brokered().get());
+    if (serviceIds.size() >= 2 && describeBrokerUse().isPresent()) {
+      return new ArchitectureStyle("event-driven", describeBrokerUse().get());
     }
-    return new ArchitectureStyle("microservices", counted());
+    return new ArchitectureStyle("microservices", describeCounts());
   }
 
   /** What would make it distributed. */
-  private String change() {
+  private String whatWouldDistributeIt() {
     return stores.isEmpty()
         ? "a second service would change that, or a store of its own"
         : "a second service would change that, or a copy of the store";
   }
 
   /** Stores with members of their own are a distributed system without any application. */
-  private Optional<ArchitectureStyle> replicated() {
+  private Optional<ArchitectureStyle> replicatedStoreStyle() {
     List<String> ids =
-        stores.stream().filter(store -> !isSingle(store)).map(Component::id).sorted().toList();
+        stores.stream()
+            .filter(store -> !hasSingleMember(store))
+            .map(Component::id)
+            .sorted()
+            .toList();
     return ids.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -112,7 +123,7 @@ final class ArchitectureStyleClassifier {
                 count(ids, "store") + (ids.size() == 1 ? " has" : " have") + " several members"));
   }
 
-  private static boolean isSingle(Component store) {
+  private static boolean hasSingleMember(Component store) {
     return store.members().isEmpty()
         && store.facts().values().stream()
             .noneMatch(ArchitectureStyleClassifier::isClusterOfUnknownSize)
@@ -120,7 +131,7 @@ final class ArchitectureStyleClassifier {
             .flatMap(
                 facts ->
                     Stream.of(Attributes.MEMBERS, Attributes.VOTERS, Attributes.PEERS)
-                        .flatMap(attribute -> numbers(facts.get(attribute))))
+                        .flatMap(attribute -> possibleCounts(facts.get(attribute))))
             .allMatch(members -> members <= 1);
   }
 
@@ -130,41 +141,43 @@ final class ArchitectureStyleClassifier {
   }
 
   /** Files that disagree on the member count still agree that there are members. */
-  private static Stream<Integer> numbers(Fact<Integer> fact) {
+  private static Stream<Integer> possibleCounts(Fact<Integer> fact) {
     return fact instanceof Fact.Disputed<Integer> disputed
         ? disputed.sides().stream().flatMap(side -> side.value().stream())
         : fact.value().stream();
   }
 
-  private String counted() {
+  private String describeCounts() {
     List<String> ids = stores.stream().map(Component::id).sorted().toList();
-    return count(services, "service") + " and " + count(ids, "store");
+    return count(serviceIds, "service") + " and " + count(ids, "store");
   }
 
-  private static String count(Collection<String> ids, String what) {
+  private static String count(Collection<String> ids, String noun) {
     if (ids.isEmpty()) {
-      return "no " + what;
+      return "no " + noun;
     }
-    return ids.size() + " " + what + (ids.size() == 1 ? "" : "s") + " (" + listed(ids) + ")";
+    return ids.size() + " " + noun + (ids.size() == 1 ? "" : "s") + " (" + listed(ids) + ")";
   }
 
   private static String listed(Collection<String> ids) {
-    String first = ids.stream().limit(NAMED_MAX).collect(Collectors.joining(", "));
-    return ids.size() <= NAMED_MAX ? first : first + " and " + (ids.size() - NAMED_MAX) + " more";
+    String firstIds = ids.stream().limit(MAX_LISTED_NAMES).collect(Collectors.joining(", "));
+    return ids.size() <= MAX_LISTED_NAMES
+        ? firstIds
+        : firstIds + " and " + (ids.size() - MAX_LISTED_NAMES) + " more";
   }
 
   /**
    * The services that share the most-used database. A few such services do not classify the system,
    * although their findings remain.
    */
-  private Optional<String> shared() {
-    SortedMap<String, NavigableSet<String>> users = new TreeMap<>();
+  private Optional<String> describeSharedDatabase() {
+    SortedMap<String, NavigableSet<String>> usersByDatabase = new TreeMap<>();
     for (Connection connection : connections) {
-      Component target = components.get(connection.target());
+      Component target = componentsById.get(connection.target());
       if (target == null
           || target.type() != ComponentType.DATABASE
           || connection.kind() != ConnectionKind.DATA
-          || !services.contains(connection.source())) {
+          || !serviceIds.contains(connection.source())) {
         continue;
       }
       connection
@@ -173,88 +186,101 @@ final class ArchitectureStyleClassifier {
           .value()
           .ifPresent(
               name ->
-                  users
+                  usersByDatabase
                       .computeIfAbsent(
                           "the database " + name + " on " + target.id(), unused -> new TreeSet<>())
                       .add(connection.source()));
     }
-    ConnectedApplicationGroups ties = new ConnectedApplicationGroups();
-    for (Connection one : connections) {
-      Component target = components.get(one.target());
+    // Unconnected applications, such as separate samples, may use the same database name without
+    // sharing data.
+    ConnectedApplicationGroups applicationGroups = new ConnectedApplicationGroups();
+    for (Connection connection : connections) {
+      Component target = componentsById.get(connection.target());
       if (target != null) {
-        ties.add(one.source(), one.target(), one.kind(), one.isNamed(), target.type());
+        applicationGroups.add(
+            connection.source(),
+            connection.target(),
+            connection.kind(),
+            connection.isNamed(),
+            target.type());
       }
     }
-    List<String> most = List.of();
+    List<String> largestSharingGroup = List.of();
     String database = "";
-    for (Map.Entry<String, NavigableSet<String>> use : users.entrySet()) {
-      List<String> sharing =
-          SameNameComponents.distinct(ties.largestSystem(use.getValue()), this::names);
-      if (sharing.size() > most.size()) {
-        most = sharing;
-        database = use.getKey();
+    for (Map.Entry<String, NavigableSet<String>> databaseUsers : usersByDatabase.entrySet()) {
+      List<String> sharingServices =
+          SameNameComponents.distinct(
+              applicationGroups.largestSystem(databaseUsers.getValue()), this::names);
+      if (sharingServices.size() > largestSharingGroup.size()) {
+        largestSharingGroup = sharingServices;
+        database = databaseUsers.getKey();
       }
     }
-    return most.size() > 1 && most.size() * SHARING_PART >= services.size()
+    return largestSharingGroup.size() > 1
+            && largestSharingGroup.size() * MONOLITH_ONE_IN >= serviceIds.size()
         ? Optional.of(
-            String.format("%s of %s share %s", count(most, "service"), services.size(), database))
+            String.format(
+                "%s of %s share %s",
+                count(largestSharingGroup, "service"), serviceIds.size(), database))
         : Optional.empty();
   }
 
   private List<String> names(String id) {
-    Component component = components.get(id);
+    Component component = componentsById.get(id);
     return component == null ? List.of(id) : component.names();
   }
 
-  private Optional<String> brokered() {
-    if (brokers.isEmpty()) {
+  private Optional<String> describeBrokerUse() {
+    if (brokerIds.isEmpty()) {
       return Optional.empty();
     }
-    NavigableSet<String> talking = new TreeSet<>();
+    NavigableSet<String> messagingServices = new TreeSet<>();
     for (Connection connection : connections) {
-      if (brokers.contains(connection.target())
-          && services.contains(connection.source())
+      if (brokerIds.contains(connection.target())
+          && serviceIds.contains(connection.source())
           && (connection.kind() == ConnectionKind.PUBLISH
               || connection.kind() == ConnectionKind.CONSUME)) {
-        talking.add(connection.source());
+        messagingServices.add(connection.source());
       }
     }
-    if (talking.isEmpty()) {
-      List<String> own = forServices();
-      return own.isEmpty()
+    if (messagingServices.isEmpty()) {
+      List<String> candidateBrokers = brokersThatMayConnectServices();
+      return candidateBrokers.isEmpty()
           ? Optional.empty()
-          : Optional.of(count(services, "service") + " and " + count(own, "broker"));
+          : Optional.of(count(serviceIds, "service") + " and " + count(candidateBrokers, "broker"));
     }
     return Optional.of(
         String.format(
             "%d of %s publish to or consume from %s",
-            talking.size(), count(services, "service"), listed(brokers)));
+            messagingServices.size(), count(serviceIds, "service"), listed(brokerIds)));
   }
 
   /**
    * The brokers that may connect the services although no producer was found: they are deployed
    * with two services and have no other purpose.
    */
-  private List<String> forServices() {
-    Set<String> usedElsewise =
+  private List<String> brokersThatMayConnectServices() {
+    Set<String> operationalTargets =
         connections.stream()
-            .filter(one -> ELSEWISE.contains(one.kind()))
+            .filter(connection -> OPERATIONAL_KINDS.contains(connection.kind()))
             .map(Connection::target)
             .collect(Collectors.toSet());
-    Map<Environment, Long> servicesIn =
-        components.values().stream()
-            .filter(one -> one.type() == ComponentType.SERVICE)
-            .flatMap(one -> one.environments().stream())
-            .collect(Collectors.groupingBy(one -> one, Collectors.counting()));
-    return components.values().stream()
+    Map<Environment, Long> serviceCounts =
+        componentsById.values().stream()
+            .filter(component -> component.type() == ComponentType.SERVICE)
+            .flatMap(component -> component.environments().stream())
+            .collect(Collectors.groupingBy(environment -> environment, Collectors.counting()));
+    return componentsById.values().stream()
         .filter(
-            one ->
-                one.type() == ComponentType.BROKER
-                    && one.presence() == ExistenceEvidenceKind.DEPLOYED)
+            component ->
+                component.type() == ComponentType.BROKER
+                    && component.presence() == ExistenceEvidenceKind.DEPLOYED)
         .filter(
-            one -> one.environments().stream().anyMatch(in -> servicesIn.getOrDefault(in, 0L) >= 2))
+            component ->
+                component.environments().stream()
+                    .anyMatch(environment -> serviceCounts.getOrDefault(environment, 0L) >= 2))
         .map(Component::id)
-        .filter(id -> !usedElsewise.contains(id))
+        .filter(id -> !operationalTargets.contains(id))
         .toList();
   }
 }

@@ -19,26 +19,26 @@ public record ChartValueOrigins(Set<String> ofOthers, Set<String> published) {
     published = Set.copyOf(published);
   }
 
-  static ChartValueOrigins of(Iterable<Evidence> evidence) {
+  static ChartValueOrigins of(Iterable<Evidence> allEvidence) {
     Set<String> ofOthers = new HashSet<>();
     Set<String> published = new HashSet<>();
-    for (Evidence seen : evidence) {
-      if (seen.claim() instanceof Claim.ChartOfOthers) {
-        ofOthers.add(seen.at().file());
-      } else if (seen.claim() instanceof Claim.PublishedTemplate) {
-        published.add(seen.at().file());
+    for (Evidence evidence : allEvidence) {
+      if (evidence.claim() instanceof Claim.ChartOfOthers) {
+        ofOthers.add(evidence.at().file());
+      } else if (evidence.claim() instanceof Claim.PublishedTemplate) {
+        published.add(evidence.at().file());
       }
     }
     return new ChartValueOrigins(ofOthers, published);
   }
 
   /** Whether the file is part of a third-party chart. */
-  public boolean isThirdParty(SourceLocation at) {
-    return ofOthers.contains(at.file());
+  public boolean isThirdParty(SourceLocation location) {
+    return ofOthers.contains(location.file());
   }
 
   /** Whether the file is a template of a chart that the repository publishes. */
-  public boolean isPublished(SourceLocation at) {
-    return published.contains(at.file());
+  public boolean isPublished(SourceLocation location) {
+    return published.contains(location.file());
   }
 }

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A raw statement from a detector, before any conclusion is drawn.
+ * A raw statement from a detector, before any conclusion is drawn. The {@link Evidence} that
+ * carries it gives its place and its unit, which is a set of files that are deployed together, such
+ * as a Compose project.
  *
  * <p>Claims refer to components by any name that a file uses: a Compose key, host name, application
  * name or artifact. {@link SameAs} links the names of one component, and the assembler compares
@@ -47,7 +49,11 @@ public sealed interface Claim {
    */
   record CalledAlso(String name, String other) implements Claim {}
 
-  /** A property of a component. */
+  /**
+   * A property of a component.
+   *
+   * @param said the attribute and its value
+   */
   record AttributeSeen(String component, ObservedValue<?> said) implements Claim {}
 
   /**
@@ -95,13 +101,13 @@ public sealed interface Claim {
      * An observed synchronous call. If only the address is known, the claim has no call location.
      */
     public static ConnectionSeen call(
-        String source, String target, String protocol, SourceLocation made) {
+        String source, String target, String protocol, SourceLocation callLocation) {
       return new ConnectionSeen(
           source,
           target,
           ConnectionKind.CALL,
           protocol,
-          List.of(ObservedValue.inferred(Attributes.SYNCHRONOUS, true, made)));
+          List.of(ObservedValue.inferred(Attributes.SYNCHRONOUS, true, callLocation)));
     }
   }
 
@@ -126,6 +132,7 @@ public sealed interface Claim {
   /**
    * A lock, a leader election or a schedule in the code or configuration of a component.
    *
+   * @param guard the name of the lock, election or schedule
    * @param owner the component that uses it
    */
   record GuardSeen(
@@ -159,7 +166,7 @@ public sealed interface Claim {
     }
   }
 
-  /** An entry, a shared part or a need of the dependency graph. */
+  /** A statement for the dependency graph: an entry point, a shared part or a dependency. */
   record WiringSeen(Wiring wiring) implements Claim {}
 
   /** A statement about what a platform keeps for a container, workload or cloud resource. */
@@ -171,7 +178,7 @@ public sealed interface Claim {
   /** An object that the platform keeps from one deployment to the next. */
   record ResourceSeen(String owner, Resource resource) implements AboutInstallation {}
 
-  /** How advice that is followed would change a resource of the same owner and source. */
+  /** A change that a recommended fix would make to a resource of the same owner and source. */
   record EditPossible(String owner, PossibleEdit edit) implements AboutInstallation {}
 
   /** A backup of the data of the owner, or advice on how to keep that data. */

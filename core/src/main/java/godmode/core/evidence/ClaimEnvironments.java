@@ -22,22 +22,24 @@ final class ClaimEnvironments {
   /**
    * The environments of a claim.
    *
-   * @param common the environments in which all its components run
+   * @param sharedEnvironments the environments in which all its components run
    */
-  static NavigableSet<Environment> of(Evidence evidence, NavigableSet<Environment> common) {
-    Environment own = evidence.source().environment();
-    boolean spreads =
+  static NavigableSet<Environment> of(
+      Evidence evidence, NavigableSet<Environment> sharedEnvironments) {
+    Environment sourceEnvironment = evidence.source().environment();
+    boolean appliesEverywhere =
         isGeneral(evidence)
             || (evidence.source().platform() == SourceFileKind.APPLICATION
-                && !common.contains(own)
-                && !own.isForDevelopment());
-    NavigableSet<Environment> found = new TreeSet<>();
-    if (spreads) {
-      found.addAll(common);
+                && !sharedEnvironments.contains(sourceEnvironment)
+                && !sourceEnvironment.isForDevelopment());
+    NavigableSet<Environment> environments = new TreeSet<>();
+    if (appliesEverywhere) {
+      environments.addAll(sharedEnvironments);
     }
-    if (common.contains(own) || found.isEmpty()) {
-      found.add(own);
+    // A claim that holds nowhere else keeps its own environment, so that it is not lost.
+    if (sharedEnvironments.contains(sourceEnvironment) || environments.isEmpty()) {
+      environments.add(sourceEnvironment);
     }
-    return found;
+    return environments;
   }
 }

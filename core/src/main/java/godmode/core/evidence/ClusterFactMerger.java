@@ -23,7 +23,12 @@ import java.util.stream.Collectors;
  * their own.
  */
 final class ClusterFactMerger {
-  private static final Set<Attribute<?>> OF_PLATFORM =
+
+  /**
+   * The attributes that describe how a part is deployed. Those of a part without data must not
+   * count for the members that hold data.
+   */
+  private static final Set<Attribute<?>> DEPLOYMENT_ATTRIBUTES =
       Set.of(
           Attributes.STORAGE,
           Attributes.PERSISTENT,
@@ -36,40 +41,54 @@ final class ClusterFactMerger {
 
   private ClusterFactMerger() {}
 
-  /** The statements about the whole, except for its number of members. */
+  /**
+   * Returns the statements about the whole cluster. Its number of members is left to {@link
+   * ClusterMemberCounter}.
+   */
   static FactCollector of(ComponentDraft cluster) {
-    ClusterFactMerger whole = new ClusterFactMerger();
-    List<ComponentDraft> data = cluster.dataParts();
+    ClusterFactMerger merger = new ClusterFactMerger();
+    List<ComponentDraft> dataParts = cluster.dataParts();
     for (ComponentDraft draft : cluster.parts()) {
-      FactCollector own = draft.statements().without(Attributes.JOINED);
-      boolean votes = votes(draft);
-      whole.facts.addAll(data.contains(draft) ? own : own.mapped(name -> withoutData(name, votes)));
+      FactCollector partFacts = draft.statements().without(Attributes.JOINED);
+      boolean isVoter = onlyVotes(draft);
+      merger.facts.addAll(
+          dataParts.contains(draft)
+              ? partFacts
+              : partFacts.mapped(attribute -> attributeForDatalessPart(attribute, isVoter)));
+      // A part that was merged into a cluster has joined it, whatever its own settings say.
       for (Evidence evidence : draft.seen(ExistenceEvidenceKind.DEPLOYED)) {
-        whole.facts.add(
+        merger.facts.add(
             draft.key().name(),
             evidence,
             ObservedValue.stated(Attributes.JOINED, true, evidence.at()));
       }
     }
-    whole.place(data, false, cluster);
-    whole.place(
-        cluster.parts().stream().filter(draft -> !data.contains(draft) && votes(draft)).toList(),
+    merger.place(dataParts, false, cluster);
+    merger.place(
+        cluster.parts().stream()
+            .filter(draft -> !dataParts.contains(draft) && onlyVotes(draft))
+            .toList(),
         true,
         cluster);
-    whole.combine();
-    return whole.facts;
+    merger.combine();
+    return merger.facts;
   }
 
-  private static Optional<Attribute<?>> withoutData(Attribute<?> name, boolean votes) {
-    if (!OF_PLATFORM.contains(name)
-        && !GroupPlacement.ATTRIBUTES.contains(name)
-        && !GroupPlacement.isDoubt(name)) {
-      return Optional.of(name);
+  /**
+   * Returns the attribute under which a fact of a part without data is kept; empty if the fact is
+   * dropped.
+   */
+  private static Optional<Attribute<?>> attributeForDatalessPart(
+      Attribute<?> attribute, boolean isVoter) {
+    if (!DEPLOYMENT_ATTRIBUTES.contains(attribute)
+        && !GroupPlacement.ATTRIBUTES.contains(attribute)
+        && !GroupPlacement.isDoubt(attribute)) {
+      return Optional.of(attribute);
     }
-    return votes ? Optional.of(GroupPlacement.ofVoters(name)) : Optional.empty();
+    return isVoter ? Optional.of(GroupPlacement.ofVoters(attribute)) : Optional.empty();
   }
 
-  private static boolean votes(ComponentDraft draft) {
+  private static boolean onlyVotes(ComponentDraft draft) {
     return draft.role().filter(NonDataMemberRole.VOTER::equals).isPresent();
   }
 
@@ -82,23 +101,26 @@ final class ClusterFactMerger {
    */
   private void place(List<ComponentDraft> parts, boolean ofVoters, ComponentDraft cluster) {
     Set<ComponentDraft> members = Set.copyOf(cluster.members());
-    Map<List<?>, List<PlacedPart>> byEnvironment = new LinkedHashMap<>();
+    Map<List<?>, List<PlacedPart>> partsByDeployment = new LinkedHashMap<>();
     for (ComponentDraft draft : parts) {
-      for (PlacedPart placed : placed(draft)) {
+      for (PlacedPart placed : placementsBySource(draft)) {
         Evidence.Source source = placed.basis().source();
+        // A part that is the whole cluster is an alternative to the members, so it is grouped by
+        // its own source.
         List<?> key =
             members.contains(draft)
                 ? List.of(source.platform(), source.environment())
                 : List.of(source);
-        byEnvironment.computeIfAbsent(key, unused -> new ArrayList<>()).add(placed);
+        partsByDeployment.computeIfAbsent(key, unused -> new ArrayList<>()).add(placed);
       }
     }
-    for (List<PlacedPart> all : byEnvironment.values()) {
-      boolean arePieces = all.stream().map(PlacedPart::draft).distinct().count() == all.size();
-      all.stream()
+    for (List<PlacedPart> placedParts : partsByDeployment.values()) {
+      boolean isEachPartListedOnce =
+          placedParts.stream().map(PlacedPart::draft).distinct().count() == placedParts.size();
+      placedParts.stream()
           .collect(
               Collectors.groupingBy(
-                  placed -> arePieces ? "" : placed.basis().source().unit(),
+                  placed -> isEachPartListedOnce ? "" : placed.basis().source().unit(),
                   LinkedHashMap::new,
                   Collectors.toList()))
           .values()
@@ -106,12 +128,12 @@ final class ClusterFactMerger {
     }
   }
 
-  private static List<PlacedPart> placed(ComponentDraft draft) {
-    FactCollector own = draft.statements();
+  private static List<PlacedPart> placementsBySource(ComponentDraft draft) {
+    FactCollector partFacts = draft.statements();
     Map<Evidence.Source, PlacedPart> bySource = new LinkedHashMap<>();
     for (Attribute<?> attribute : GroupPlacement.ATTRIBUTES) {
-      for (List<Statement> believed : own.byPart(attribute)) {
-        Statement first = believed.get(0);
+      for (List<Statement> statements : partFacts.byPart(attribute)) {
+        Statement first = statements.get(0);
         bySource
             .computeIfAbsent(
                 first.source(),
@@ -123,9 +145,12 @@ final class ClusterFactMerger {
     }
     bySource.forEach(
         (source, placed) -> {
-          if (own.membersUnread(source.unit(), source.environment()).isEmpty()) {
+          // A part without a replica count has one member, unless the count exists and could not be
+          // read.
+          if (partFacts.membersUnread(source.unit(), source.environment()).isEmpty()) {
             ObservedValue<?> size =
-                own.members(source.unit(), source.environment())
+                partFacts
+                    .members(source.unit(), source.environment())
                     .orElse(
                         ObservedValue.byDefault(
                             Attributes.MEMBERS, 1, placed.basis().value().at()));
@@ -139,39 +164,40 @@ final class ClusterFactMerger {
     List<GroupPlacement.Group> groups = parts.stream().map(PlacedPart::group).toList();
     Set<Evidence.Source> sources =
         parts.stream().map(placed -> placed.basis().source()).collect(Collectors.toSet());
-    List<ObservedValue<?>> changed = new ArrayList<>();
-    Set<Attribute<?>> outdated = new HashSet<>(GroupPlacement.ATTRIBUTES);
+    List<ObservedValue<?>> combinedFacts = new ArrayList<>();
+    Set<Attribute<?>> outdatedAttributes = new HashSet<>(GroupPlacement.ATTRIBUTES);
     for (ObservedValue<?> fact : GroupPlacement.combine(groups, List.of())) {
       // What all parts say stays with each of them, so that reports and fixes have every line.
       if (groups.stream()
           .allMatch(group -> group.value(fact.attribute()).equals(Optional.of(fact.value())))) {
-        outdated.remove(fact.attribute());
+        outdatedAttributes.remove(fact.attribute());
       } else {
-        changed.add(ofVoters ? GroupPlacement.ofVoters(fact) : fact);
+        combinedFacts.add(ofVoters ? GroupPlacement.ofVoters(fact) : fact);
       }
     }
-    outdated.forEach(name -> facts.remove(sources, ofVoters ? name.ofVoters() : name));
-    changed.forEach(fact -> facts.replace(parts.get(0).basis(), fact));
+    outdatedAttributes.forEach(
+        attribute -> facts.remove(sources, ofVoters ? attribute.ofVoters() : attribute));
+    combinedFacts.forEach(fact -> facts.replace(parts.get(0).basis(), fact));
   }
 
   private void combine() {
     for (Attribute<Integer> budget :
         List.of(Attributes.MIN_AVAILABLE, Attributes.MAX_UNAVAILABLE)) {
-      sum(budget);
-      sum(budget.ofVoters());
+      sumBudgets(budget);
+      sumBudgets(budget.ofVoters());
     }
-    weakest(Attributes.STOPPED_PER_UPDATE, Comparator.reverseOrder());
-    weakest(Attributes.SHUTDOWN_GRACE, Comparator.naturalOrder());
-    weakest(Attributes.RESTARTS, Comparator.naturalOrder());
-    weakest(Attributes.STORAGE.ofVoters(), Comparator.naturalOrder());
-    facts.byPart(Attributes.STORAGE).forEach(this::storage);
+    keepWeakest(Attributes.STOPPED_PER_UPDATE, Comparator.reverseOrder());
+    keepWeakest(Attributes.SHUTDOWN_GRACE, Comparator.naturalOrder());
+    keepWeakest(Attributes.RESTARTS, Comparator.naturalOrder());
+    keepWeakest(Attributes.STORAGE.ofVoters(), Comparator.naturalOrder());
+    facts.byPart(Attributes.STORAGE).forEach(this::mergeStorage);
   }
 
-  private <T> void weakest(Attribute<T> attribute, Comparator<T> order) {
-    facts.byPart(attribute).forEach(parts -> weakest(attribute, parts, order));
+  private <T> void keepWeakest(Attribute<T> attribute, Comparator<T> order) {
+    facts.byPart(attribute).forEach(parts -> keepWeakest(attribute, parts, order));
   }
 
-  private <T> void weakest(Attribute<T> attribute, List<Statement> parts, Comparator<T> order) {
+  private <T> void keepWeakest(Attribute<T> attribute, List<Statement> parts, Comparator<T> order) {
     if (parts.stream().map(part -> value(attribute, part)).distinct().count() > 1) {
       Statement weakest =
           Collections.min(parts, Comparator.comparing(part -> value(attribute, part), order));
@@ -180,31 +206,35 @@ final class ClusterFactMerger {
   }
 
   /** Budgets of different parts add up; one that selects several parts counts once. */
-  private void sum(Attribute<Integer> limit) {
+  private void sumBudgets(Attribute<Integer> limit) {
     for (List<Statement> parts : facts.byPart(limit)) {
-      Map<SourceLocation, Integer> budgets = new HashMap<>();
-      parts.forEach(part -> budgets.merge(part.value().at(), value(limit, part), Integer::sum));
+      Map<SourceLocation, Integer> budgetsByLocation = new HashMap<>();
+      parts.forEach(
+          part -> budgetsByLocation.merge(part.value().at(), value(limit, part), Integer::sum));
       for (Statement part : parts) {
+        // A stated number applies to all parts that the budget selects together, so it replaces
+        // their sum.
         if (part.value().directness() == InferenceLevel.STATED) {
-          budgets.put(part.value().at(), value(limit, part));
+          budgetsByLocation.put(part.value().at(), value(limit, part));
         }
       }
-      int sum = budgets.values().stream().mapToInt(Integer::intValue).sum();
+      int sum = budgetsByLocation.values().stream().mapToInt(Integer::intValue).sum();
       ObservedValue<?> first = parts.get(0).value();
       facts.replace(parts.get(0), new ObservedValue<>(limit, sum, first.at(), first.directness()));
     }
   }
 
   /** Where only some parts have volumes, the cluster has their storage and counts the others. */
-  private void storage(List<Statement> parts) {
-    Map<Boolean, List<Statement>> durable =
+  private void mergeStorage(List<Statement> parts) {
+    Map<Boolean, List<Statement>> partsByDurability =
         parts.stream()
             .collect(
                 Collectors.groupingBy(part -> value(Attributes.STORAGE, part).survivesRestart()));
-    List<Statement> deciding = durable.getOrDefault(true, parts);
-    if (durable.size() == 1) {
-      weakest(Attributes.STORAGE, parts, Comparator.naturalOrder());
-      if (durable.containsKey(true) && parts.size() > 1) {
+    List<Statement> decidingParts = partsByDurability.getOrDefault(true, parts);
+    // Either all parts are durable, or none is.
+    if (partsByDurability.size() == 1) {
+      keepWeakest(Attributes.STORAGE, parts, Comparator.naturalOrder());
+      if (partsByDurability.containsKey(true) && parts.size() > 1) {
         facts.replace(
             parts.get(0),
             ObservedValue.stated(Attributes.VOLATILE_MEMBERS, 0, parts.get(0).value().at()));
@@ -212,18 +242,22 @@ final class ClusterFactMerger {
       return;
     }
     Statement weakest =
-        Collections.min(deciding, Comparator.comparing(part -> value(Attributes.STORAGE, part)));
+        Collections.min(
+            decidingParts, Comparator.comparing(part -> value(Attributes.STORAGE, part)));
     facts.replace(weakest, weakest.value());
-    List<Statement> volatileParts = durable.getOrDefault(false, List.of());
+    List<Statement> volatileParts = partsByDurability.getOrDefault(false, List.of());
     Statement first = volatileParts.get(0);
-    int members = volatileParts.stream().mapToInt(this::members).sum();
+    int volatileMembers = volatileParts.stream().mapToInt(this::memberCount).sum();
     facts.replace(
         first,
         new ObservedValue<>(
-            Attributes.VOLATILE_MEMBERS, members, first.value().at(), first.value().directness()));
+            Attributes.VOLATILE_MEMBERS,
+            volatileMembers,
+            first.value().at(),
+            first.value().directness()));
   }
 
-  private int members(Statement part) {
+  private int memberCount(Statement part) {
     return facts.byPart(Attributes.MEMBERS).stream()
         .flatMap(List::stream)
         .filter(count -> count.source().equals(part.source()) && count.about().equals(part.about()))

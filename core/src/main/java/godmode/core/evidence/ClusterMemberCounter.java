@@ -19,8 +19,8 @@ final class ClusterMemberCounter {
   private ClusterMemberCounter() {}
 
   /** The statements of the parts, with one number of members for the whole. */
-  static FactCollector of(ComponentDraft cluster, FactCollector ofParts) {
-    FactCollector collector = ofParts.without(Attributes.MEMBERS);
+  static FactCollector of(ComponentDraft cluster, FactCollector partFacts) {
+    FactCollector collector = partFacts.without(Attributes.MEMBERS);
     for (Environment environment : cluster.environments()) {
       for (SourceFileKind platform : SourceFileKind.values()) {
         count(cluster, environment, platform, collector);
@@ -35,7 +35,8 @@ final class ClusterMemberCounter {
       SourceFileKind platform,
       FactCollector collector) {
     List<ComponentDraft> members = cluster.members();
-    NavigableMap<String, List<ComponentDraft>> deployedBy = new TreeMap<>();
+    NavigableMap<String, List<ComponentDraft>> membersByUnit = new TreeMap<>();
+    // Each entry lists the units that together make up one deployment of the cluster.
     List<List<String>> deployments = new ArrayList<>();
     for (ComponentDraft draft : cluster.parts()) {
       deployments(draft, environment, platform).stream()
@@ -44,31 +45,32 @@ final class ClusterMemberCounter {
           .forEach(
               unit -> {
                 if (members.contains(draft)) {
-                  deployedBy.computeIfAbsent(unit, unused -> new ArrayList<>()).add(draft);
+                  membersByUnit.computeIfAbsent(unit, unused -> new ArrayList<>()).add(draft);
                 } else {
                   deployments.add(List.of(unit));
                 }
               });
     }
-    long parts = deployedBy.values().stream().flatMap(List::stream).distinct().count();
-    boolean pieces = deployedBy.values().stream().mapToInt(List::size).sum() == parts;
-    if (pieces) {
-      deployments.add(List.copyOf(deployedBy.keySet()));
+    long distinctMembers = membersByUnit.values().stream().flatMap(List::stream).distinct().count();
+    boolean isEachMemberInOneUnit =
+        membersByUnit.values().stream().mapToInt(List::size).sum() == distinctMembers;
+    if (isEachMemberInOneUnit) {
+      deployments.add(List.copyOf(membersByUnit.keySet()));
     } else {
-      deployedBy.keySet().forEach(unit -> deployments.add(List.of(unit)));
+      membersByUnit.keySet().forEach(unit -> deployments.add(List.of(unit)));
     }
     for (List<String> units : deployments) {
-      state(cluster, units, environment, platform, collector);
+      addMemberCount(cluster, units, environment, platform, collector);
     }
   }
 
-  private static void state(
+  private static void addMemberCount(
       ComponentDraft cluster,
       List<String> units,
       Environment environment,
       SourceFileKind platform,
       FactCollector collector) {
-    int members = 0;
+    int totalMembers = 0;
     List<Count> counts = new ArrayList<>();
     for (ComponentDraft draft : cluster.dataParts()) {
       for (String unit : units) {
@@ -80,9 +82,10 @@ final class ClusterMemberCounter {
           continue;
         }
         Evidence first = deployments.get(0);
-        List<String> unread = draft.statements().membersUnread(unit, environment);
-        if (!unread.isEmpty()) {
-          collector.addGap(first, Attributes.MEMBERS, unread.get(0));
+        List<String> unreadReasons = draft.statements().membersUnread(unit, environment);
+        // One unknown replica count makes the total unknown.
+        if (!unreadReasons.isEmpty()) {
+          collector.addGap(first, Attributes.MEMBERS, unreadReasons.get(0));
           return;
         }
         ObservedValue<?> count =
@@ -90,18 +93,20 @@ final class ClusterMemberCounter {
                 .statements()
                 .members(unit, environment)
                 .orElse(new ObservedValue<>(Attributes.MEMBERS, 1, first.at(), first.directness()));
-        members += (Integer) count.value();
+        totalMembers += (Integer) count.value();
         counts.add(new Count(first, count.at(), count.directness()));
       }
     }
-    String all = String.join(" ", units);
+    String combinedUnit = String.join(" ", units);
+    // The total is stated at every part, so that each line that contributes to it can be cited.
     for (Count count : counts) {
-      Evidence by = count.evidence();
-      Evidence.Source source = new Evidence.Source(all, platform, environment);
+      Evidence partEvidence = count.evidence();
+      Evidence.Source source = new Evidence.Source(combinedUnit, platform, environment);
       collector.add(
           cluster.key().name(),
-          new Evidence(by.claim(), count.at(), by.detector(), count.inference(), source),
-          new ObservedValue<>(Attributes.MEMBERS, members, count.at(), count.inference()));
+          new Evidence(
+              partEvidence.claim(), count.at(), partEvidence.detector(), count.inference(), source),
+          new ObservedValue<>(Attributes.MEMBERS, totalMembers, count.at(), count.inference()));
     }
   }
 

@@ -17,44 +17,48 @@ import java.util.regex.Pattern;
  * members.
  */
 final class ClusterMerger {
+
+  /** Matches the member number with its separator, such as {@code -1} in {@code kafka-1}. */
   private static final Pattern NUMBER_AT_END = Pattern.compile("[-_.\\d]+$");
 
   private ClusterMerger() {}
 
   static ComponentDraftIndex join(
       ComponentDraftIndex drafts,
-      Collection<Evidence> evidence,
+      Collection<Evidence> allEvidence,
       IndependentSystems systems,
       TechnologyTypeLookup types) {
     List<Set<ComponentDraft>> clusters = new ArrayList<>();
-    for (Evidence seen : evidence) {
-      if (seen.claim() instanceof Claim.ClusterSeen cluster) {
-        Set<ComponentDraft> members = members(cluster, seen, drafts, systems, types);
+    for (Evidence evidence : allEvidence) {
+      if (evidence.claim() instanceof Claim.ClusterSeen cluster) {
+        Set<ComponentDraft> members = members(cluster, evidence, drafts, systems, types);
         if (members.size() > 1) {
           clusters.add(members);
         }
       }
     }
-    List<Set<ComponentDraft>> apart = overlapping(clusters);
-    for (Set<ComponentDraft> cluster : apart) {
+    List<Set<ComponentDraft>> disjointClusters = mergeOverlapping(clusters);
+    for (Set<ComponentDraft> cluster : disjointClusters) {
       otherDeployment(cluster, drafts, systems, types)
           .ifPresent(
-              whole -> {
-                whole.markWholeCluster();
-                cluster.add(whole);
+              wholeCluster -> {
+                wholeCluster.markWholeCluster();
+                cluster.add(wholeCluster);
               });
     }
-    List<ComponentDraft> joined = new ArrayList<>();
-    for (Set<ComponentDraft> cluster : overlapping(apart)) {
-      joined.add(
+    List<ComponentDraft> mergedDrafts = new ArrayList<>();
+    // Two clusters that were given the same alternative deployment overlap, so they are merged
+    // again.
+    for (Set<ComponentDraft> cluster : mergeOverlapping(disjointClusters)) {
+      mergedDrafts.add(
           new ComponentDraft(
               cluster.stream().sorted(Comparator.comparing(ComponentDraft::key)).toList()));
     }
     drafts.all().stream()
-        .filter(draft -> apart.stream().noneMatch(cluster -> cluster.contains(draft)))
-        .forEach(joined::add);
+        .filter(draft -> disjointClusters.stream().noneMatch(cluster -> cluster.contains(draft)))
+        .forEach(mergedDrafts::add);
     return new ComponentDraftIndex(
-        joined.stream().sorted(Comparator.comparing(ComponentDraft::key)).toList());
+        mergedDrafts.stream().sorted(Comparator.comparing(ComponentDraft::key)).toList());
   }
 
   private static Set<ComponentDraft> members(
@@ -67,86 +71,99 @@ final class ClusterMerger {
     for (String name : cluster.members()) {
       drafts.addressed(name, evidence, systems).stream()
           .filter(ComponentDraft::isDeployed)
-          .filter(draft -> runs(draft, cluster.technology(), types))
+          .filter(draft -> mayRun(draft, cluster.technology(), types))
           .forEach(members::add);
     }
     return members;
   }
 
-  private static boolean runs(ComponentDraft draft, String technology, TechnologyTypeLookup types) {
-    Optional<String> its = ResolvedComponentType.of(draft, types).technology();
-    return its.isEmpty()
-        || CompatibleProtocols.areCompatible(its.get(), technology)
-        || !types.isInfrastructure(its.get());
+  private static boolean mayRun(
+      ComponentDraft draft, String technology, TechnologyTypeLookup types) {
+    Optional<String> draftTechnology = ResolvedComponentType.of(draft, types).technology();
+    // Only a different infrastructure product rules a member out: an application may embed the
+    // technology.
+    return draftTechnology.isEmpty()
+        || CompatibleProtocols.areCompatible(draftTechnology.get(), technology)
+        || !types.isInfrastructure(draftTechnology.get());
   }
 
   /** Merges the lists that have a member in common: every broker names its peers. */
-  private static List<Set<ComponentDraft>> overlapping(List<Set<ComponentDraft>> lists) {
-    List<Set<ComponentDraft>> apart = new ArrayList<>();
-    for (Set<ComponentDraft> list : lists) {
-      Set<ComponentDraft> merged = new LinkedHashSet<>(list);
-      List<Set<ComponentDraft>> touching =
-          apart.stream().filter(other -> other.stream().anyMatch(list::contains)).toList();
-      touching.forEach(merged::addAll);
-      apart.removeAll(touching);
-      apart.add(merged);
+  private static List<Set<ComponentDraft>> mergeOverlapping(List<Set<ComponentDraft>> memberLists) {
+    List<Set<ComponentDraft>> disjointSets = new ArrayList<>();
+    for (Set<ComponentDraft> memberList : memberLists) {
+      Set<ComponentDraft> merged = new LinkedHashSet<>(memberList);
+      List<Set<ComponentDraft>> overlappingSets =
+          disjointSets.stream()
+              .filter(other -> other.stream().anyMatch(memberList::contains))
+              .toList();
+      overlappingSets.forEach(merged::addAll);
+      disjointSets.removeAll(overlappingSets);
+      disjointSets.add(merged);
     }
-    return apart;
+    return disjointSets;
   }
 
+  /**
+   * Finds a component that is the same cluster deployed as one workload, such as {@code kafka}
+   * beside {@code kafka-1} to {@code kafka-3}.
+   */
   private static Optional<ComponentDraft> otherDeployment(
       Set<ComponentDraft> cluster,
       ComponentDraftIndex drafts,
       IndependentSystems systems,
       TechnologyTypeLookup types) {
-    Optional<String> name = commonName(cluster.stream().map(ComponentDraft::key).toList());
+    Optional<String> clusterName = commonName(cluster.stream().map(ComponentDraft::key).toList());
     Optional<String> technology =
         cluster.stream()
             .flatMap(part -> ResolvedComponentType.of(part, types).technology().stream())
             .findFirst();
-    if (name.isEmpty() || technology.isEmpty()) {
+    if (clusterName.isEmpty() || technology.isEmpty()) {
       return Optional.empty();
     }
     int system = cluster.iterator().next().system(systems);
     return drafts.all().stream()
         .filter(draft -> draft.system(systems) == system || system == ScopedComponentName.SHARED)
-        .filter(draft -> draft.keys().stream().anyMatch(key -> key.name().equals(name.get())))
+        .filter(
+            draft -> draft.keys().stream().anyMatch(key -> key.name().equals(clusterName.get())))
         .filter(draft -> !cluster.contains(draft) && draft.isDeployed())
         .filter(draft -> ResolvedComponentType.of(draft, types).technology().equals(technology))
         .filter(draft -> cluster.stream().noneMatch(part -> deployedTogether(part, draft)))
         .findFirst();
   }
 
-  private static boolean deployedTogether(ComponentDraft one, ComponentDraft other) {
-    return one.seen(ExistenceEvidenceKind.DEPLOYED).stream()
+  private static boolean deployedTogether(ComponentDraft first, ComponentDraft second) {
+    return first.seen(ExistenceEvidenceKind.DEPLOYED).stream()
         .anyMatch(
-            here ->
-                other.seen(ExistenceEvidenceKind.DEPLOYED).stream()
-                    .anyMatch(there -> there.source().unit().equals(here.source().unit())));
+            firstEvidence ->
+                second.seen(ExistenceEvidenceKind.DEPLOYED).stream()
+                    .anyMatch(
+                        secondEvidence ->
+                            secondEvidence.source().unit().equals(firstEvidence.source().unit())));
   }
 
   /**
    * The common prefix of the names, without trailing digits and dashes; empty if nothing remains.
    */
   static Optional<String> commonName(List<ScopedComponentName> keys) {
-    String common = keys.get(0).name();
+    String prefix = keys.get(0).name();
     for (ScopedComponentName key : keys) {
-      while (!key.name().startsWith(common)) {
-        common = common.substring(0, common.length() - 1);
+      while (!key.name().startsWith(prefix)) {
+        prefix = prefix.substring(0, prefix.length() - 1);
       }
     }
-    String bare = NUMBER_AT_END.matcher(common).replaceFirst("");
-    return bare.length() < 2 || isCutOff(bare, keys) || ScopedComponentName.isMade(bare)
+    String stem = NUMBER_AT_END.matcher(prefix).replaceFirst("");
+    // A single letter, a word fragment or a generated name would not be recognized as the cluster.
+    return stem.length() < 2 || isCutOff(stem, keys) || ScopedComponentName.isMade(stem)
         ? Optional.empty()
-        : Optional.of(bare);
+        : Optional.of(stem);
   }
 
   /**
-   * A two-letter prefix may be a word, as in {@code db1}, or a fragment, as in {@code redis} and
-   * its replica.
+   * Whether a two-letter prefix ends inside a word: {@code db} of {@code db1} does not, but {@code
+   * re} of {@code redis} and {@code replica} does.
    */
-  private static boolean isCutOff(String bare, List<ScopedComponentName> keys) {
-    return bare.length() == 2
+  private static boolean isCutOff(String stem, List<ScopedComponentName> keys) {
+    return stem.length() == 2
         && keys.stream()
             .map(ScopedComponentName::name)
             .anyMatch(name -> name.length() > 2 && Character.isLetter(name.charAt(2)));

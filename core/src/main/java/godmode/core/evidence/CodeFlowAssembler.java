@@ -7,32 +7,36 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Turns traced code paths into flow sites. */
+/**
+ * Turns the claims about traced code paths into {@link DetectedCodeFlow}s, each with the component
+ * that runs it and its environments.
+ */
 final class CodeFlowAssembler {
   private static final Comparator<DetectedCodeFlow> ORDER =
       Comparator.comparing(DetectedCodeFlow::kind)
-          .thenComparing((DetectedCodeFlow site) -> site.steps().get(0).at())
+          .thenComparing((DetectedCodeFlow flow) -> flow.steps().get(0).at())
           .thenComparing(DetectedCodeFlow::name)
           .thenComparing(DetectedCodeFlow::owner);
 
   private CodeFlowAssembler() {}
 
   /**
-   * Every flow once for each component that runs it. A library that no component is built with is
-   * judged too, by itself.
+   * Returns every flow once for each component that runs it. A flow in a library that no component
+   * uses is kept with an empty owner, so that rules still see it.
    */
-  static List<DetectedCodeFlow> of(Collection<Evidence> all, AddressResolver addresses) {
-    List<DetectedCodeFlow> sites = new ArrayList<>();
-    for (Evidence evidence : all) {
+  static List<DetectedCodeFlow> of(Collection<Evidence> allEvidence, AddressResolver addresses) {
+    List<DetectedCodeFlow> flows = new ArrayList<>();
+    for (Evidence evidence : allEvidence) {
       if (evidence.claim() instanceof Claim.FlowSeen claim) {
         List<ComponentDraft> owners = addresses.owners(claim.owner(), evidence);
         if (owners.isEmpty()) {
-          sites.add(
-              site(claim, evidence, "", new TreeSet<>(List.of(evidence.source().environment()))));
+          flows.add(
+              detectedFlow(
+                  claim, evidence, "", new TreeSet<>(List.of(evidence.source().environment()))));
         }
         for (ComponentDraft owner : owners) {
-          sites.add(
-              site(
+          flows.add(
+              detectedFlow(
                   claim,
                   evidence,
                   owner.id(),
@@ -40,11 +44,11 @@ final class CodeFlowAssembler {
         }
       }
     }
-    sites.sort(ORDER);
-    return sites;
+    flows.sort(ORDER);
+    return flows;
   }
 
-  private static DetectedCodeFlow site(
+  private static DetectedCodeFlow detectedFlow(
       Claim.FlowSeen claim,
       Evidence evidence,
       String owner,
