@@ -19,9 +19,22 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Finds what functions need, and the most harmful way to each such component. */
+/**
+ * Walks the dependency graph from the entry points of functions, such as {@code POST /orders}, to
+ * find every component that they need. Each arrival at a component is a {@link Step}. Of several
+ * ways to one component, the most harmful is the one on which its outage does the most damage.
+ */
 public final class Reach {
-  /** What decides where the work goes on from a step. */
+
+  /**
+   * The parts of a {@link Step} that decide which edges lead on from it. Steps with equal states
+   * are followed only once.
+   *
+   * @param isPassed whether the request only passes through the component
+   * @param isForTokens whether the component is needed only to issue new tokens
+   * @param isOpen whether a gateway lets the request pass without a token
+   * @param isCalled whether a caller asks the component for one piece of work
+   */
   private record State(
       String component,
       String route,
@@ -52,78 +65,86 @@ public final class Reach {
   private final Roles roles;
 
   /** The schedules that finish the work of a route, by its component and its name. */
-  private final Map<List<String>, List<String>> relays = new HashMap<>();
+  private final Map<List<String>, List<String>> finishingSchedules = new HashMap<>();
 
   /** The requests that each gateway passes on without a token. */
   private final Map<String, List<RequestPattern>> openPaths = new HashMap<>();
 
   /** The listeners and schedules, by their component and their name. */
-  private final Set<List<String>> background = new HashSet<>();
+  private final Set<List<String>> listenersAndSchedules = new HashSet<>();
 
-  private final AnsweredSteps answered;
+  /** Adjusts the steps to what people have declared that the function needs. */
+  private final AnsweredSteps declaredSteps;
 
   public Reach(Design design) {
     this(design, DeclaredNeeds.NONE);
   }
 
-  /** For the members of a function about whose needs people have given these answers. */
+  /** Creates a walk that respects what people have declared about the needs of one function. */
   public Reach(Design design, DeclaredNeeds needs) {
-    this.answered = new AnsweredSteps(design, needs);
+    this.declaredSteps = new AnsweredSteps(design, needs);
     this.graph = DependencyGraph.of(design);
     this.roles = Roles.of(design);
     this.router = new RequestRouter(design);
     for (DetectedWiring detected : design.wiring()) {
+      // A queued need of a component on itself means that a route leaves work to one of its
+      // schedules, as with a transactional outbox.
       if (detected.wiring() instanceof Wiring.Need need
           && need.type() == EdgeType.QUEUED
           && need.target().equals(need.source())
           && !need.targetRoute().isEmpty()) {
-        relays
+        finishingSchedules
             .computeIfAbsent(List.of(need.source(), need.route()), unused -> new ArrayList<>())
             .add(need.targetRoute());
       } else if (detected.wiring() instanceof Wiring.Entry entry
           && (entry.kind() == Wiring.EntryKind.MESSAGE
               || entry.kind() == Wiring.EntryKind.SCHEDULE)) {
-        background.add(List.of(entry.handler(), entry.function()));
-      } else if (detected.wiring() instanceof OpenPath open) {
-        RequestPattern.parse(open.pattern())
-            .ifPresent(openPaths.computeIfAbsent(open.gateway(), unused -> new ArrayList<>())::add);
+        listenersAndSchedules.add(List.of(entry.handler(), entry.function()));
+      } else if (detected.wiring() instanceof OpenPath openPath) {
+        RequestPattern.parse(openPath.pattern())
+            .ifPresent(
+                openPaths.computeIfAbsent(openPath.gateway(), unused -> new ArrayList<>())::add);
       }
     }
   }
 
   /** The most harmful step to each component, the nearest first. */
   public Map<String, Step> from(List<SystemFunction> functions) {
-    Map<String, Step> worst = new LinkedHashMap<>();
+    Map<String, Step> worstByComponent = new LinkedHashMap<>();
     for (Step step : steps(functions)) {
-      worst.merge(step.component(), step, (old, next) -> next.outweighs(old) ? next : old);
+      worstByComponent.merge(
+          step.component(), step, (old, next) -> next.outweighs(old) ? next : old);
     }
-    return worst;
+    return worstByComponent;
   }
 
   /**
    * All steps, the nearest first. Each edge is followed a bounded number of times, also in a cycle.
    */
   public List<Step> steps(List<SystemFunction> functions) {
-    Deque<Step> open = new ArrayDeque<>();
+    Deque<Step> pending = new ArrayDeque<>();
     for (SystemFunction function : functions) {
       // Several handlers of one entry can stand in for each other, or each serve a part of it.
       boolean hasOneHandler =
           function.starts().stream().map(SystemFunction.Start::handler).distinct().count() == 1;
-      function.starts().forEach(start -> open.addAll(firstSteps(function, start, hasOneHandler)));
+      function
+          .starts()
+          .forEach(start -> pending.addAll(firstSteps(function, start, hasOneHandler)));
     }
     Set<State> visited = new HashSet<>();
     List<Step> steps = new ArrayList<>();
-    walk(open, visited, steps);
-    walk(new ArrayDeque<>(answered.missing(steps)), visited, steps);
+    walk(pending, visited, steps);
+    // People may have declared needs that no edge shows; the walk continues from those.
+    walk(new ArrayDeque<>(declaredSteps.missing(steps)), visited, steps);
     return steps;
   }
 
-  private void walk(Deque<Step> open, Set<State> visited, List<Step> steps) {
-    while (!open.isEmpty()) {
-      Step step = answered.allowed(open.remove()).orElse(null);
+  private void walk(Deque<Step> pending, Set<State> visited, List<Step> steps) {
+    while (!pending.isEmpty()) {
+      Step step = declaredSteps.allowed(pending.remove()).orElse(null);
       if (step != null && visited.add(State.of(step))) {
         steps.add(step);
-        addNext(step, State.of(step), open);
+        addNext(step, State.of(step), pending);
       }
     }
   }
@@ -132,22 +153,22 @@ public final class Reach {
       SystemFunction function, SystemFunction.Start start, boolean isOnlyHandler) {
     EdgeType type = start.isQueued() ? EdgeType.QUEUED : EdgeType.WAITS;
     List<Step> steps = new ArrayList<>();
-    Step last = null;
-    for (String passed : start.through()) {
-      last =
+    Step previous = null;
+    for (String proxy : start.through()) {
+      previous =
           new Step(
-              passed,
+              proxy,
               "",
               true,
               type,
               true,
-              last,
-              "requests pass through " + passed,
+              previous,
+              "requests pass through " + proxy,
               start.evidence());
-      if (isOpen(passed, start.route().isEmpty() ? function.name() : start.route())) {
-        last = last.withoutToken();
+      if (passesWithoutToken(proxy, start.route().isEmpty() ? function.name() : start.route())) {
+        previous = previous.withoutToken();
       }
-      steps.add(last);
+      steps.add(previous);
     }
     steps.add(
         new Step(
@@ -156,40 +177,47 @@ public final class Reach {
             false,
             type,
             isOnlyHandler,
-            last,
+            previous,
             "",
             start.evidence()));
     return steps;
   }
 
-  private boolean isOpen(String gateway, String route) {
+  private boolean passesWithoutToken(String gateway, String route) {
     List<RequestPattern> rules = openPaths.getOrDefault(gateway, List.of());
     return !rules.isEmpty()
         && RequestPattern.parse(route)
-            .filter(it -> rules.stream().anyMatch(rule -> it.isWithin(rule) || it.isEndOf(rule)))
+            .filter(
+                request ->
+                    rules.stream()
+                        .anyMatch(rule -> request.isWithin(rule) || request.isEndOf(rule)))
             .isPresent();
   }
 
-  private void addNext(Step step, State state, Deque<Step> open) {
+  private void addNext(Step step, State state, Deque<Step> pending) {
     if (step.type() == EdgeType.OPTIONAL && isTelemetry(step.component())) {
       return;
     }
-    relays
+    finishingSchedules
         .getOrDefault(List.of(step.component(), step.route()), List.of())
-        .forEach(schedule -> open.add(step.leftTo(schedule)));
+        .forEach(schedule -> pending.add(step.leftTo(schedule)));
     for (Edge edge : followedEdges.computeIfAbsent(state, unused -> edgesAfter(step))) {
-      open.addAll(router.follow(step.along(edge)));
+      pending.addAll(router.follow(step.along(edge)));
     }
   }
 
   /** Of several edges that lead to the same state, only the first counts. */
   private List<Edge> edgesAfter(Step step) {
-    boolean isKnown = router.isKnown(step);
-    Map<State, Edge> followed = new LinkedHashMap<>();
-    Consumer<Edge> follow = edge -> followed.putIfAbsent(State.of(step.along(edge)), edge);
+    boolean isRouteKnown = router.isKnown(step);
+    Map<State, Edge> edgesByNextState = new LinkedHashMap<>();
+    Consumer<Edge> follow = edge -> edgesByNextState.putIfAbsent(State.of(step.along(edge)), edge);
     for (Edge edge : graph.edgesFrom(step.component())) {
+      // Skips the edges that this work does not take. Running instances do not depend on the start
+      // order, and a request without a token does not need the issuer of tokens. A proxy forwards
+      // one request to one target, which the router chooses, unless it may also ask an
+      // authentication service about the request.
       if (edge.type() == EdgeType.STARTUP
-          || isBesideTokens(step, edge)
+          || isUnneededForTokens(step, edge)
           || (step.isCalled() && isOfBackgroundWork(edge, step))
           || (step.basis() == Wiring.Basis.OPEN && edge.basis() == Wiring.Basis.TOKENS)
           || (step.isPassed() && servesOtherRequests(edge))
@@ -200,7 +228,7 @@ public final class Reach {
       }
       if (edge.route().isEmpty()) {
         // A request does not wait for the messages that other work of the service receives.
-        if (!isKnown
+        if (!isRouteKnown
             || step.type() != EdgeType.WAITS
             || edge.type() != EdgeType.QUEUED
             || edge.basis() != Wiring.Basis.CONNECTION) {
@@ -208,11 +236,12 @@ public final class Reach {
         }
       } else if (edge.route().equals(step.route())) {
         follow.accept(edge);
-      } else if (!isKnown && !step.isPassed()) {
+      } else if (!isRouteKnown && !step.isPassed()) {
+        // The route of the step is unknown, so it may be the one that has this need.
         follow.accept(edge.ofSomeWork());
       }
     }
-    return List.copyOf(followed.values());
+    return List.copyOf(edgesByNextState.values());
   }
 
   /** The listeners and schedules of a service do nothing for its callers. */
@@ -220,7 +249,7 @@ public final class Reach {
     return edge.route().isEmpty()
         ? edge.type() == EdgeType.QUEUED && edge.basis() == Wiring.Basis.CONNECTION
         : !edge.route().equals(call.route())
-            && background.contains(List.of(edge.source(), edge.route()));
+            && listenersAndSchedules.contains(List.of(edge.source(), edge.route()));
   }
 
   /** A gateway has the addresses of applications and brokers for other requests than this one. */
@@ -237,7 +266,7 @@ public final class Reach {
   }
 
   /** Of all that the issuer of tokens uses, new tokens are only known to need its database. */
-  private boolean isBesideTokens(Step step, Edge edge) {
+  private boolean isUnneededForTokens(Step step, Edge edge) {
     return step.basis() == Wiring.Basis.TOKENS
         && graph
             .node(edge.target())

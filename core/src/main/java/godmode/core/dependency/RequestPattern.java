@@ -18,9 +18,20 @@ import java.util.stream.Stream;
  * @param path its segments; one in braces matches any
  */
 public record RequestPattern(String verb, List<String> path) {
-  private static final Pattern VERB = Pattern.compile("(?i)(get|post|put|patch|delete).*");
-  private static final Pattern WRITTEN = Pattern.compile("(?:([A-Z]+) )?(/\\S*)");
 
+  /**
+   * Matches a method or annotation name that starts with an HTTP verb (group 1), such as {@code
+   * getForObject}.
+   */
+  private static final Pattern VERB = Pattern.compile("(?i)(get|post|put|patch|delete).*");
+
+  /** Matches {@code POST /orders}: group 1 is the optional verb, and group 2 the path. */
+  private static final Pattern VERB_AND_PATH = Pattern.compile("(?:([A-Z]+) )?(/\\S*)");
+
+  /**
+   * Matches the parts of a URL around its path, such as {@code http://shop:8080} and {@code
+   * ?page=2}.
+   */
   private static final Pattern HOST_OR_QUERY = Pattern.compile("^\\w+://[^/?]*|\\?.*$");
 
   public RequestPattern {
@@ -44,22 +55,22 @@ public record RequestPattern(String verb, List<String> path) {
 
   /** Reads {@code POST /orders} or {@code /orders}; empty for the name of other work. */
   public static Optional<RequestPattern> parse(String text) {
-    Matcher written = WRITTEN.matcher(text);
-    return written.matches()
+    Matcher matcher = VERB_AND_PATH.matcher(text);
+    return matcher.matches()
         ? Optional.of(
             new RequestPattern(
-                Objects.requireNonNullElse(written.group(1), ""), of("", written.group(2)).path))
+                Objects.requireNonNullElse(matcher.group(1), ""), of("", matcher.group(2)).path))
         : Optional.empty();
   }
 
   /** Whether this request can reach a route, which may be behind a prefix. */
   public boolean reaches(RequestPattern route) {
-    int prefix = path.size() - route.path.size();
-    return prefix >= 0
+    int prefixLength = path.size() - route.path.size();
+    return prefixLength >= 0
         && !route.path.isEmpty()
         && sharesVerb(route)
         && IntStream.range(0, route.path.size())
-            .allMatch(i -> mayEqual(path.get(prefix + i), route.path.get(i)));
+            .allMatch(i -> mayEqual(path.get(prefixLength + i), route.path.get(i)));
   }
 
   /**
@@ -67,26 +78,32 @@ public record RequestPattern(String verb, List<String> path) {
    * would do so only through variables behind a prefix, as any request would.
    */
   OptionalInt fit(RequestPattern route) {
-    int prefix = path.size() - route.path.size();
-    if (!reaches(route) && !(path.isEmpty() && prefix == 0 && sharesVerb(route))) {
+    int prefixLength = path.size() - route.path.size();
+    if (!reaches(route) && !(path.isEmpty() && prefixLength == 0 && sharesVerb(route))) {
       return OptionalInt.empty();
     }
-    int names = 0;
-    int variables = 0;
+    int literalMatches = 0;
+    int variableScore = 0;
     for (int i = 0; i < route.path.size(); i++) {
-      if (isVariable(path.get(prefix + i))) {
-        variables += isVariable(route.path.get(i)) ? 1 : -1;
+      if (isVariable(path.get(prefixLength + i))) {
+        // A variable such as {id} more likely means a variable of the route than a literal segment.
+        variableScore += isVariable(route.path.get(i)) ? 1 : -1;
       } else if (!isVariable(route.path.get(i))) {
-        names++;
+        literalMatches++;
       }
     }
-    return names == 0 && prefix > 0 ? OptionalInt.empty() : OptionalInt.of(3 * names + variables);
+    // A literal segment weighs more than a variable, so that /books/new prefers that route to
+    // /books/{id}.
+    return literalMatches == 0 && prefixLength > 0
+        ? OptionalInt.empty()
+        : OptionalInt.of(3 * literalMatches + variableScore);
   }
 
   /** Whether every such request matches a rule such as {@code GET /books/**}. */
   public boolean isWithin(RequestPattern rule) {
     return (rule.verb.isEmpty() || rule.verb.equals(verb))
-        && matches(rule, (own, other) -> isVariable(other) || own.equals(other));
+        && matches(
+            rule, (segment, ruleSegment) -> isVariable(ruleSegment) || segment.equals(ruleSegment));
   }
 
   /**
@@ -94,11 +111,11 @@ public record RequestPattern(String verb, List<String> path) {
    * tell.
    */
   boolean isEndOf(RequestPattern rule) {
-    int prefix = rule.path.size() - path.size();
-    return prefix > 0
+    int prefixLength = rule.path.size() - path.size();
+    return prefixLength > 0
         && path.size() > 1
         && (rule.verb.isEmpty() || rule.verb.equals(verb))
-        && rule.path.subList(prefix, rule.path.size()).equals(path);
+        && rule.path.subList(prefixLength, rule.path.size()).equals(path);
   }
 
   /** Whether some such request matches a rule. */
@@ -106,12 +123,12 @@ public record RequestPattern(String verb, List<String> path) {
     return sharesVerb(rule) && matches(rule, RequestPattern::mayEqual);
   }
 
-  private boolean matches(RequestPattern rule, BiPredicate<String, String> same) {
+  private boolean matches(RequestPattern rule, BiPredicate<String, String> segmentsMatch) {
     for (int i = 0; i < rule.path.size(); i++) {
       if (rule.path.get(i).equals("**") && i == rule.path.size() - 1) {
         return true;
       }
-      if (i == path.size() || !same.test(path.get(i), rule.path.get(i))) {
+      if (i == path.size() || !segmentsMatch.test(path.get(i), rule.path.get(i))) {
         return false;
       }
     }
@@ -122,8 +139,8 @@ public record RequestPattern(String verb, List<String> path) {
     return verb.isEmpty() || other.verb.isEmpty() || verb.equals(other.verb);
   }
 
-  private static boolean mayEqual(String one, String other) {
-    return isVariable(one) || isVariable(other) || one.equals(other);
+  private static boolean mayEqual(String first, String second) {
+    return isVariable(first) || isVariable(second) || first.equals(second);
   }
 
   private static boolean isVariable(String segment) {

@@ -28,13 +28,18 @@ final class RequestRouter {
    */
   private record Way(List<Edge> forwards, String route) {}
 
-  /** By component and request. */
+  /** Caches the way of each pair of a component and a request. */
   private final Map<List<String>, Way> ways = new ConcurrentHashMap<>();
 
   private final DependencyGraph graph;
-  private final Map<String, Set<String>> work = new HashMap<>();
-  private final Map<String, Map<String, RequestPattern>> routes = new HashMap<>();
-  private final Map<String, List<Rule>> rules = new HashMap<>();
+
+  /** The names of the routes, listeners and schedules in the code of each component. */
+  private final Map<String, Set<String>> workNamesByHandler = new HashMap<>();
+
+  /** The HTTP routes in the code of each component, by their names. */
+  private final Map<String, Map<String, RequestPattern>> routesByHandler = new HashMap<>();
+
+  private final Map<String, List<Rule>> rulesByGateway = new HashMap<>();
 
   RequestRouter(Design design) {
     this.graph = DependencyGraph.of(design);
@@ -48,14 +53,17 @@ final class RequestRouter {
   private void add(Wiring.Entry entry) {
     Optional<RequestPattern> pattern = RequestPattern.parse(entry.function());
     if (entry.kind() != Wiring.EntryKind.PUBLIC) {
-      work.computeIfAbsent(entry.handler(), unused -> new HashSet<>()).add(entry.function());
+      workNamesByHandler
+          .computeIfAbsent(entry.handler(), unused -> new HashSet<>())
+          .add(entry.function());
       pattern.ifPresent(
-          it ->
-              routes
+          route ->
+              routesByHandler
                   .computeIfAbsent(entry.handler(), unused -> new HashMap<>())
-                  .put(entry.function(), it));
+                  .put(entry.function(), route));
     } else if (pattern.isPresent() && !entry.through().isEmpty()) {
-      rules
+      // The rule belongs to the innermost gateway, which is the one that connects to the handler.
+      rulesByGateway
           .computeIfAbsent(
               entry.through().get(entry.through().size() - 1), unused -> new ArrayList<>())
           .add(new Rule(pattern.get(), entry.handler()));
@@ -64,7 +72,7 @@ final class RequestRouter {
 
   /** Whether the code of the component shows the route, listener or schedule of a step. */
   boolean isKnown(Step step) {
-    return work.getOrDefault(step.component(), Set.of()).contains(step.route());
+    return workNamesByHandler.getOrDefault(step.component(), Set.of()).contains(step.route());
   }
 
   /**
@@ -72,10 +80,12 @@ final class RequestRouter {
    * passes, and one where it ends. That has no route if the files do not show which one answers.
    */
   List<Step> follow(Step first) {
+    // Nothing needs routing if the request is unknown, or names a route of the component itself.
     if (first.route().isEmpty() || isKnown(first)) {
       return List.of(first);
     }
-    Way way = ways.computeIfAbsent(List.of(first.component(), first.route()), unused -> way(first));
+    Way way =
+        ways.computeIfAbsent(List.of(first.component(), first.route()), unused -> findWay(first));
     List<Step> steps = new ArrayList<>();
     Step step = first;
     for (Edge forward : way.forwards()) {
@@ -86,73 +96,87 @@ final class RequestRouter {
     return steps;
   }
 
-  private Way way(Step first) {
+  private Way findWay(Step first) {
     RequestPattern request = RequestPattern.parse(first.route()).orElse(null);
     if (request == null) {
       return new Way(List.of(), first.route());
     }
     List<Edge> forwards = new ArrayList<>();
     Set<String> visited = new HashSet<>();
-    String end = first.component();
-    while (visited.add(end)) {
-      Optional<Edge> forward = forward(end, request);
+    String receiver = first.component();
+    // Proxies may forward to each other in a cycle.
+    while (visited.add(receiver)) {
+      Optional<Edge> forward = forward(receiver, request);
       if (forward.isEmpty()) {
         break;
       }
       forwards.add(forward.get());
-      end = forward.get().target();
+      receiver = forward.get().target();
     }
     // A proxy's own route must match in full, because its targets may have a longer one.
-    boolean isProxy = graph.edgesFrom(end).stream().anyMatch(Edge::forwards);
-    return new Way(forwards, (isProxy ? ownRoute(end, request) : route(end, request)).orElse(""));
+    boolean isProxy = graph.edgesFrom(receiver).stream().anyMatch(Edge::forwards);
+    return new Way(
+        forwards,
+        (isProxy ? routeWithFullPath(receiver, request) : routeBehindPrefix(receiver, request))
+            .orElse(""));
   }
 
   /** The edge along which a proxy passes a request on; empty if it answers, or that is unknown. */
   private Optional<Edge> forward(String proxy, RequestPattern request) {
-    Map<String, Edge> byTarget = new HashMap<>();
+    Map<String, Edge> forwardsByTarget = new HashMap<>();
     graph.edgesFrom(proxy).stream()
         .filter(Edge::forwards)
-        .forEach(it -> byTarget.putIfAbsent(it.target(), it));
-    if (byTarget.isEmpty() || ownRoute(proxy, request).isPresent()) {
+        .forEach(it -> forwardsByTarget.putIfAbsent(it.target(), it));
+    if (forwardsByTarget.isEmpty() || routeWithFullPath(proxy, request).isPresent()) {
       return Optional.empty();
     }
     List<String> handlers =
-        rules.getOrDefault(proxy, List.of()).stream()
+        rulesByGateway.getOrDefault(proxy, List.of()).stream()
             .filter(it -> request.overlaps(it.pattern()))
             .map(Rule::handler)
             .distinct()
             .toList();
-    List<String> candidates = handlers.isEmpty() ? List.copyOf(byTarget.keySet()) : handlers;
+    List<String> candidates =
+        handlers.isEmpty() ? List.copyOf(forwardsByTarget.keySet()) : handlers;
+    // Among several targets, one with a matching route rules out those whose known routes do not
+    // match. A target whose routes are unknown remains possible.
     if (candidates.size() > 1
-        && candidates.stream().anyMatch(it -> route(it, request).isPresent())) {
+        && candidates.stream().anyMatch(it -> routeBehindPrefix(it, request).isPresent())) {
       candidates =
           candidates.stream()
-              .filter(it -> !routes.containsKey(it) || route(it, request).isPresent())
+              .filter(
+                  it ->
+                      !routesByHandler.containsKey(it)
+                          || routeBehindPrefix(it, request).isPresent())
               .toList();
     }
     return candidates.size() == 1
-        ? Optional.ofNullable(byTarget.get(candidates.get(0)))
+        ? Optional.ofNullable(forwardsByTarget.get(candidates.get(0)))
         : Optional.empty();
   }
 
-  private Optional<String> ownRoute(String component, RequestPattern request) {
-    return best(component, request, it -> it.path().size() == request.path().size());
+  private Optional<String> routeWithFullPath(String component, RequestPattern request) {
+    return bestFittingRoute(component, request, it -> it.path().size() == request.path().size());
   }
 
   /** A gateway or a server may remove a prefix, so the end of the path decides. */
-  private Optional<String> route(String component, RequestPattern request) {
-    return best(component, request, it -> true);
+  private Optional<String> routeBehindPrefix(String component, RequestPattern request) {
+    return bestFittingRoute(component, request, it -> true);
   }
 
-  private Optional<String> best(
-      String component, RequestPattern request, Predicate<RequestPattern> counts) {
+  /**
+   * Returns the name of the eligible route that fits the request best; empty if none fits, or
+   * several fit equally well.
+   */
+  private Optional<String> bestFittingRoute(
+      String component, RequestPattern request, Predicate<RequestPattern> isEligible) {
     TreeMap<Integer, List<String>> byFit = new TreeMap<>();
-    routes
+    routesByHandler
         .getOrDefault(component, Map.of())
         .forEach(
             (name, route) -> {
               OptionalInt fit = request.fit(route);
-              if (fit.isPresent() && counts.test(route)) {
+              if (fit.isPresent() && isEligible.test(route)) {
                 byFit.computeIfAbsent(fit.getAsInt(), unused -> new ArrayList<>()).add(name);
               }
             });

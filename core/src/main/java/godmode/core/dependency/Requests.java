@@ -17,8 +17,10 @@ final class Requests {
   private final DependencyGraph graph;
   private final Roles roles;
 
-  /** Those of tools and of background work are left out. */
-  private final Map<String, List<Edge>> byTarget = new HashMap<>();
+  /**
+   * The requests that each application receives, except those from tools and background workers.
+   */
+  private final Map<String, List<Edge>> requestsByTarget = new HashMap<>();
 
   Requests(Design design, DependencyGraph graph) {
     this.graph = graph;
@@ -26,31 +28,37 @@ final class Requests {
     design.services().stream()
         .map(Service::id)
         .filter(it -> roles.isApplication(it) && !roles.isTool(it) && !roles.isBackground(it))
-        .flatMap(this::from)
-        .forEach(it -> byTarget.computeIfAbsent(it.target(), id -> new ArrayList<>()).add(it));
+        .flatMap(this::requestsFrom)
+        .forEach(
+            it -> requestsByTarget.computeIfAbsent(it.target(), id -> new ArrayList<>()).add(it));
   }
 
-  private Stream<Edge> from(String id) {
+  private Stream<Edge> requestsFrom(String id) {
     return graph.edgesFrom(id).stream()
         .filter(it -> it.type() == EdgeType.WAITS || it.type() == EdgeType.UNKNOWN)
         .filter(it -> roles.isApplication(it.target()));
   }
 
+  /** Whether the gateway calls no application other than those that sign users in. */
   boolean hasNoKnownTarget(String gateway) {
-    return from(gateway).allMatch(it -> roles.signsUsersIn(it.target()));
+    return requestsFrom(gateway).allMatch(it -> roles.signsUsersIn(it.target()));
   }
 
   /** The edges along which a component passes the requests of users on, one for each target. */
   List<Edge> forwardsOf(String id) {
-    Map<String, Edge> byTarget = new LinkedHashMap<>();
+    Map<String, Edge> forwardsByTarget = new LinkedHashMap<>();
     graph.edgesFrom(id).stream()
         .filter(this::passesOn)
-        .forEach(it -> byTarget.putIfAbsent(it.target(), it));
-    return List.copyOf(byTarget.values());
+        .forEach(it -> forwardsByTarget.putIfAbsent(it.target(), it));
+    return List.copyOf(forwardsByTarget.values());
   }
 
+  /** Whether the source of the edge passes the requests of users on to its target. */
   boolean passesOn(Edge edge) {
     String target = edge.target();
+    // If the routing rules of a gateway are not in the files, each application that it connects to
+    // counts as a target. Tools and authentication servers do not, because a gateway calls them for
+    // its own purposes.
     return edge.forwards()
         || (roles.isMereGateway(edge.source())
             && !roles.hasRules(edge.source())
@@ -63,19 +71,21 @@ final class Requests {
   }
 
   /**
-   * Only the start order is known. Beside a published service, a web server may just hold the files
-   * of its pages, and it also waits for helpers that users do not ask for.
+   * Whether a web server forwards requests to a target of which only the start order is known.
+   * Beside a service with a published port, the web server may just serve static files, and it also
+   * waits for helpers that users never call.
    */
-  private boolean isUpstream(Edge ofWebServer) {
-    String target = ofWebServer.target();
+  private boolean isUpstream(Edge webServerEdge) {
+    String target = webServerEdge.target();
     return !roles.isPublished(target)
         && (roles.hasWebApi(target)
             || roles.isNamed(target, ServiceName::servesRequests)
-            || from(ofWebServer.source()).count() == 1);
+            || requestsFrom(webServerEdge.source()).count() == 1);
   }
 
+  /** Returns the requests that an application receives. */
   List<Edge> to(String id) {
-    return byTarget.getOrDefault(id, List.of());
+    return requestsByTarget.getOrDefault(id, List.of());
   }
 
   /** Whether a gateway or proxy passes requests on to it. */
@@ -106,6 +116,7 @@ final class Requests {
         .anyMatch(it -> DependencyGraph.typeOf(it) == type);
   }
 
+  /** Returns the sites and web servers that call an application. */
   Stream<String> pagesCalling(String id) {
     return to(id).stream()
         .map(Edge::source)

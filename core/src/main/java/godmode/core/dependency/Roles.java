@@ -22,7 +22,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What each application of a deployment is to its users, judged without the edges. */
+/**
+ * Tells which role each application of a deployment plays for its users, such as site, gateway or
+ * background worker. It judges by type, name, routes and published ports, so that it can be used
+ * while the dependency graph is built. The parameter {@code id} is the id of a service.
+ */
 final class Roles {
   private static final Set<ComponentType> PROXIES =
       EnumSet.of(ComponentType.GATEWAY, ComponentType.WEB_SERVER, ComponentType.LOAD_BALANCER);
@@ -37,38 +41,47 @@ final class Roles {
   /** A gateway that only passes requests on still has a callback, a webhook or a start page. */
   private static final int ROUTES_OF_MERE_GATEWAY_MAX = 2;
 
-  /** The end of a route for all paths below a prefix. */
+  /**
+   * Matches the end of a route for all paths below a prefix, such as {@code /api/*} or {@code
+   * /{path:path}}.
+   */
   private static final Pattern CATCH_ALL =
       Pattern.compile("\\*\\w*}?$|\\{(path|rest|full_path|proxy\\w*)(:path)?}$");
 
   private final Design design;
-  private final Map<String, ServiceName> names;
-  private final Map<String, List<DetectedWiring>> routes = new HashMap<>();
-  private final Map<String, List<Wiring.Entry>> entries = new HashMap<>();
-  private final Set<String> routers = new HashSet<>();
+  private final Map<String, ServiceName> namesById;
+  private final Map<String, List<DetectedWiring>> routesByHandler = new HashMap<>();
+  private final Map<String, List<Wiring.Entry>> publicEntriesByHandler = new HashMap<>();
+  private final Set<String> proxiesWithRules = new HashSet<>();
 
   /** The highest port that each publishes; 0 if none is known by its number. */
-  private final Map<String, Integer> published = new HashMap<>();
+  private final Map<String, Integer> highestPublishedPorts = new HashMap<>();
 
-  private final Set<String> listeners = new HashSet<>();
-  private final Map<String, Long> purposes = new ConcurrentHashMap<>();
+  /** The services whose code has a message listener or a schedule. */
+  private final Set<String> servicesWithBackgroundWork = new HashSet<>();
+
+  private final Map<String, Long> purposefulRouteCounts = new ConcurrentHashMap<>();
 
   private Roles(Design design) {
     this.design = design;
-    this.names = ServiceName.allOf(design);
+    this.namesById = ServiceName.allOf(design);
     for (DetectedWiring detected : design.wiring()) {
       if (detected.wiring() instanceof PublishedPort port) {
-        published.merge(port.owner(), port.number(), Math::max);
+        highestPublishedPorts.merge(port.owner(), port.number(), Math::max);
       } else if (detected.wiring() instanceof Wiring.Entry entry) {
         switch (entry.kind()) {
           case ROUTE ->
-              routes.computeIfAbsent(entry.handler(), id -> new ArrayList<>()).add(detected);
+              routesByHandler
+                  .computeIfAbsent(entry.handler(), id -> new ArrayList<>())
+                  .add(detected);
           case PUBLIC -> {
-            entries.computeIfAbsent(entry.handler(), id -> new ArrayList<>()).add(entry);
-            routers.addAll(entry.through());
-            routers.addAll(entry.gatekeepers());
+            publicEntriesByHandler
+                .computeIfAbsent(entry.handler(), id -> new ArrayList<>())
+                .add(entry);
+            proxiesWithRules.addAll(entry.through());
+            proxiesWithRules.addAll(entry.gatekeepers());
           }
-          case MESSAGE, SCHEDULE -> listeners.add(entry.handler());
+          case MESSAGE, SCHEDULE -> servicesWithBackgroundWork.add(entry.handler());
         }
       }
     }
@@ -78,9 +91,9 @@ final class Roles {
     return design.derived(Roles.class, Roles::new);
   }
 
-  /** The routes in its code. */
+  /** Returns the routes in the code of a service. */
   List<DetectedWiring> routes(String id) {
-    return routes.getOrDefault(id, List.of());
+    return routesByHandler.getOrDefault(id, List.of());
   }
 
   Stream<String> routeNames(String id) {
@@ -89,12 +102,12 @@ final class Roles {
 
   /** The rules of ingresses, load balancers and gateways that lead to it. */
   List<Wiring.Entry> entries(String id) {
-    return entries.getOrDefault(id, List.of());
+    return publicEntriesByHandler.getOrDefault(id, List.of());
   }
 
-  /** Whether rules were read by which it passes requests on. */
+  /** Whether the files show routing rules of this proxy. */
   boolean hasRules(String id) {
-    return routers.contains(id);
+    return proxiesWithRules.contains(id);
   }
 
   /** Whether a rule of the proxy leads to the target. */
@@ -116,6 +129,8 @@ final class Roles {
 
   /** Whether it stands in front of other applications, as a product or as code. */
   boolean isGateway(String id) {
+    // A name such as "frontend" makes a site even of a proxy product, since nginx often just serves
+    // the pages.
     return !isSite(id)
         && (hasType(id, PROXIES::contains)
             || (hasType(id, it -> it == ComponentType.SERVICE)
@@ -166,10 +181,12 @@ final class Roles {
   /** Whether it is known to get its work from messages and schedules alone. */
   boolean takesNoRequests(String id) {
     return hasType(id, it -> it == ComponentType.SERVICE)
+        // Unless the name says that it is a worker, it must have a listener or a schedule, and no
+        // way in from outside.
         && purposefulRoutes(id) == 0
         && (isBackground(id)
-            || (listeners.contains(id)
-                && published.getOrDefault(id, 0) == 0
+            || (servicesWithBackgroundWork.contains(id)
+                && highestPublishedPorts.getOrDefault(id, 0) == 0
                 && entries(id).isEmpty()));
   }
 
@@ -182,7 +199,7 @@ final class Roles {
   }
 
   boolean isPublished(String id) {
-    return published.containsKey(id);
+    return highestPublishedPorts.containsKey(id);
   }
 
   /** Whether the files show that only its own deployment can connect to it. */
@@ -196,6 +213,7 @@ final class Roles {
             .isPresent();
   }
 
+  /** Whether it runs on a container service or another managed service of a cloud provider. */
   boolean isInCloud(String id) {
     return design
         .service(id)
@@ -211,28 +229,32 @@ final class Roles {
 
   /** False for the methods of gRPC and other remote calls between services. */
   static boolean isForBrowsers(String route) {
+    // GraphQL operations, such as "query orders", come from browsers too.
     return RouteMeaning.isRoute(route) || route.matches("(?i)(query|mutation)\\b.*");
   }
 
-  /** Routes that only sign users in, or serve files, cannot be all that an application does. */
+  /**
+   * Counts the routes that show what the application is for. Routes that only sign users in, or
+   * serve files, cannot be all that an application does, and so do not count.
+   */
   long purposefulRoutes(String id) {
-    ServiceName service = names.getOrDefault(id, ServiceName.of(id));
-    return purposes.computeIfAbsent(
+    ServiceName service = namesById.getOrDefault(id, ServiceName.of(id));
+    return purposefulRouteCounts.computeIfAbsent(
         id,
         unused ->
             routeNames(id)
                 .filter(
-                    it ->
-                        !RouteMeaning.isRoute(it)
-                            || RouteMeaning.of(it, "", service).showsPurposeOf(service))
+                    route ->
+                        !RouteMeaning.isRoute(route)
+                            || RouteMeaning.of(route, "", service).showsPurposeOf(service))
                 .count());
   }
 
-  boolean isNamed(String id, Predicate<ServiceName> named) {
-    return names.containsKey(id) && named.test(names.get(id));
+  boolean isNamed(String id, Predicate<ServiceName> nameTest) {
+    return namesById.containsKey(id) && nameTest.test(namesById.get(id));
   }
 
-  boolean hasType(String id, Predicate<ComponentType> wanted) {
-    return design.service(id).map(Service::type).filter(wanted).isPresent();
+  boolean hasType(String id, Predicate<ComponentType> typeTest) {
+    return design.service(id).map(Service::type).filter(typeTest).isPresent();
   }
 }

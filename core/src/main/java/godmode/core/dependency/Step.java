@@ -10,15 +10,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place that the work of a function comes to, with the way there.
+ * The arrival of a function's work at one component, linked to the steps that led there.
  *
  * @param route the route that runs here; empty if unknown
  * @param isPassed whether a request only passes through, so that the other targets of a proxy do
  *     not count
  * @param type the weakest edge on the way: {@code waits}, {@code queued} or {@code optional}
  * @param certain whether every edge on the way is certain
+ * @param previous the step before this one; null at the entry point
  * @param because why the previous component needs this one; empty for the handler
- * @param basis that of the last edge; behind the issuer of tokens it stays {@code TOKENS}
+ * @param basis the kind of evidence for the last edge; behind the issuer of tokens it stays {@code
+ *     TOKENS}
  */
 public record Step(
     String component,
@@ -59,12 +61,12 @@ public record Step(
 
   /** The step behind an edge. An unknown edge counts as one that may wait. */
   Step along(Edge edge) {
-    EdgeType own = edge.type() == EdgeType.UNKNOWN ? EdgeType.WAITS : edge.type();
+    EdgeType edgeType = edge.type() == EdgeType.UNKNOWN ? EdgeType.WAITS : edge.type();
     return new Step(
         edge.target(),
         edge.targetRoute(),
         false,
-        own.compareTo(type) < 0 ? own : type,
+        edgeType.compareTo(type) < 0 ? edgeType : type,
         certain && edge.certain(),
         this,
         edge.because(),
@@ -74,25 +76,27 @@ public record Step(
 
   /** Whether a caller asks its component for one piece of work. */
   boolean isCalled() {
+    // Only a step that an edge leads to has a reason; the first handler has none.
     return !isPassed && !because.isEmpty() && type != EdgeType.QUEUED;
   }
 
-  /** This step, if the work depends on its component in another way. */
-  Step as(EdgeType other) {
-    return new Step(component, route, isPassed, other, certain, previous, because, evidence, basis);
+  /** Returns a copy with another type of dependency. */
+  Step as(EdgeType newType) {
+    return new Step(
+        component, route, isPassed, newType, certain, previous, because, evidence, basis);
   }
 
-  /** This step, if the work may not come here at all. */
+  /** Returns an uncertain copy, for work that may not come here at all. */
   public Step doubted() {
     return new Step(component, route, isPassed, type, false, previous, because, evidence, basis);
   }
 
-  /** This step, if the request only passes through. */
+  /** Returns a copy in which the request only passes through the component. */
   Step passed() {
     return new Step(component, "", true, type, certain, previous, because, evidence, basis);
   }
 
-  /** This step, if its gateway asks for no token. */
+  /** Returns a copy in which the gateway asks for no token. */
   Step withoutToken() {
     return new Step(
         component, route, isPassed, type, certain, previous, because, evidence, Wiring.Basis.OPEN);
@@ -100,10 +104,11 @@ public record Step(
 
   /** Whether this way says more about the outage of its component than another way there. */
   boolean outweighs(Step other) {
-    int harm = BY_HARM.compare(this, other);
-    // Who waits for the issuer of tokens needs its database at once, not only for new tokens.
-    return harm > 0
-        || (harm == 0
+    int harmOrder = BY_HARM.compare(this, other);
+    // A caller that certainly waits for the token issuer needs its database at once, not only for
+    // new tokens.
+    return harmOrder > 0
+        || (harmOrder == 0
             && other.basis == Wiring.Basis.TOKENS
             && !other.hasCertainCaller()
             && hasCertainCaller());
@@ -121,14 +126,15 @@ public record Step(
         next.component, "", false, next.type, isCertain, this, next.because, next.evidence);
   }
 
-  /** This step, at a route of its component. */
-  Step at(String other) {
-    return new Step(component, other, false, type, certain, previous, because, evidence, basis);
+  /** Returns a copy that ends at the given route of the component. */
+  Step at(String newRoute) {
+    return new Step(component, newRoute, false, type, certain, previous, because, evidence, basis);
   }
 
   /** The work that a schedule of the same component does later. */
   Step leftTo(String schedule) {
-    EdgeType later = type == EdgeType.WAITS ? EdgeType.QUEUED : type;
-    return new Step(component, schedule, false, later, certain, previous, because, evidence, basis);
+    EdgeType deferredType = type == EdgeType.WAITS ? EdgeType.QUEUED : type;
+    return new Step(
+        component, schedule, false, deferredType, certain, previous, because, evidence, basis);
   }
 }

@@ -24,7 +24,7 @@ public final class StoreProxies {
     if (design.cluster(store).isEmpty()) {
       return Optional.empty();
     }
-    List<String> proxies = usedBy(source).filter(it -> storesOf(it).contains(store)).toList();
+    List<String> proxies = targetsOf(source).filter(it -> storesOf(it).contains(store)).toList();
     return proxies.size() == 1 && !hasAddress(source, store)
         ? Optional.of(proxies.get(0))
         : Optional.empty();
@@ -37,23 +37,24 @@ public final class StoreProxies {
             .service(component)
             .filter(it -> it.type() == ComponentType.LOAD_BALANCER)
             .isPresent();
-    List<String> targets = isProxy ? usedBy(component).toList() : List.of();
+    List<String> targets = isProxy ? targetsOf(component).toList() : List.of();
+    // A load balancer that also leads to a service is no proxy for stores.
     return targets.stream().allMatch(it -> design.cluster(it).isPresent()) ? targets : List.of();
   }
 
   /**
-   * The stores behind the proxies of a source that a target such as {@code technology:database}
-   * means.
+   * Returns the stores that the source reaches through proxies and that fit a target such as {@code
+   * technology:database}.
    */
   List<String> storesBehind(String source, String target) {
-    return usedBy(source)
+    return targetsOf(source)
         .flatMap(it -> storesOf(it).stream())
         .filter(it -> EdgeBuilder.fits(target, graph.node(it).orElseThrow()))
         .distinct()
         .toList();
   }
 
-  private Stream<String> usedBy(String source) {
+  private Stream<String> targetsOf(String source) {
     return graph.usesBy(source).stream().map(DependencyLink::target).distinct();
   }
 

@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Who depends on a store. Tools that only administer or watch it do not. */
+/**
+ * Finds the components that depend on a store. Tools that only administer or monitor it do not
+ * count.
+ */
 public final class StoreUsers {
   private static final Set<ConnectionKind> SYNCHRONOUS =
       EnumSet.of(ConnectionKind.CALL, ConnectionKind.ROUTE, ConnectionKind.AUTH);
-  private static final Set<ComponentType> NO_USERS =
+  private static final Set<ComponentType> TYPES_THAT_DO_NOT_COUNT =
       EnumSet.of(ComponentType.ADMIN, ComponentType.METRICS, ComponentType.USER);
 
   private StoreUsers() {}
@@ -31,21 +34,21 @@ public final class StoreUsers {
   }
 
   private static boolean isUser(Design design, String id) {
-    return design.service(id).filter(it -> NO_USERS.contains(it.type())).isEmpty();
+    return design.service(id).filter(it -> TYPES_THAT_DO_NOT_COUNT.contains(it.type())).isEmpty();
   }
 
   /** The users of a store, and everyone who calls one of them synchronously; sorted. */
   public static List<String> withCallers(Design design, String store) {
     Set<String> affected = new TreeSet<>(of(design, store));
-    Deque<String> open = new ArrayDeque<>(affected);
-    while (!open.isEmpty()) {
-      for (DependencyLink link : DependencyGraph.of(design).usesOf(open.remove())) {
+    Deque<String> pending = new ArrayDeque<>(affected);
+    while (!pending.isEmpty()) {
+      for (DependencyLink link : DependencyGraph.of(design).usesOf(pending.remove())) {
         String caller = link.source();
         if (SYNCHRONOUS.contains(link.kind())
             && !caller.equals(store)
             && isUser(design, caller)
             && affected.add(caller)) {
-          open.add(caller);
+          pending.add(caller);
         }
       }
     }

@@ -33,14 +33,19 @@ public record SystemFunction(String name, List<Start> starts) {
     return starts.stream().anyMatch(it -> it.by() != Cause.SCHEDULE && !it.evidence().isEmpty());
   }
 
-  /** Those to which a way from the users may lead; all of them if no request is among these. */
+  /**
+   * Returns the functions that users may reach from outside. If no request starts any of those, the
+   * way in is unknown, and all functions are returned.
+   */
   public static List<SystemFunction> forUsers(List<SystemFunction> functions) {
-    List<SystemFunction> reached =
+    List<SystemFunction> reachable =
         functions.stream()
             .filter(it -> it.starts.stream().anyMatch(start -> !start.access.isInternal()))
             .toList();
-    return reached.stream().flatMap(it -> it.starts.stream()).anyMatch(it -> it.by == Cause.REQUEST)
-        ? reached
+    return reachable.stream()
+            .flatMap(it -> it.starts.stream())
+            .anyMatch(it -> it.by == Cause.REQUEST)
+        ? reachable
         : functions;
   }
 
@@ -61,7 +66,9 @@ public record SystemFunction(String name, List<Start> starts) {
    * One way into a deployment.
    *
    * @param access the way of a request to the handler
+   * @param handler the component that does the work
    * @param route the handler's route, listener or schedule; empty if unknown
+   * @param by what starts the work
    */
   public record Start(
       Access access, String handler, String route, Cause by, List<SourceLocation> evidence) {

@@ -11,27 +11,31 @@ final class Wildcards {
 
   /** In a NATS subject, a last {@code >} stands for at least one word. */
   static boolean matchesSubject(String pattern, String subject) {
+    // Here ">" matches any number of words, so a "*" before it demands the first one.
     return matches(
         pattern.equals(">") || pattern.endsWith(".>") ? pattern.replace(">", "*.>") : pattern,
         subject,
         ">");
   }
 
-  private static boolean matches(String pattern, String name, String anyWords) {
+  private static boolean matches(String pattern, String name, String multiWordWildcard) {
     String[] words = name.isEmpty() ? new String[0] : name.split("\\.", -1);
     // Whether the pattern so far matches the first i words.
-    boolean[] covered = new boolean[words.length + 1];
-    covered[0] = true;
+    boolean[] matchesFirstWords = new boolean[words.length + 1];
+    matchesFirstWords[0] = true;
     for (String part : pattern.split("\\.", -1)) {
-      boolean[] next = new boolean[covered.length];
-      for (int i = 0; i < covered.length; i++) {
-        next[i] =
-            part.equals(anyWords)
-                ? covered[i] || (i > 0 && next[i - 1])
-                : i > 0 && covered[i - 1] && (part.equals("*") || part.equals(words[i - 1]));
+      boolean[] matchesWithPart = new boolean[matchesFirstWords.length];
+      for (int i = 0; i < matchesFirstWords.length; i++) {
+        // The multi-word wildcard takes no word or one more; any other part takes exactly one.
+        matchesWithPart[i] =
+            part.equals(multiWordWildcard)
+                ? matchesFirstWords[i] || (i > 0 && matchesWithPart[i - 1])
+                : i > 0
+                    && matchesFirstWords[i - 1]
+                    && (part.equals("*") || part.equals(words[i - 1]));
       }
-      covered = next;
+      matchesFirstWords = matchesWithPart;
     }
-    return covered[words.length];
+    return matchesFirstWords[words.length];
   }
 }

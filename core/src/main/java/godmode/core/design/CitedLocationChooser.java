@@ -14,8 +14,8 @@ public final class CitedLocationChooser {
    */
   public static final Comparator<SourceLocation> FIRST =
       Comparator.comparing(CitedLocationChooser::isForDevelopment)
-          .thenComparing(at -> at.file().split("/", -1).length)
-          .thenComparing(at -> at.file().length());
+          .thenComparing(location -> location.file().split("/", -1).length)
+          .thenComparing(location -> location.file().length());
 
   private CitedLocationChooser() {}
 

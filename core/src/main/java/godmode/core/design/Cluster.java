@@ -39,7 +39,7 @@ public record Cluster(
 
   /** Whether a technology of that catalog id runs here. */
   public boolean runs(String technologyId) {
-    return technology.filter(known -> known.id().equals(technologyId)).isPresent();
+    return technology.filter(entry -> entry.id().equals(technologyId)).isPresent();
   }
 
   /**

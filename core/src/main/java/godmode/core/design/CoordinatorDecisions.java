@@ -13,21 +13,23 @@ import godmode.core.vocabulary.ReplicationStyle;
 import java.util.Optional;
 
 /**
- * The decisions that come with a coordinator. One that rejects requests on the minority side was
- * chosen for that reason, so the user is not asked.
+ * Supplies the design decisions that follow from using a coordinator such as ZooKeeper or etcd. A
+ * coordinator that rejects requests on the minority side of a partition was chosen for that reason,
+ * so the user is not asked.
  */
 final class CoordinatorDecisions {
   private CoordinatorDecisions() {}
 
   static Facts of(Component component, Technology technology) {
     Facts.Collector facts = Facts.about(component.id());
-    Optional<CapStance> cap = technology.cap().filter(it -> it.stance() == CapClass.CP);
-    if (component.type() == ComponentType.COORDINATION && cap.isPresent()) {
+    Optional<CapStance> consistentStance =
+        technology.cap().filter(it -> it.stance() == CapClass.CP);
+    if (component.type() == ComponentType.COORDINATION && consistentStance.isPresent()) {
       FactOrigin origin =
           new FactOrigin.VendorDefault(
               technology.id(),
-              cap.get().provenance().sources().stream().findFirst().orElse(""),
-              !cap.get().provenance().unverified());
+              consistentStance.get().provenance().sources().stream().findFirst().orElse(""),
+              !consistentStance.get().provenance().unverified());
       facts.add(Attributes.READS, "latest", origin);
       facts.add(Attributes.PARTITION, PartitionChoice.REFUSE, origin);
       facts.add(Attributes.NORMAL_OPERATION_PRIORITY, "consistency", origin);

@@ -28,12 +28,13 @@ public enum DecisionOrigin {
    * The source of the value at a path. Older records leave {@code data.} out of the entry's key.
    */
   public static DecisionOrigin of(DeclaredValues declared, String path) {
-    String from =
+    String recordedOrigin =
+        // A path such as "data.orders.reads" is also tried as "orders.reads".
         Stream.of(path, path.replaceFirst("^data\\.", ""))
             .flatMap(key -> declared.text("decided." + DesignRecordKey.key(key) + ".from").stream())
             .findFirst()
             .orElse("");
-    return switch (from) {
+    return switch (recordedOrigin) {
       case "answered" -> ANSWERED;
       case "defaulted", "detected" -> PROPOSAL;
       case "assumed" -> ASSUMED;

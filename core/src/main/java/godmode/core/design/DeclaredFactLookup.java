@@ -20,8 +20,9 @@ import java.util.function.UnaryOperator;
 
 /** Finds the declared value of each attribute of each subject. */
 final class DeclaredFactLookup {
-  /** Lists of entries, of which the number is the fact. */
-  private static final List<Attribute<Integer>> COUNTED =
+
+  /** The attributes whose value is the number of entries in a section of the record. */
+  private static final List<Attribute<Integer>> COUNTED_ATTRIBUTES =
       List.of(Attributes.OPERATIONS, Attributes.EXPERIMENTS, Attributes.ZONES);
 
   private final DeclaredValues declarations;
@@ -30,7 +31,7 @@ final class DeclaredFactLookup {
     this.declarations = declarations;
   }
 
-  /** The class of data that names a store. */
+  /** Returns the data class under which the record lists this store. */
   Optional<String> dataClassOf(String store) {
     return declarations.keys("data").stream()
         .filter(
@@ -39,10 +40,10 @@ final class DeclaredFactLookup {
   }
 
   /**
-   * What is declared of a store.
+   * Returns the facts that the record declares for a store and for its data class.
    *
-   * @param id of the component
-   * @param store what the record calls it
+   * @param id the id of the component
+   * @param store the name of the store in the record
    */
   Facts ofStore(String id, String store, String dataClass) {
     Facts.Collector facts = Facts.about(id);
@@ -59,9 +60,11 @@ final class DeclaredFactLookup {
   Facts ofGuard(MutualExclusionKind kind, String guard) {
     Facts.Collector facts = Facts.about(guard);
     for (Attribute<?> attribute : Attributes.all()) {
+      // In the path of an attribute, "guard" stands for the section of the kind: locks, leaders or
+      // schedules.
       if (attribute.record().startsWith("guard.*.")) {
-        String rest = attribute.record().substring("guard.*.".length());
-        add(facts, attribute, kind.section() + "." + DesignRecordKey.key(guard) + "." + rest);
+        String field = attribute.record().substring("guard.*.".length());
+        add(facts, attribute, kind.section() + "." + DesignRecordKey.key(guard) + "." + field);
       }
     }
     return facts.facts();
@@ -104,6 +107,7 @@ final class DeclaredFactLookup {
       Facts.Collector facts = Facts.about(name);
       add(facts, Attributes.CONSISTENCY, DesignRecordKey.of("operations.*.consistency", name));
       String duplicates = DesignRecordKey.of(Attributes.DUPLICATES.record(), name);
+      // An assumed value only stands in for a missing answer, so no finding may rest on it.
       if (DecisionOrigin.of(declarations, duplicates) == DecisionOrigin.ASSUMED) {
         facts.unknown(Attributes.DUPLICATES, "nobody knew what a retry does");
       } else {
@@ -119,23 +123,23 @@ final class DeclaredFactLookup {
   /** The edges that the record declares, as in {@code needs.orders.optional: [search]}. */
   List<DetectedWiring> needs(Topology topology, Environment environment) {
     List<DetectedWiring> needs = new ArrayList<>();
-    UnaryOperator<String> id = name -> topology.named(name).map(Component::id).orElse(name);
+    UnaryOperator<String> idOfName = name -> topology.named(name).map(Component::id).orElse(name);
     for (String source : declarations.keys("needs")) {
       for (EdgeType type : EdgeType.values()) {
         String path = DesignRecordKey.of("needs.*." + type, source);
-        Optional<SourceLocation> at =
+        Optional<SourceLocation> firstItemLocation =
             declarations.at(path + ".0").flatMap(it -> it.origin().place());
         for (String target : declarations.list(path)) {
           Wiring need =
               new Wiring.Need(
-                  id.apply(source),
+                  idOfName.apply(source),
                   "",
-                  id.apply(target),
+                  idOfName.apply(target),
                   "",
                   type,
                   "the design record says so",
                   Wiring.Basis.DECLARED);
-          needs.add(new DetectedWiring(need, List.of(environment), at));
+          needs.add(new DetectedWiring(need, List.of(environment), firstItemLocation));
         }
       }
     }
@@ -146,42 +150,48 @@ final class DeclaredFactLookup {
     Facts.Collector facts = Facts.about(system);
     for (Attribute<?> attribute : Attributes.all()) {
       String path = attribute.record();
-      if (!path.isEmpty() && path.indexOf('*') < 0 && !COUNTED.contains(attribute)) {
+      // A path with a wildcard belongs to a single store, operation or other subject.
+      if (!path.isEmpty() && path.indexOf('*') < 0 && !COUNTED_ATTRIBUTES.contains(attribute)) {
         add(facts, attribute, path);
       }
     }
-    COUNTED.forEach(attribute -> count(facts, attribute));
+    COUNTED_ATTRIBUTES.forEach(attribute -> count(facts, attribute));
     return facts.facts();
   }
 
   private void count(Facts.Collector facts, Attribute<Integer> attribute) {
     List<String> keys = declarations.keys(attribute.record());
     if (keys.isEmpty()) {
-      declarations.at(attribute.record()).ifPresent(none -> facts.add(attribute, 0, none.origin()));
+      // A section that is present but empty declares that there are none.
+      declarations
+          .at(attribute.record())
+          .ifPresent(emptySection -> facts.add(attribute, 0, emptySection.origin()));
     }
     declarations.all().entrySet().stream()
         .filter(entry -> entry.getKey().startsWith(attribute.record() + "."))
         .findFirst()
-        .ifPresent(first -> facts.add(attribute, keys.size(), first.getValue().origin()));
+        .ifPresent(firstEntry -> facts.add(attribute, keys.size(), firstEntry.getValue().origin()));
   }
 
   private <T> void add(Facts.Collector facts, Attribute<T> attribute, String path) {
     declarations
         .at(path)
         .ifPresent(
-            given ->
-                parse(attribute.type(), given.text())
-                    .or(() -> attribute.constant(given.text()))
+            declared ->
+                parse(attribute.type(), declared.text())
+                    .or(() -> attribute.constant(declared.text()))
                     .ifPresentOrElse(
-                        value -> facts.add(attribute, value, given.origin()),
-                        () -> facts.unknown(attribute, unreadable(given.text(), given.origin()))));
+                        value -> facts.add(attribute, value, declared.origin()),
+                        () ->
+                            facts.unknown(
+                                attribute, unreadable(declared.text(), declared.origin()))));
   }
 
   private static String unreadable(String text, FactOrigin origin) {
     return "'"
         + text
         + "'"
-        + origin.place().map(at -> " at " + at).orElse("")
+        + origin.place().map(location -> " at " + location).orElse("")
         + " is no value for it";
   }
 
@@ -189,6 +199,7 @@ final class DeclaredFactLookup {
     if (type == String.class) {
       return Optional.of(type.cast(text));
     }
+    // Nine digits always fit in an int.
     if (type == Integer.class && text.matches("\\d{1,9}")) {
       return Optional.of(type.cast(Integer.valueOf(text)));
     }

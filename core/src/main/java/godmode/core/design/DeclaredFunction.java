@@ -17,7 +17,10 @@ public record DeclaredFunction(
     implements RuleSubject {
   public static final String COVERS = "functions.*.covers";
 
-  /** As all that a function covers, this word removes it from the design record. */
+  /**
+   * If this word is the only item of {@code covers}, it removes the function from the design
+   * record.
+   */
   public static final String DROPPED = "none";
 
   public static final String BECAUSE = "functions.*.because";
@@ -39,12 +42,15 @@ public record DeclaredFunction(
     covers = List.copyOf(covers);
   }
 
-  /** No part is a decision that a review waits for. */
+  /**
+   * Creates the attribute for one part of a promise. It is observable, because a review does not
+   * wait for it as it does for a decision.
+   */
   private static <T> Attribute<T> part(String name, Class<T> type, String record) {
     return new Attribute<>(name, type, Attribute.Kind.OBSERVABLE, record, "");
   }
 
-  /** Those of a design record, in its order. */
+  /** Returns the functions of a design record, in its order. */
   public static List<DeclaredFunction> allOf(DeclaredValues declared) {
     return new DeclaredFactLookup(declared).functions();
   }

@@ -62,7 +62,10 @@ public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete)
     }
   }
 
-  /** Those of the function with this name. Of two answers about a component, the worse counts. */
+  /**
+   * Reads the answers for the function with this name. Of two answers about a component, the worse
+   * counts.
+   */
   public static DeclaredNeeds of(DeclaredValues declared, String function) {
     Map<String, Answer> answers = new LinkedHashMap<>();
     for (Outcome outcome : Outcome.values()) {

@@ -25,7 +25,11 @@ public final class DeclaredValues {
   /** Nothing declared. */
   public static final DeclaredValues NONE = new DeclaredValues(Map.of());
 
-  /** The path of an item of a list of scalars; names of digits are in quotes. */
+  /**
+   * Matches the path of an item of a list of scalars, such as {@code data.orders.stores.0}; group 1
+   * is the path of the list with its last dot. A name that consists of digits is in quotes, and
+   * does not match.
+   */
   private static final Pattern LIST_ITEM = Pattern.compile("(.*\\.)\\d+");
 
   private final Map<String, Declared> byPath;
@@ -67,10 +71,10 @@ public final class DeclaredValues {
   public List<String> keys(String path) {
     String prefix = path.isEmpty() ? "" : path + ".";
     List<String> keys = new ArrayList<>();
-    for (String declared : byPath.keySet()) {
-      if (declared.startsWith(prefix)) {
+    for (String declaredPath : byPath.keySet()) {
+      if (declaredPath.startsWith(prefix)) {
         String key =
-            DesignRecordKey.name(DesignRecordKey.first(declared.substring(prefix.length())));
+            DesignRecordKey.name(DesignRecordKey.first(declaredPath.substring(prefix.length())));
         if (!keys.contains(key)) {
           keys.add(key);
         }
@@ -95,18 +99,19 @@ public final class DeclaredValues {
   }
 
   /**
-   * These declarations with another's on top; what both say, the other one decides. A list of
-   * scalars is one value: it is replaced as a whole.
+   * Returns these declarations with stronger ones on top, which win where both have a value. A list
+   * of scalars is one value: it is replaced as a whole.
    */
   public DeclaredValues overriddenBy(DeclaredValues stronger) {
     Map<String, Declared> merged = new LinkedHashMap<>(byPath);
     for (String path : stronger.byPath.keySet()) {
       Matcher item = LIST_ITEM.matcher(path);
       if (item.matches()) {
-        String list = item.group(1);
+        String listPrefix = item.group(1);
         merged
             .keySet()
-            .removeIf(known -> known.startsWith(list) && LIST_ITEM.matcher(known).matches());
+            .removeIf(
+                oldPath -> oldPath.startsWith(listPrefix) && LIST_ITEM.matcher(oldPath).matches());
       }
     }
     merged.putAll(stronger.byPath);

@@ -16,15 +16,15 @@ final class DependencyLinkIndex extends AbstractList<DependencyLink> {
   private final List<DependencyLink> links;
   private final Map<String, List<DependencyLink>> bySource;
   private final Map<String, List<DependencyLink>> byTarget;
-  private final Map<Class<?>, Object> derived = new HashMap<>();
+  private final Map<Class<?>, Object> derivedByType = new HashMap<>();
 
   DependencyLinkIndex(Collection<DependencyLink> links) {
     this.links = List.copyOf(links);
-    this.bySource = by(DependencyLink::source);
-    this.byTarget = by(DependencyLink::target);
+    this.bySource = groupedBy(DependencyLink::source);
+    this.byTarget = groupedBy(DependencyLink::target);
   }
 
-  private Map<String, List<DependencyLink>> by(Function<DependencyLink, String> end) {
+  private Map<String, List<DependencyLink>> groupedBy(Function<DependencyLink, String> end) {
     return links.stream().collect(Collectors.groupingBy(end, Collectors.toUnmodifiableList()));
   }
 
@@ -47,10 +47,11 @@ final class DependencyLinkIndex extends AbstractList<DependencyLink> {
   }
 
   synchronized <T> T derived(Class<T> type, Supplier<T> computation) {
-    Object value = derived.get(type);
+    // A computation may ask for another derived structure, which computeIfAbsent does not allow.
+    Object value = derivedByType.get(type);
     if (value == null) {
       value = computation.get();
-      derived.put(type, value);
+      derivedByType.put(type, value);
     }
     return type.cast(value);
   }

@@ -161,15 +161,15 @@ public record Design(
 
   /** Everything that a rule can evaluate: clusters, services, channels, guards and the rest. */
   public List<RuleSubject> subjects() {
-    List<RuleSubject> all = new ArrayList<>(clusters);
-    all.addAll(services);
-    all.addAll(channels);
-    all.addAll(guards);
-    all.addAll(operations);
-    all.addAll(links);
-    all.addAll(flows);
-    all.add(this);
-    return List.copyOf(all);
+    List<RuleSubject> subjects = new ArrayList<>(clusters);
+    subjects.addAll(services);
+    subjects.addAll(channels);
+    subjects.addAll(guards);
+    subjects.addAll(operations);
+    subjects.addAll(links);
+    subjects.addAll(flows);
+    subjects.add(this);
+    return List.copyOf(subjects);
   }
 
   /** Whether a store holds only logs, metrics or traces: all its users are observability tools. */
@@ -198,13 +198,15 @@ public record Design(
 
   /** Whether a store holds no application data in any of the designs that have it. */
   public static boolean isInternalStore(List<Design> designs, String store) {
-    List<Design> having = designs.stream().filter(it -> it.cluster(store).isPresent()).toList();
-    return !having.isEmpty()
-        && having.stream()
+    List<Design> designsWithStore =
+        designs.stream().filter(it -> it.cluster(store).isPresent()).toList();
+    return !designsWithStore.isEmpty()
+        && designsWithStore.stream()
             .allMatch(
-                it ->
-                    it.cluster(store)
-                        .flatMap(cluster -> it.internalStoreReason(cluster))
+                design ->
+                    design
+                        .cluster(store)
+                        .flatMap(cluster -> design.internalStoreReason(cluster))
                         .isPresent());
   }
 
@@ -231,14 +233,14 @@ public record Design(
 
   /** The largest subset of the services that is known to run as one system. */
   public List<String> largestSystem(Collection<String> serviceIds) {
-    ConnectedApplicationGroups ties = new ConnectedApplicationGroups();
+    ConnectedApplicationGroups connectedGroups = new ConnectedApplicationGroups();
     Map<String, ComponentType> types = new HashMap<>();
     services.forEach(service -> types.put(service.id(), service.type()));
     for (DependencyLink link : links) {
-      ComponentType type = types.getOrDefault(link.target(), ComponentType.SERVICE);
-      ties.add(link.source(), link.target(), link.kind(), link.isNamed(), type);
+      ComponentType targetType = types.getOrDefault(link.target(), ComponentType.SERVICE);
+      connectedGroups.add(link.source(), link.target(), link.kind(), link.isNamed(), targetType);
     }
-    return ties.largestSystem(serviceIds);
+    return connectedGroups.largestSystem(serviceIds);
   }
 
   /** The connections that end at a component. */

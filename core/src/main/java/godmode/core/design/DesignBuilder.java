@@ -28,10 +28,12 @@ public final class DesignBuilder {
   private final String system;
   private final Topology topology;
   private final TechnologyLookup catalog;
-  private final DeclaredFactLookup declared;
-  private final RecordedStoreNameResolver names;
-  private final ProposedDataClasses proposed;
-  private final List<DismissedRisk> dismissed;
+  private final DeclaredFactLookup declaredFacts;
+  private final RecordedStoreNameResolver storeNames;
+  private final ProposedDataClasses proposedDataClasses;
+  private final List<DismissedRisk> dismissedRisks;
+
+  /** Whether any component is deployed by manifests for a cluster, such as Kubernetes files. */
   private final boolean hasManifests;
 
   public DesignBuilder(
@@ -39,16 +41,16 @@ public final class DesignBuilder {
     this.system = system;
     this.topology = topology;
     this.catalog = catalog;
-    this.declared = new DeclaredFactLookup(declarations);
-    this.names = new RecordedStoreNameResolver(declarations, topology);
-    this.proposed =
+    this.declaredFacts = new DeclaredFactLookup(declarations);
+    this.storeNames = new RecordedStoreNameResolver(declarations, topology);
+    this.proposedDataClasses =
         new ProposedDataClasses(
             declarations,
             topology.components().stream()
                 .filter(this::keepsState)
-                .filter(store -> declared.dataClassOf(names.of(store)).isEmpty())
+                .filter(store -> declaredFacts.dataClassOf(storeNames.of(store)).isEmpty())
                 .toList());
-    this.dismissed = DismissedRisk.allOf(declarations);
+    this.dismissedRisks = DismissedRisk.allOf(declarations);
     this.hasManifests =
         topology.components().stream()
             .flatMap(component -> component.platforms().values().stream())
@@ -69,11 +71,12 @@ public final class DesignBuilder {
     return environments.stream().map(it -> design(it, topology)).toList();
   }
 
-  private Design design(Environment deployment, Topology own) {
+  private Design design(Environment deployment, Topology deploymentTopology) {
     Environment environment = deployment.base();
     List<Cluster> clusters = new ArrayList<>();
     List<Service> services = new ArrayList<>();
-    for (Component component : own.components()) {
+    for (Component component : deploymentTopology.components()) {
+      // A component has facts only for the environments in which it exists.
       if (!component.facts().containsKey(environment)) {
         continue;
       }
@@ -90,8 +93,8 @@ public final class DesignBuilder {
                 component
                     .facts(environment)
                     .withUnmodelledUnknown()
-                    .over(platform(component, environment))
-                    .over(pulled(component, environment))));
+                    .over(platformFact(component, environment))
+                    .over(thirdPartyImageFact(component, environment))));
       }
     }
     return new Design(
@@ -100,20 +103,20 @@ public final class DesignBuilder {
         topology.classification(),
         clusters,
         services,
-        channels(own, environment, clusters),
-        guards(own, environment),
-        declared.operations(),
-        links(own, environment),
-        flows(own, environment),
-        declared.ofSystem(system).over(names.facts(system)),
-        installations(own, environment),
+        channels(deploymentTopology, environment, clusters),
+        guards(deploymentTopology, environment),
+        declaredFacts.operations(),
+        links(deploymentTopology, environment),
+        flows(deploymentTopology, environment),
+        declaredFacts.ofSystem(system).over(storeNames.facts(system)),
+        installations(deploymentTopology, environment),
         Stream.concat(
-                own.wiring().stream()
+                deploymentTopology.wiring().stream()
                     .filter(detected -> detected.environments().contains(environment)),
-                declared.needs(topology, environment).stream())
+                declaredFacts.needs(topology, environment).stream())
             .toList(),
-        declared.functions(),
-        dismissed);
+        declaredFacts.functions(),
+        dismissedRisks);
   }
 
   /** An environment can hold several deployments, and each has only those of its own files. */
@@ -138,11 +141,12 @@ public final class DesignBuilder {
 
   private Cluster cluster(Component component, Environment environment) {
     Optional<Technology> technology = component.technology().flatMap(catalog::byId);
-    String name = names.of(component);
-    String dataClass = declared.dataClassOf(name).orElseGet(() -> proposed.of(component));
+    String name = storeNames.of(component);
+    String dataClass =
+        declaredFacts.dataClassOf(name).orElseGet(() -> proposedDataClasses.of(component));
     Facts detected = component.facts(environment).withUnmodelledUnknown();
-    Facts given = declared.ofStore(component.id(), name, dataClass);
-    Facts facts = detected.over(given).over(platform(component, environment));
+    Facts recordedFacts = declaredFacts.ofStore(component.id(), name, dataClass);
+    Facts facts = detected.over(recordedFacts).over(platformFact(component, environment));
     if (technology.isPresent()) {
       facts =
           new ProductDefaults(technology.get(), facts)
@@ -156,13 +160,13 @@ public final class DesignBuilder {
         component.members(),
         dataClass,
         onOneHost(component, environment),
-        given,
-        technology(component).over(detected),
+        recordedFacts,
+        technologyFact(component).over(detected),
         facts);
   }
 
-  /** The recognized technology, at its first location. */
-  private static Facts technology(Component component) {
+  /** Returns the fact that names the technology, citing the first place where it was detected. */
+  private static Facts technologyFact(Component component) {
     Facts.Collector facts = Facts.about(component.id());
     component
         .technology()
@@ -171,13 +175,17 @@ public final class DesignBuilder {
                 component.detectionSites().stream()
                     .findFirst()
                     .map(
-                        seen ->
+                        site ->
                             new FactOrigin.Detected(
-                                seen.at(), seen.detector(), component.recognized()))
+                                site.at(), site.detector(), component.recognized()))
                     .ifPresent(origin -> facts.add(Attributes.TECHNOLOGY, id, origin)));
     return facts.facts();
   }
 
+  /**
+   * Beside manifests for a cluster, a component that only Compose deploys runs on a single host,
+   * such as a developer's.
+   */
   private boolean onOneHost(Component component, Environment environment) {
     return hasManifests && isOnlyComposed(component, environment);
   }
@@ -189,29 +197,34 @@ public final class DesignBuilder {
         && platforms.contains(SourceFileKind.COMPOSE);
   }
 
-  /** The platform that deploys it, if that is a single one on a single host. */
-  private static Facts platform(Component component, Environment environment) {
+  /** Returns the fact that Compose is the platform, if nothing else deploys the component. */
+  private static Facts platformFact(Component component, Environment environment) {
     Facts.Collector facts = Facts.about(component.id());
     if (isOnlyComposed(component, environment)) {
       component.detectionSites().stream()
           .findFirst()
-          .map(seen -> new FactOrigin.Detected(seen.at(), seen.detector(), InferenceLevel.INFERRED))
+          .map(site -> new FactOrigin.Detected(site.at(), site.detector(), InferenceLevel.INFERRED))
           .ifPresent(origin -> facts.add(Attributes.PLATFORM, "compose", origin));
     }
     return facts.facts();
   }
 
-  /** Whether a service is deployed from this repository without its code. */
-  private static Facts pulled(Component component, Environment environment) {
+  /**
+   * Returns the fact that a service is a third-party image, if the repository deploys it without
+   * holding its code.
+   */
+  private static Facts thirdPartyImageFact(Component component, Environment environment) {
     Facts.Collector facts = Facts.about(component.id());
+    // The detector "modules" reports the modules of a build, so the code of such a component is
+    // here.
     boolean hasCode =
         component.facts(environment).get(Attributes.UNANALYZED_CODE).value().isPresent()
             || component.detectionSites().stream()
-                .anyMatch(seen -> seen.detector().equals("modules"));
+                .anyMatch(site -> site.detector().equals("modules"));
     if (component.presence() == ExistenceEvidenceKind.DEPLOYED && !hasCode) {
       component.detectionSites().stream()
           .findFirst()
-          .map(seen -> new FactOrigin.Detected(seen.at(), seen.detector(), InferenceLevel.INFERRED))
+          .map(site -> new FactOrigin.Detected(site.at(), site.detector(), InferenceLevel.INFERRED))
           .ifPresent(origin -> facts.add(Attributes.THIRD_PARTY_IMAGE, true, origin));
     }
     return facts.facts();
@@ -244,20 +257,28 @@ public final class DesignBuilder {
                             site.kind(),
                             site.owner(),
                             Optional.empty(),
-                            site.facts().over(declared.ofGuard(site.kind(), site.name()))))));
-    for (MutualExclusionGuard given : declared.guards()) {
-      boolean seen =
-          guards.stream().anyMatch(g -> g.kind() == given.kind() && g.id().equals(given.id()));
-      if (!seen) {
-        guards.add(guard(given));
+                            site.facts().over(declaredFacts.ofGuard(site.kind(), site.name()))))));
+    for (MutualExclusionGuard declaredGuard : declaredFacts.guards()) {
+      boolean isDetected =
+          guards.stream()
+              .anyMatch(
+                  guard ->
+                      guard.kind() == declaredGuard.kind()
+                          && guard.id().equals(declaredGuard.id()));
+      if (!isDetected) {
+        guards.add(guard(declaredGuard));
       }
     }
     return guards;
   }
 
-  private MutualExclusionGuard guard(MutualExclusionGuard guard) {
+  /**
+   * Adds the technology behind a guard, whose mechanism names either a product of the catalog or a
+   * component.
+   */
+  private MutualExclusionGuard guard(MutualExclusionGuard withTechnology) {
     Optional<Technology> technology =
-        guard
+        withTechnology
             .fact(Attributes.MECHANISM)
             .value()
             .flatMap(
@@ -271,15 +292,23 @@ public final class DesignBuilder {
                                     .flatMap(Component::technology)
                                     .flatMap(catalog::byId)));
     return new MutualExclusionGuard(
-        guard.id(), guard.kind(), guard.owner(), technology, guard.facts());
+        withTechnology.id(),
+        withTechnology.kind(),
+        withTechnology.owner(),
+        technology,
+        withTechnology.facts());
   }
 
   /** Flows that no component runs are evaluated once, in the first environment. */
-  private List<CodeFlow> flows(Topology own, Environment environment) {
-    boolean first =
+  private List<CodeFlow> flows(Topology deploymentTopology, Environment environment) {
+    boolean isFirstEnvironment =
         topology.environments().isEmpty() || topology.environments().get(0).equals(environment);
-    return own.flows().stream()
-        .filter(site -> site.owner().isEmpty() ? first : site.environments().contains(environment))
+    return deploymentTopology.flows().stream()
+        .filter(
+            site ->
+                site.owner().isEmpty()
+                    ? isFirstEnvironment
+                    : site.environments().contains(environment))
         .map(
             site ->
                 new CodeFlow(site.name(), site.kind(), site.owner(), site.steps(), site.facts()))
