@@ -22,8 +22,10 @@ public record Advice(
     String choose,
     String because,
     List<Alternative> insteadOf) {
-  private static final String ANY = "*";
-  private static final Pattern FACT = Pattern.compile("\\{([a-z-]+)}");
+  private static final String ANY_VALUE = "*";
+
+  /** Matches a placeholder such as {@code {voters}}. Group 1 is the name of the fact. */
+  private static final Pattern FACT_PLACEHOLDER = Pattern.compile("\\{([a-z-]+)}");
 
   public Advice {
     insteadOf = List.copyOf(insteadOf);
@@ -38,12 +40,13 @@ public record Advice(
         .allMatch(
             condition ->
                 facts.containsKey(condition.getKey())
-                    && (condition.getValue().contains(ANY)
+                    && (condition.getValue().contains(ANY_VALUE)
                         || condition.getValue().contains(facts.get(condition.getKey()))));
   }
 
   /**
-   * The same with the facts in its texts. Braces within a fact stay text.
+   * Returns a copy whose placeholders are replaced by the facts. Braces within the value of a fact
+   * are not expanded.
    *
    * @throws IllegalStateException if a text names a fact that is unknown and has no default
    */
@@ -54,17 +57,22 @@ public record Advice(
         fill(choose, facts),
         fill(because, facts),
         insteadOf.stream()
-            .map(other -> new Alternative(fill(other.what, facts), fill(other.why, facts)))
+            .map(
+                alternative ->
+                    new Alternative(fill(alternative.what, facts), fill(alternative.why, facts)))
             .toList());
   }
 
   private String fill(String text, Map<String, String> facts) {
-    return FACT.matcher(text)
+    return FACT_PLACEHOLDER
+        .matcher(text)
         .replaceAll(
-            name -> {
-              String value = facts.getOrDefault(name.group(1), defaults.get(name.group(1)));
+            placeholder -> {
+              String value =
+                  facts.getOrDefault(placeholder.group(1), defaults.get(placeholder.group(1)));
               if (value == null) {
-                throw new IllegalStateException("no fact for " + name.group() + " in: " + text);
+                throw new IllegalStateException(
+                    "no fact for " + placeholder.group() + " in: " + text);
               }
               return Matcher.quoteReplacement(value);
             });

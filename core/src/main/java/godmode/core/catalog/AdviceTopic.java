@@ -8,13 +8,14 @@ import java.util.SortedMap;
 /**
  * The recommendations for one topic, selected by the facts of the system.
  *
- * @param name {@code cap}
+ * @param name the name of the topic, such as {@code cap}
  * @param concept the page that explains the topic
- * @param simulate the protocol that shows it under faults
- * @param algorithms the algorithms that can be asked for, sorted by name
- * @param choices for a system that a request describes: the first match applies, and the last
- *     always matches
- * @param decisions for the parts of a reviewed design, by what its record decides
+ * @param simulate the simulated protocol that demonstrates the topic under faults
+ * @param algorithms the algorithms that a request can name, sorted by name
+ * @param choices the advice for a system that a request describes; the first match applies, and the
+ *     last entry always matches
+ * @param decisions the advice for the parts of a reviewed design, selected by the decisions in its
+ *     design record
  */
 public record AdviceTopic(
     String name,
@@ -29,11 +30,11 @@ public record AdviceTopic(
   }
 
   /**
-   * One that can be asked for by name.
+   * An algorithm that a request can name.
    *
-   * @param generate the pattern that implements it
-   * @param simulate the protocol that shows it under faults, with its settings: {@code crdt
-   *     type=or-set}
+   * @param generate the code pattern that implements it
+   * @param simulate the simulated protocol that demonstrates it under faults, with its settings:
+   *     {@code crdt type=or-set}
    */
   public record Algorithm(String generate, String simulate) {}
 
@@ -62,12 +63,12 @@ public record AdviceTopic(
   }
 
   /** The recommendation for a system. */
-  public Choice choice(Map<String, String> known) {
-    return choices.stream().filter(choice -> choice.advice().fits(known)).findFirst().orElseThrow();
+  public Choice choice(Map<String, String> facts) {
+    return choices.stream().filter(choice -> choice.advice().fits(facts)).findFirst().orElseThrow();
   }
 
   /** The algorithm of that name. */
-  public Optional<Algorithm> algorithm(String asked) {
-    return Optional.ofNullable(algorithms.get(asked));
+  public Optional<Algorithm> algorithm(String algorithmName) {
+    return Optional.ofNullable(algorithms.get(algorithmName));
   }
 }

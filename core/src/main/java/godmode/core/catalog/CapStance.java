@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * A technology's default CAP class and the settings that change it.
  *
- * @param tunableBy settings that change the class
+ * @param stance the class with default settings
+ * @param tunableBy the settings that change the class
  */
 public record CapStance(
     CapClass stance, List<String> tunableBy, Optional<String> note, SourceCitations provenance) {

@@ -10,8 +10,13 @@ public record ChartVersion(int major, int minor, int patch) implements Comparabl
   /** The lowest version. */
   public static final ChartVersion FIRST = new ChartVersion(0, 0, 0);
 
+  /**
+   * Matches {@code 1}, {@code v1.2} or {@code 1.2.3-rc1}. The groups are major, minor and patch;
+   * nine digits always fit an int.
+   */
   private static final Pattern VERSION =
       Pattern.compile("v?(\\d{1,9})(?:\\.(\\d{1,9}))?(?:\\.(\\d{1,9}))?.*");
+
   private static final Comparator<ChartVersion> ORDER =
       Comparator.comparingInt(ChartVersion::major)
           .thenComparingInt(ChartVersion::minor)

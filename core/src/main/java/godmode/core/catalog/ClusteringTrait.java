@@ -4,7 +4,8 @@ package godmode.core.catalog;
 public enum ClusteringTrait {
   /** Its servers may discover each other by means that are not visible in files. */
   JOINS_UNSEEN,
-  /** The members of one cluster hold replicas of all that it stores. */
+
+  /** The members of one cluster hold replicas of all its data. */
   REPLICATES,
   /** Its servers know each other only in order to replicate. */
   JOINS_TO_REPLICATE,

@@ -11,9 +11,9 @@ public record ConsistencyOptions(
     SourceCitations provenance) {
 
   /**
-   * A choice of levels.
+   * The levels that a client can choose for one kind of operation.
    *
-   * @param levels weakest first; empty when the level cannot be chosen
+   * @param levels the levels, weakest first; empty when the level cannot be chosen
    * @param standard the default level
    */
   public record Levels(List<String> levels, String standard, Optional<String> note) {

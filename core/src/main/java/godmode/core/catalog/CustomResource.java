@@ -6,13 +6,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A Kubernetes resource through which an operator runs the technology.
+ * A Kubernetes resource through which an operator runs a technology.
  *
- * @param api group and version; {@code *} stands for any text without a slash
- * @param members path to the number of members: {@code spec.replicas}
- * @param membersStandard the default when the path is absent
+ * @param api the API group and version; {@code *} stands for any text without a slash
+ * @param members the path to the number of members, such as {@code spec.replicas}
+ * @param membersStandard the default number of members, for a resource without that path
  * @param sets the operator's defaults for settings that the resource omits
- * @param paths other relevant paths, by meaning
+ * @param paths other relevant paths in the resource, keyed by their meaning
  */
 public record CustomResource(
     String api,

@@ -1,4 +1,4 @@
 package godmode.core.catalog;
 
-/** A Kubernetes resource that runs a technology, and where its numbers are. */
+/** A technology together with the description of a Kubernetes resource that runs it. */
 public record CustomResourceMatch(Technology technology, CustomResource resource) {}

@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The fix of a rule that is data. Texts are sentences, and may name values in braces.
+ * The fix of a rule that is defined in the catalog instead of in Java. Its texts are sentences, and
+ * may name values in braces.
  *
- * @param values literal values to set, by key of the setting or by name of the fact
- * @param edits further values to set, which the action describes in its own words
+ * @param values the literal values to set, by the key of the setting or the name of the fact
+ * @param edits further values to set, which {@code action} describes in its own words
  * @param action what to do besides setting the values; may be empty
- * @param steps what a running system needs, in order
- * @param alternatives other ways out, each starting with "Or"
+ * @param steps the steps that a running system needs, in order
+ * @param alternatives other solutions, each starting with "Or"
  */
 public record DeclarativeFix(
     Map<String, String> values,

@@ -5,16 +5,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A declarative rule that compares the facts of one subject. Its page defines it: the front matter
- * holds the conditions, and the examples are tests. Texts may contain fact names in braces, and
- * {@code {subject}}.
+ * A rule that only compares the facts of one subject, and is therefore defined by its Markdown
+ * page: the front matter holds the conditions, and the examples are tests. Texts may contain fact
+ * names in braces, and {@code {subject}}.
  *
  * @param about the kind of subject: {@code cluster}, {@code service}, {@code workload}, {@code
  *     link}, {@code design}, or a kind of flow
- * @param item id of the checklist item that it fails
- * @param answers whether a passing subject answers that item
- * @param cases the first match applies; the last has no conditions
- * @param page as Markdown, without the front matter
+ * @param item the id of the checklist item that a finding fails
+ * @param since the release that introduced the rule
+ * @param answers whether a subject that passes the rule also answers that checklist item
+ * @param formerly the earlier names of the rule
+ * @param cases the first matching case applies; the last one has no conditions
+ * @param page the text of the page as Markdown, without the front matter
  * @param checked the primary sources that were opened to confirm the consequence
  */
 public record DeclarativeRule(
@@ -37,15 +39,16 @@ public record DeclarativeRule(
   }
 
   /**
-   * One case.
+   * One set of conditions, and the verdict when they hold.
    *
-   * @param needs facts without which neither this case nor a later one can be decided
-   * @param when all must hold; an unknown one leaves the rule undecided
+   * @param needs the facts without which neither this case nor a later one can be decided
+   * @param when the conditions, which must all hold; an unknown one leaves the rule undecided
    * @param assumes a clause that the finding prints as its assumption
-   * @param severity words by {@code severity}, {@code in-development} and {@code in-production}
-   * @param text the reason, or what is wrong, as a clause
-   * @param consequence what happens then, in sentences; empty where nothing is wrong
-   * @param remedy the fix; empty where nothing is wrong
+   * @param severity the severity under each of the keys {@code severity}, {@code in-development}
+   *     and {@code in-production}
+   * @param text the reason for the verdict, or what is wrong, as a clause
+   * @param consequence the damage that follows, in sentences; empty if nothing is wrong
+   * @param remedy the fix; empty if nothing is wrong
    */
   public record Case(
       List<String> needs,
@@ -63,8 +66,8 @@ public record DeclarativeRule(
     }
 
     /** The severity under that key, if the case defines one. */
-    public Optional<String> severity(String word) {
-      return Optional.ofNullable(severity.get(word));
+    public Optional<String> severity(String key) {
+      return Optional.ofNullable(severity.get(key));
     }
   }
 
@@ -72,6 +75,7 @@ public record DeclarativeRule(
     formerly = List.copyOf(formerly);
     cases = List.copyOf(cases);
     checked = List.copyOf(checked);
+    // An unconditional last case ensures that every subject matches some case.
     if (cases.isEmpty() || !cases.get(cases.size() - 1).when().isEmpty()) {
       throw new IllegalArgumentException("the last case of " + name + " must have no conditions");
     }

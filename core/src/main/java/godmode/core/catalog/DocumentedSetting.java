@@ -8,18 +8,21 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A setting and the risk of its default.
+ * A setting of a product and the risk of its default.
  *
- * @param key as the vendor writes it; may name two spellings with {@code /}
+ * @param key the key as the vendor writes it; may name two spellings with {@code /}
  * @param scopes where it is set: server, client, topic, producer and so on
  * @param defaultValue the default as display text, with the versions in which it changed
- * @param defaults the same by version, as far as it is a plain value
- * @param unit of a number written without one: {@code ms}, {@code s}; empty for plain numbers
+ * @param defaults the default by version, as far as it is a plain value
+ * @param unit the unit of a number written without one: {@code ms}, {@code s}; empty for plain
+ *     numbers
  * @param safe the value that removes the risk
- * @param versions to which versions this applies; absent when to all that are supported
- * @param environment the variable of the official image that sets it
+ * @param why the explanation of the risk
+ * @param versions the versions to which the entry applies; absent if it applies to all supported
+ *     ones
+ * @param environment the environment variable of the official image that sets it
  * @param formerly an older key
- * @param aliases aliases that no naming convention covers
+ * @param aliases other names that no naming convention covers
  * @param mappings the attributes that it determines, by name, each with a mapping from setting
  *     values to attribute values; without a mapping the attribute takes the value itself
  */
@@ -49,7 +52,7 @@ public record DocumentedSetting(
     mappings = Collections.unmodifiableSortedMap(new TreeMap<>(mappings));
   }
 
-  /** Its other names. */
+  /** The names of the setting besides its key. */
   public List<String> spellings() {
     return Stream.of(environment.stream(), formerly.stream(), aliases.stream())
         .flatMap(names -> names)

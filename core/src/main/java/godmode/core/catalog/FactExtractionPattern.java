@@ -12,16 +12,16 @@ import java.util.regex.Pattern;
  * user-defined segments, or from a script statement. All patterns are regular expressions in which
  * a dot also matches a line break.
  *
- * @param in suffixes of the files to extract settings from; empty if the pattern extracts facts
+ * @param in the suffixes of the files to extract settings from; empty if the pattern extracts facts
  *     from settings
- * @param key the whole key of a setting; absent for any
- * @param value is searched in the value of the setting, or in the file
+ * @param key the pattern for the whole key of a setting; absent if any key qualifies
+ * @param value the pattern that is searched in the value of the setting, or in the file
  * @param with required prefixes of some setting's {@code key=value}; a file is searched only if it
  *     contains one of these words
  * @param without prefixes that no setting may have
- * @param says values by attribute or setting, {@code ?} for one that cannot be read; {@code $1} is
- *     the first group, {@code $#} how often the value was found; groups of {@code with} follow
- *     those of {@code value}
+ * @param says the resulting values by attribute or setting, with {@code ?} for one that cannot be
+ *     read; {@code $1} is the first group, and {@code $#} the number of matches; the groups of
+ *     {@code with} follow those of {@code value}
  * @param inferred whether the result follows from an omission
  */
 public record FactExtractionPattern(
@@ -40,8 +40,8 @@ public record FactExtractionPattern(
   }
 
   /** Compiles one of its patterns. */
-  public static Pattern pattern(String written) {
-    return Pattern.compile(written, Pattern.DOTALL);
+  public static Pattern pattern(String regex) {
+    return Pattern.compile(regex, Pattern.DOTALL);
   }
 
   /** Substitutes the groups for {@code $1} to {@code $9}. */

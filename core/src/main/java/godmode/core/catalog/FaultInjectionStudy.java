@@ -1,10 +1,11 @@
 package godmode.core.catalog;
 
 /**
- * An independent test under faults.
+ * A published, independent test of a product under injected faults, such as a Jepsen analysis.
  *
- * @param target product and version
- * @param year of publication
+ * @param target the product and version that were tested
+ * @param year the year of publication
+ * @param address the URL of the publication
  */
 public record FaultInjectionStudy(
     String target, int year, String finding, String address, SourceCitations provenance) {}

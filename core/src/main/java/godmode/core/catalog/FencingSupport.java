@@ -6,9 +6,9 @@ import java.util.Optional;
  * A technology's fencing token: a number that increases with every lease, so that a resource can
  * reject a stale holder (Kleppmann, How to do distributed locking, 2016).
  *
- * @param token what it is; begins with the word "none" if there is no such number
- * @param condition when {@code usableByResource} is conditional
- * @param how how a resource compares it
+ * @param token a description of the token; begins with the word "none" if there is no such number
+ * @param condition the condition that must hold if {@code usableByResource} is conditional
+ * @param how how a resource compares the token
  */
 public record FencingSupport(
     String token,

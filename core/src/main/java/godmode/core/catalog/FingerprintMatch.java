@@ -1,7 +1,8 @@
 package godmode.core.catalog;
 
 /**
- * A fingerprint that was found.
+ * A match of a fingerprint, which is a catalog pattern that identifies a technology by an image, a
+ * package, a key or the like.
  *
  * @param pattern the catalog's pattern, for the report
  */

@@ -25,59 +25,61 @@ final class FingerprintPatternIndex {
     }
 
     /** Of two patterns of one technology, the longer one wins, then the stronger. */
-    boolean saysMoreThan(Entry other) {
-      int longer = Integer.compare(glob.literalLength(), other.glob.literalLength());
-      return longer != 0 ? longer > 0 : strength.compareTo(other.strength) < 0;
+    boolean isMoreSpecificThan(Entry other) {
+      int lengthOrder = Integer.compare(glob.literalLength(), other.glob.literalLength());
+      return lengthOrder != 0 ? lengthOrder > 0 : strength.compareTo(other.strength) < 0;
     }
   }
 
-  private final Function<String, Glob> syntax;
-  private final Map<String, List<Entry>> literals = new HashMap<>();
-  private final List<Entry> globs = new ArrayList<>();
+  private final Function<String, Glob> globParser;
+  private final Map<String, List<Entry>> entriesByLiteral = new HashMap<>();
+  private final List<Entry> globEntries = new ArrayList<>();
 
   /** Caches lookups, because the modules of a repository have much in common. */
-  private final Map<String, List<FingerprintMatch>> found = new ConcurrentHashMap<>();
+  private final Map<String, List<FingerprintMatch>> matchesByText = new ConcurrentHashMap<>();
 
-  FingerprintPatternIndex(Function<String, Glob> syntax) {
-    this.syntax = syntax;
+  FingerprintPatternIndex(Function<String, Glob> globParser) {
+    this.globParser = globParser;
   }
 
   void add(
       List<String> patterns, Technology technology, ConnectionSide side, MatchStrength strength) {
     for (String pattern : patterns) {
-      Entry entry = new Entry(syntax.apply(pattern), technology, side, strength);
+      Entry entry = new Entry(globParser.apply(pattern), technology, side, strength);
       if (entry.glob().literal()) {
-        literals.computeIfAbsent(pattern, unused -> new ArrayList<>()).add(entry);
+        entriesByLiteral.computeIfAbsent(pattern, unused -> new ArrayList<>()).add(entry);
       } else {
-        globs.add(entry);
+        globEntries.add(entry);
       }
     }
   }
 
   /** One match for each technology, strong ones first. */
   List<FingerprintMatch> find(String text) {
-    return found.computeIfAbsent(text, this::search);
+    return matchesByText.computeIfAbsent(text, this::search);
   }
 
   private List<FingerprintMatch> search(String text) {
-    Map<String, Entry> best = new TreeMap<>();
-    for (Entry entry : literals.getOrDefault(text, List.of())) {
-      best.merge(entry.technology().id(), entry, FingerprintPatternIndex::better);
+    Map<String, Entry> bestByTechnology = new TreeMap<>();
+    for (Entry entry : entriesByLiteral.getOrDefault(text, List.of())) {
+      bestByTechnology.merge(entry.technology().id(), entry, FingerprintPatternIndex::moreSpecific);
     }
-    for (Entry entry : globs) {
+    for (Entry entry : globEntries) {
       if (entry.glob().matches(text)) {
-        best.merge(entry.technology().id(), entry, FingerprintPatternIndex::better);
+        bestByTechnology.merge(
+            entry.technology().id(), entry, FingerprintPatternIndex::moreSpecific);
       }
     }
-    return best.values().stream().map(Entry::match).sorted(STRONG_FIRST).toList();
+    return bestByTechnology.values().stream().map(Entry::match).sorted(STRONG_FIRST).toList();
   }
 
   /** The match with the longest pattern; none when two technologies share it. */
   List<FingerprintMatch> longest(String text) {
-    List<FingerprintMatch> found = find(text);
-    int length = found.stream().mapToInt(FingerprintPatternIndex::literalLength).max().orElse(0);
+    List<FingerprintMatch> matches = find(text);
+    int maxLength =
+        matches.stream().mapToInt(FingerprintPatternIndex::literalLength).max().orElse(0);
     List<FingerprintMatch> longest =
-        found.stream().filter(match -> literalLength(match) == length).toList();
+        matches.stream().filter(match -> literalLength(match) == maxLength).toList();
     return longest.size() == 1 ? longest : List.of();
   }
 
@@ -85,7 +87,7 @@ final class FingerprintPatternIndex {
     return Glob.of(match.pattern()).literalLength();
   }
 
-  private static Entry better(Entry one, Entry other) {
-    return other.saysMoreThan(one) ? other : one;
+  private static Entry moreSpecific(Entry current, Entry candidate) {
+    return candidate.isMoreSpecificThan(current) ? candidate : current;
   }
 }

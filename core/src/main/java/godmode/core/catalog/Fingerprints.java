@@ -72,9 +72,10 @@ public record Fingerprints(
   }
 
   private static SortedMap<PackageEcosystem, List<String>> copy(
-      Map<PackageEcosystem, List<String>> map) {
-    TreeMap<PackageEcosystem, List<String>> copy = new TreeMap<>();
-    map.forEach((ecosystem, patterns) -> copy.put(ecosystem, List.copyOf(patterns)));
-    return Collections.unmodifiableSortedMap(copy);
+      Map<PackageEcosystem, List<String>> patternsByEcosystem) {
+    TreeMap<PackageEcosystem, List<String>> sortedCopy = new TreeMap<>();
+    patternsByEcosystem.forEach(
+        (ecosystem, patterns) -> sortedCopy.put(ecosystem, List.copyOf(patterns)));
+    return Collections.unmodifiableSortedMap(sortedCopy);
   }
 }

@@ -6,15 +6,20 @@ import java.util.List;
 /** A pattern in which {@code *} matches any text except the separator, if there is one. */
 final class Glob {
   private final String pattern;
-  private final List<String> parts;
-  private final char separator;
-  private final boolean open;
 
-  private Glob(String pattern, List<String> parts, char separator, boolean open) {
+  /** The texts before, between and after the asterisks: {@code a*b} has {@code a} and {@code b}. */
+  private final List<String> literalParts;
+
+  /** The character that an asterisk does not match; NUL if it matches any text. */
+  private final char separator;
+
+  private final boolean allowsSuffix;
+
+  private Glob(String pattern, List<String> literalParts, char separator, boolean allowsSuffix) {
     this.pattern = pattern;
-    this.parts = parts;
+    this.literalParts = literalParts;
     this.separator = separator;
-    this.open = open;
+    this.allowsSuffix = allowsSuffix;
   }
 
   /** A glob whose asterisk matches any text. */
@@ -54,29 +59,35 @@ final class Glob {
   }
 
   boolean literal() {
-    return parts.size() == 1 && !open;
+    return literalParts.size() == 1 && !allowsSuffix;
   }
 
   /** The number of literal characters. A longer pattern is more specific. */
   int literalLength() {
-    return pattern.length() - (parts.size() - 1);
+    // There is one asterisk between each two parts.
+    return pattern.length() - (literalParts.size() - 1);
   }
 
   boolean matches(String text) {
-    return text.startsWith(parts.get(0)) && rest(text, parts.get(0).length(), 1);
+    return text.startsWith(literalParts.get(0))
+        && matchesRest(text, literalParts.get(0).length(), 1);
   }
 
-  /** Whether the parts from {@code part} on match the text from {@code from} on. */
-  private boolean rest(String text, int from, int part) {
-    if (part == parts.size()) {
-      return open || from == text.length();
+  /**
+   * Whether the parts from {@code partIndex} on match the text from {@code from} on. An asterisk
+   * precedes each of them.
+   */
+  private boolean matchesRest(String text, int from, int partIndex) {
+    if (partIndex == literalParts.size()) {
+      return allowsSuffix || from == text.length();
     }
-    String wanted = parts.get(part);
-    for (int at = from; at + wanted.length() <= text.length(); at++) {
-      if (text.startsWith(wanted, at) && rest(text, at + wanted.length(), part + 1)) {
+    String literalPart = literalParts.get(partIndex);
+    for (int position = from; position + literalPart.length() <= text.length(); position++) {
+      if (text.startsWith(literalPart, position)
+          && matchesRest(text, position + literalPart.length(), partIndex + 1)) {
         return true;
       }
-      if (at < text.length() && text.charAt(at) == separator) {
+      if (position < text.length() && text.charAt(position) == separator) {
         return false;
       }
     }

@@ -10,13 +10,16 @@ import java.util.Optional;
  * A configuration of one technology that causes outages or data loss. The catalog's README
  * describes the fields and the names that texts may use in braces.
  *
- * @param name of the rule; several variants and technologies may share it
- * @param item id of the checklist item that it fails
- * @param when all must hold
+ * @param name the name of the rule; several variants and technologies may share it
+ * @param item the id of the checklist item that a finding fails
+ * @param since the release that introduced the rule
+ * @param when the conditions, which must all hold
  * @param assumes a clause that the finding prints as its assumption
- * @param inDevelopment severity in development and test; empty if it is not reported there
- * @param bad values by setting or fact that are reported
- * @param good values by setting or fact that are not
+ * @param inDevelopment the severity in development and test; empty if it is not reported there
+ * @param acceptWhen the circumstances in which the risk is acceptable
+ * @param formerly the earlier names of the rule
+ * @param bad example values, by setting or fact, that are reported
+ * @param good example values, by setting or fact, that are not reported
  * @param checked the primary sources that were opened to confirm the consequence
  */
 public record Hazard(

@@ -6,10 +6,9 @@ import java.util.List;
  * One condition of a hazard. All conditions of a hazard must hold; there is no nesting, no
  * arithmetic and no pattern.
  *
- * @param subject key of a setting, or a fact: {@code members}, {@code voters}, {@code version},
- *     {@code persistent}, {@code used-as}
- * @param operands constants; of a comparison also the key of another setting, {@code members} or
- *     {@code majority}
+ * @param subject the key of a setting, or one of the {@link #FACTS}
+ * @param operands the constants to compare with; a comparison of amounts also accepts the key of
+ *     another setting, {@code members} or {@code majority}
  */
 public record HazardCondition(String subject, Operator operator, List<String> operands) {
   /** The supported operators. */
@@ -22,13 +21,16 @@ public record HazardCondition(String subject, Operator operator, List<String> op
     AT_LEAST,
     AT_MOST,
     BEGINS_WITH,
-    /** Whether it is a list or a command with that word. */
+
+    /** The value is a list or a command that contains the operand as a word. */
     INCLUDES,
-    /** Whether it lacks those words ({@code *} is any), or no file that was read sets it. */
+
+    /** The value lacks the operands ({@code *} is any word), or no file that was read sets it. */
     EXCLUDES,
     /** Whether the setting is present: {@code written: false} matches a missing setting. */
     WRITTEN,
-    /** How many members switch it on, at most. */
+
+    /** At most this many members enable the setting. */
     ON_AT_MOST,
     /** Whether another component of the technology has the same value. */
     SHARED;

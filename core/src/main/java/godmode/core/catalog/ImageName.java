@@ -5,49 +5,62 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The repository part of an image reference: no registry host, tag or digest.
+ * The repository part of an image reference, without registry host, tag or digest.
  *
- * @param segments of the path, {@code library} in front of an official image left out
- * @param ownerKnown false when an unresolved variable stood in front
+ * @param segments the segments of the path, without the {@code library} in front of an official
+ *     image
+ * @param ownerKnown false if the reference begins with an unresolved variable, as in {@code
+ *     ${REPO}/kafka}
  */
 public record ImageName(List<String> segments, boolean ownerKnown) {
-  /** The location of Bitnami's images since 2025. */
-  private static final Pattern MOVED = Pattern.compile("^bitnami(legacy|secure)$");
 
+  /**
+   * Matches {@code bitnamilegacy} and {@code bitnamisecure}, where Bitnami's images are since 2025.
+   */
+  private static final Pattern RELOCATED_BITNAMI = Pattern.compile("^bitnami(legacy|secure)$");
+
+  /** Stands in for an unresolved variable. No image name contains this character. */
   private static final char HOLE = '\0';
 
-  /** Empty when the name itself is a variable, or nothing is left. */
+  /**
+   * Parses an image reference. The result is empty if the name itself is a variable, or is blank.
+   */
   public static Optional<ImageName> parse(String image) {
     String text = withoutVariables(image.strip());
-    int digest = text.indexOf('@');
-    text = digest < 0 ? text : text.substring(0, digest);
-    int tag = text.indexOf(':', text.lastIndexOf('/') + 1);
-    text = tag < 0 ? text : text.substring(0, tag);
+    int digestStart = text.indexOf('@');
+    text = digestStart < 0 ? text : text.substring(0, digestStart);
+    // A colon before the last slash separates the port of the registry, not the tag.
+    int tagStart = text.indexOf(':', text.lastIndexOf('/') + 1);
+    text = tagStart < 0 ? text : text.substring(0, tagStart);
 
-    int hole = text.lastIndexOf(HOLE);
-    boolean ownerKnown = hole < 0;
+    int lastHole = text.lastIndexOf(HOLE);
+    boolean ownerKnown = lastHole < 0;
     if (!ownerKnown) {
-      if (!holesAreInFront(text, hole)) {
+      if (!holesAreInFront(text, lastHole)) {
         return Optional.empty();
       }
-      text = text.substring(hole + 1);
+      text = text.substring(lastHole + 1);
       text = text.startsWith("/") ? text.substring(1) : text;
     }
     List<String> segments = List.of(text.split("/", -1));
     if (segments.size() > 1 && isHost(segments.get(0))) {
       segments = segments.subList(1, segments.size());
     }
-    segments = segments.stream().map(name -> MOVED.matcher(name).replaceFirst("bitnami")).toList();
+    segments =
+        segments.stream()
+            .map(name -> RELOCATED_BITNAMI.matcher(name).replaceFirst("bitnami"))
+            .toList();
+    // Docker Hub treats library/mongo and mongo as the same official image.
     if (segments.size() == 2 && segments.get(0).equals("library")) {
       segments = segments.subList(1, 2);
     }
-    return segments.stream().anyMatch(ImageName::isNoName)
+    return segments.stream().anyMatch(ImageName::isInvalidSegment)
         ? Optional.empty()
         : Optional.of(new ImageName(List.copyOf(segments), ownerKnown));
   }
 
   /** Whether the segment is empty or the remainder of an incomplete variable. */
-  private static boolean isNoName(String segment) {
+  private static boolean isInvalidSegment(String segment) {
     return segment.isBlank() || segment.indexOf('{') >= 0 || segment.indexOf('}') >= 0;
   }
 
@@ -60,62 +73,74 @@ public record ImageName(List<String> segments, boolean ownerKnown) {
     return String.join("/", segments.subList(segments.size() - count, segments.size()));
   }
 
+  /**
+   * Follows Docker, which takes a first segment with a dot or a port, or localhost, for a registry.
+   */
   private static boolean isHost(String segment) {
     return segment.indexOf('.') >= 0 || segment.indexOf(':') >= 0 || segment.equals("localhost");
   }
 
   /**
-   * A variable may be host and owner ({@code ${REPO}/x}) or both with the slash ({@code ${R}x}).
+   * Whether the variables leave the name itself intact. They may stand for host and owner ({@code
+   * ${REPO}/kafka}), or for both and the slash ({@code ${PREFIX}kafka}).
    */
   private static boolean holesAreInFront(String text, int lastHole) {
-    String front = text.substring(0, lastHole + 1);
-    boolean wholeSegments = lastHole + 1 < text.length() && text.charAt(lastHole + 1) == '/';
-    boolean onlyHoles = front.chars().allMatch(c -> c == HOLE || c == '/');
-    return wholeSegments || (onlyHoles && text.indexOf('/', lastHole) < 0);
+    String prefix = text.substring(0, lastHole + 1);
+    boolean isFollowedBySlash = lastHole + 1 < text.length() && text.charAt(lastHole + 1) == '/';
+    boolean prefixHasOnlyHoles = prefix.chars().allMatch(c -> c == HOLE || c == '/');
+    return isFollowedBySlash || (prefixHasOnlyHoles && text.indexOf('/', lastHole) < 0);
   }
 
   /** Substitutes defaults ({@code ${A:-b}}) and leaves a hole for each unresolved variable. */
   private static String withoutVariables(String image) {
-    StringBuilder out = new StringBuilder();
-    int at = 0;
-    while (at < image.length()) {
+    StringBuilder resolved = new StringBuilder();
+    int position = 0;
+    while (position < image.length()) {
       int end;
-      if (image.startsWith("${", at) && (end = closing(image, at + 2)) >= 0) {
-        out.append(standard(image.substring(at + 2, end)));
-        at = end + 1;
-      } else if (image.startsWith("{{", at) && (end = image.indexOf("}}", at)) >= 0) {
-        out.append(HOLE);
-        at = end + 2;
-      } else if (image.charAt(at) == '$') {
-        at++;
-        while (at < image.length() && Character.isJavaIdentifierPart(image.charAt(at))) {
-          at++;
+      if (image.startsWith("${", position) && (end = closingBraceIndex(image, position + 2)) >= 0) {
+        resolved.append(defaultOrHole(image.substring(position + 2, end)));
+        position = end + 1;
+      } else if (image.startsWith("{{", position) && (end = image.indexOf("}}", position)) >= 0) {
+        // A template expression, such as Helm's {{ .Values.image }}, has no default to use.
+        resolved.append(HOLE);
+        position = end + 2;
+      } else if (image.charAt(position) == '$') {
+        position++;
+        while (position < image.length()
+            && Character.isJavaIdentifierPart(image.charAt(position))) {
+          position++;
         }
-        out.append(HOLE);
+        resolved.append(HOLE);
       } else {
-        out.append(image.charAt(at));
-        at++;
+        resolved.append(image.charAt(position));
+        position++;
       }
     }
-    return out.toString();
+    return resolved.toString();
   }
 
-  private static String standard(String expression) {
+  /**
+   * The default in the body of a variable ({@code A:-b} or {@code A-b}), or a hole if it has none.
+   */
+  private static String defaultOrHole(String expression) {
     int dash = expression.indexOf('-');
     if (dash <= 0) {
       return String.valueOf(HOLE);
     }
-    String standard = expression.substring(dash + 1);
-    return withoutVariables(standard);
+    String defaultValue = expression.substring(dash + 1);
+    return withoutVariables(defaultValue);
   }
 
-  private static int closing(String text, int from) {
+  /**
+   * The index of the brace that ends a variable, skipping nested variables; -1 if there is none.
+   */
+  private static int closingBraceIndex(String text, int from) {
     int depth = 1;
-    for (int at = from; at < text.length(); at++) {
-      if (text.startsWith("${", at)) {
+    for (int position = from; position < text.length(); position++) {
+      if (text.startsWith("${", position)) {
         depth++;
-      } else if (text.charAt(at) == '}' && --depth == 0) {
-        return at;
+      } else if (text.charAt(position) == '}' && --depth == 0) {
+        return position;
       }
     }
     return -1;

@@ -4,6 +4,9 @@ package godmode.core.catalog;
 public enum MatchStrength {
   /** Enough on its own. */
   STRONG,
-  /** Supports other evidence; other technologies or first-party code write the same. */
+
+  /**
+   * Only supports other evidence, because other technologies or first-party code use the same name.
+   */
   WEAK
 }

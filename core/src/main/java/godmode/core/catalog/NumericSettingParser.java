@@ -9,11 +9,15 @@ import java.util.regex.Pattern;
 
 /** Parses numeric settings with an optional unit: {@code 3}, {@code 10s}, {@code 2gb}. */
 public final class NumericSettingParser {
-  private static final Pattern WRITTEN =
+
+  /**
+   * Matches {@code 10s} or {@code -1.5 gb}. Group 1 is the number, and group 2 the unit, if any.
+   */
+  private static final Pattern NUMBER_WITH_UNIT =
       Pattern.compile("([+-]?\\d{1,30}(?:\\.\\d{1,9})?)\\s*([a-zµ]*)");
 
   /** Durations in milliseconds, sizes in bytes. */
-  private static final Map<String, BigDecimal> UNITS =
+  private static final Map<String, BigDecimal> FACTORS_BY_UNIT =
       Map.ofEntries(
           Map.entry("ms", BigDecimal.ONE),
           Map.entry("s", BigDecimal.valueOf(1000)),
@@ -32,18 +36,20 @@ public final class NumericSettingParser {
   private NumericSettingParser() {}
 
   /**
-   * The number in a text.
+   * Parses a number, and converts a duration to milliseconds and a size to bytes.
    *
-   * @param unit of a number that is written without one; empty if it is a plain number
+   * @param defaultUnit the unit of a number that is written without one; empty for a plain number
    */
-  public static Optional<BigDecimal> of(String text, String unit) {
-    Matcher matcher = WRITTEN.matcher(text.strip().toLowerCase(Locale.ROOT));
+  public static Optional<BigDecimal> of(String text, String defaultUnit) {
+    Matcher matcher = NUMBER_WITH_UNIT.matcher(text.strip().toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
       return Optional.empty();
     }
-    String written = matcher.group(2).isEmpty() ? unit : matcher.group(2);
+    String effectiveUnit = matcher.group(2).isEmpty() ? defaultUnit : matcher.group(2);
     Optional<BigDecimal> factor =
-        written.isEmpty() ? Optional.of(BigDecimal.ONE) : Optional.ofNullable(UNITS.get(written));
+        effectiveUnit.isEmpty()
+            ? Optional.of(BigDecimal.ONE)
+            : Optional.ofNullable(FACTORS_BY_UNIT.get(effectiveUnit));
     return factor.map(new BigDecimal(matcher.group(1))::multiply);
   }
 }

@@ -1,6 +1,9 @@
 package godmode.core.catalog;
 
-/** PACELC (Abadi, IEEE Computer 2012): in a partition A or C, else latency or consistency. */
+/**
+ * A PACELC class (Abadi, IEEE Computer 2012). During a partition (P), a system favors availability
+ * (A) or consistency (C); else (E) it favors latency (L) or consistency (C).
+ */
 public enum PacelcClass {
   PA_EL,
   PA_EC,

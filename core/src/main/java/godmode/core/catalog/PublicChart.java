@@ -10,24 +10,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A public Helm chart: what it deploys for which values. Paths select values; {@code
+ * Describes what a public Helm chart deploys for which values. Paths select values; {@code
  * racks[].members} selects one in every item. A condition is a path to a boolean, {@code
  * path=value}, or {@code path=*} for any value.
  *
- * @param name the publisher's name for it; not unique across publishers
+ * @param name the publisher's name for the chart; not unique across publishers
  * @param publisher the common name of the repository: {@code bitnami}
  * @param technology the technology of its servers; empty for a chart without servers, such as an
  *     operator
- * @param repositories where it is offered: host and path, without scheme and without its name
- * @param read the version that was read
- * @param servers the first match applies
- * @param defaults by path, in the order of the versions
- * @param settings values that are settings of the server, by path
- * @param texts paths to texts that are files of the server, and to mappings of its settings
+ * @param repositories where it is offered: host and path, without the scheme and the chart's name
+ * @param read the chart version on which this description is based
+ * @param servers the layouts that it can deploy; the first match applies
+ * @param defaults the default values by path, oldest version first
+ * @param settings the values that are settings of the server, by path
+ * @param texts the paths to values that hold a whole configuration file of the server, or a mapping
+ *     of its settings
  * @param isPlain whether omitted values have the product's default
  * @param aliases further names of what it deploys; {@code {name}} and {@code {release}} are
  *     placeholders, and other words in braces refer to values
- * @param subcharts bundled subcharts, each with its condition; they are configured under their
+ * @param subcharts the bundled subcharts, each with its condition; they are configured under their
  *     names
  * @param facts the attributes that its values determine; the first match per attribute applies
  * @param coordinator servers that it deploys for its own use, configured by the same values
@@ -60,22 +61,23 @@ public record PublicChart(
   public record Default(ChartVersion from, String value) {}
 
   /**
-   * One way to set it up. Several numbers are summed; a number may stand for itself.
+   * One layout of servers that the chart can deploy. A count is a path to a value or a literal
+   * number, and the counts in a list are summed.
    *
-   * @param from first version that is set up in that way
-   * @param when conditions that must all hold
-   * @param members those with data
-   * @param voters those that vote, where others do than the members
-   * @param arbiters those that vote and have no data
-   * @param sentinels how many Sentinels watch it
+   * @param from the first chart version with this layout
+   * @param when the conditions, which must all hold
+   * @param members the counts of members that hold data
+   * @param voters the counts of voters, if these differ from the members
+   * @param arbiters the counts of voters without data
+   * @param sentinels how many Sentinels monitor the servers
    * @param quorum how many Sentinels have to agree
-   * @param persistent conditions under which all data is on volumes; empty where it has none
-   * @param spread values that keep members on different nodes, highest precedence first
-   * @param budget where the disruption budget is configured; {@code .} at the top
-   * @param shards how many shards there are, if each has that many members
+   * @param persistent the conditions under which all data is on volumes; empty if it has no volumes
+   * @param spread the values that keep members on different nodes, highest precedence first
+   * @param budget where the disruption budget is configured; {@code .} for the top level
+   * @param shards how many shards there are, if {@code members} counts the members of one shard
    * @param shardReplicas how many replicas each primary has, if the members are divided into shards
-   * @param voterGroup storage, spread and budget of voters that hold no data
-   * @param anyMember Services that select the primary and its replicas alike
+   * @param voterGroup the storage, spread and budget of voters that hold no data
+   * @param anyMember the Services that select the primary and its replicas alike
    */
   public record Servers(
       ChartVersion from,
@@ -114,11 +116,13 @@ public record PublicChart(
 
   /** The versions at which the chart's behavior changes, including the first. */
   public SortedSet<ChartVersion> changeVersions() {
-    SortedSet<ChartVersion> turns = new TreeSet<>();
-    turns.add(ChartVersion.FIRST);
-    servers.forEach(one -> turns.add(one.from()));
-    defaults.values().forEach(values -> values.forEach(one -> turns.add(one.from())));
-    return turns;
+    SortedSet<ChartVersion> versions = new TreeSet<>();
+    versions.add(ChartVersion.FIRST);
+    servers.forEach(layout -> versions.add(layout.from()));
+    defaults
+        .values()
+        .forEach(values -> values.forEach(defaultValue -> versions.add(defaultValue.from())));
+    return versions;
   }
 
   /** All value paths that affect its servers. */
@@ -126,23 +130,25 @@ public record PublicChart(
     Set<String> paths = new TreeSet<>(settings.keySet());
     paths.addAll(texts);
     paths.addAll(defaults.keySet());
-    for (Servers one : servers) {
-      paths.addAll(one.members());
-      paths.addAll(one.spread());
-      one.when().forEach(condition -> paths.add(condition.replaceFirst("=.*", "")));
-      one.persistent().forEach(condition -> paths.add(condition.replaceFirst("=.*", "")));
+    for (Servers layout : servers) {
+      paths.addAll(layout.members());
+      paths.addAll(layout.spread());
+      // A condition such as architecture=replication has its path before the equals sign.
+      layout.when().forEach(condition -> paths.add(condition.replaceFirst("=.*", "")));
+      layout.persistent().forEach(condition -> paths.add(condition.replaceFirst("=.*", "")));
     }
     return paths;
   }
 
   /** The default at a path in a version; empty if it is unknown. */
   public Optional<String> defaultAt(String path, ChartVersion version) {
-    Optional<String> found = Optional.empty();
-    for (Default one : defaults.getOrDefault(path, List.of())) {
-      if (one.from().compareTo(version) <= 0) {
-        found = Optional.of(one.value()).filter(value -> !value.equals("?"));
+    Optional<String> latestDefault = Optional.empty();
+    // The defaults are sorted by version, so the last one that applies wins. "?" means unknown.
+    for (Default candidate : defaults.getOrDefault(path, List.of())) {
+      if (candidate.from().compareTo(version) <= 0) {
+        latestDefault = Optional.of(candidate.value()).filter(value -> !value.equals("?"));
       }
     }
-    return found;
+    return latestDefault;
   }
 }

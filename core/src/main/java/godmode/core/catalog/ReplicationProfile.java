@@ -6,11 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a product replicates: its defaults in our vocabulary, and the settings that change them.
+ * How a product replicates: its defaults as product-neutral attributes, and the settings that
+ * change them.
  *
  * @param variants the first one that applies and has a default for an attribute decides it; the
  *     last one has no conditions
- * @param settings by the name of the attribute that they give
+ * @param settings the product's settings, by the name of the attribute that each determines
  * @param unmodelled the settings that can change a result, and whose effect is not computed
  * @param sources where the defaults were checked; without any, they are unverified
  */
@@ -49,7 +50,7 @@ public record ReplicationProfile(
    */
   public record Setting(String key, int offset) {}
 
-  /** Behavior that the family alone does not determine. */
+  /** Behavior that does not follow from the product's kind of replication alone. */
   public enum Trait {
     /** Every member votes, unless the files name the voters. */
     MEMBERS_VOTE,
@@ -65,7 +66,8 @@ public record ReplicationProfile(
     LEAVES_IN_ORDER,
     /** A write waits for a majority of its copies if it can reach them, and else for one. */
     SLOPPY_QUORUM,
-    /** A write goes to other members if its usual ones are away. */
+
+    /** A write goes to other members if its usual replicas are down. */
     REPLACES_COPIES,
     /** Writes stop when its coordinator stops. */
     WRITES_NEED_COORDINATOR,

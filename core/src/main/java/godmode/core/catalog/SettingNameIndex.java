@@ -16,89 +16,104 @@ import java.util.TreeSet;
  * prefix.
  */
 public final class SettingNameIndex {
-  private static final String KEY = "{KEY}";
+  private static final String KEY_PLACEHOLDER = "{KEY}";
 
-  private static final String ANY = "*";
+  private static final String WILDCARD = "*";
 
-  private final Map<String, String> byName = new HashMap<>();
-  private final Map<String, String> byStart = new TreeMap<>();
-  private final List<String> prefixes = new ArrayList<>();
-  private final List<String> below = new ArrayList<>();
+  private final Map<String, String> keysByName = new HashMap<>();
+  private final Map<String, String> keysByNamePrefix = new TreeMap<>();
+
+  /**
+   * The normalized prefixes of environment variables, such as {@code kafka_}, highest precedence
+   * first.
+   */
+  private final List<String> environmentPrefixes = new ArrayList<>();
+
+  /** The normalized parent keys that may enclose a setting, such as {@code bootstrap_dcs_}. */
+  private final List<String> parentKeyPrefixes = new ArrayList<>();
 
   private SettingNameIndex(Technology technology) {
     TreeSet<String> keys = new TreeSet<>();
     technology.settings().forEach(setting -> keys.add(setting.key()));
     for (Hazard hazard : technology.hazards()) {
-      hazard.when().stream().filter(one -> !one.isFact()).forEach(one -> keys.add(one.subject()));
       hazard.when().stream()
-          .flatMap(one -> one.operands().stream())
+          .filter(condition -> !condition.isFact())
+          .forEach(condition -> keys.add(condition.subject()));
+      // A comparison may have another setting as its operand.
+      hazard.when().stream()
+          .flatMap(condition -> condition.operands().stream())
           .filter(operand -> technology.setting(operand).isPresent())
           .forEach(keys::add);
     }
     technology.replication().stream()
         .flatMap(profile -> profile.variants().stream())
         .flatMap(variant -> variant.when().keySet().stream())
+        // A condition names either an attribute or a setting of the product.
         .filter(name -> Attributes.named(name).isEmpty())
         .forEach(keys::add);
     for (DocumentedSetting setting : technology.settings()) {
-      setting.spellings().forEach(name -> name(plain(name), setting.key()));
+      setting.spellings().forEach(name -> register(normalized(name), setting.key()));
     }
-    keys.forEach(key -> name(plain(key), key));
+    // Keys are registered last, so that they win over an equal alias of another setting.
+    keys.forEach(key -> register(normalized(key), key));
     for (String pattern : technology.spelling().environment()) {
-      prefixes.add(plain(pattern.replace(KEY, "")));
+      environmentPrefixes.add(normalized(pattern.replace(KEY_PLACEHOLDER, "")));
     }
-    technology.spelling().parentKeys().forEach(path -> below.add(plain(path) + "_"));
+    technology
+        .spelling()
+        .parentKeys()
+        .forEach(path -> parentKeyPrefixes.add(normalized(path) + "_"));
   }
 
-  private void name(String name, String key) {
-    if (name.endsWith(ANY)) {
-      byStart.put(name.substring(0, name.length() - 1), key);
+  private void register(String name, String key) {
+    if (name.endsWith(WILDCARD)) {
+      keysByNamePrefix.put(name.substring(0, name.length() - 1), key);
     } else {
-      byName.put(name, key);
+      keysByName.put(name, key);
     }
   }
 
-  /** The setting names of a technology, cached per technology. */
+  /** Builds the index of a technology's setting names. */
   public static SettingNameIndex of(Technology technology) {
     return new SettingNameIndex(technology);
   }
 
   /** The catalog key for a spelling; empty if the setting is not in the catalog. */
-  public Optional<String> key(String written) {
-    String name = plain(written);
-    Optional<String> found = named(name);
-    boolean variable = written.equals(written.toUpperCase(Locale.ROOT));
-    for (String prefix : variable ? prefixes : below) {
-      if (found.isEmpty() && name.startsWith(prefix)) {
-        found = named(name.substring(prefix.length()));
+  public Optional<String> key(String spelling) {
+    String name = normalized(spelling);
+    Optional<String> key = lookUp(name);
+    boolean isEnvironmentVariable = spelling.equals(spelling.toUpperCase(Locale.ROOT));
+    for (String prefix : isEnvironmentVariable ? environmentPrefixes : parentKeyPrefixes) {
+      if (key.isEmpty() && name.startsWith(prefix)) {
+        key = lookUp(name.substring(prefix.length()));
       }
     }
-    return found;
+    return key;
   }
 
   /** The index of the variable pattern that produces a name; lower takes precedence. */
-  public int rank(String written) {
-    String name = plain(written);
+  public int rank(String variableName) {
+    String name = normalized(variableName);
     int rank = 0;
-    while (rank < prefixes.size()
-        && !(name.startsWith(prefixes.get(rank))
-            && named(name.substring(prefixes.get(rank).length())).isPresent())) {
+    while (rank < environmentPrefixes.size()
+        && !(name.startsWith(environmentPrefixes.get(rank))
+            && lookUp(name.substring(environmentPrefixes.get(rank).length())).isPresent())) {
       rank++;
     }
     return rank;
   }
 
-  private Optional<String> named(String name) {
-    return Optional.ofNullable(byName.get(name))
+  private Optional<String> lookUp(String name) {
+    return Optional.ofNullable(keysByName.get(name))
         .or(
             () ->
-                byStart.entrySet().stream()
-                    .filter(one -> name.startsWith(one.getKey()))
+                keysByNamePrefix.entrySet().stream()
+                    .filter(entry -> name.startsWith(entry.getKey()))
                     .map(Map.Entry::getValue)
                     .findFirst());
   }
 
-  private static String plain(String name) {
+  private static String normalized(String name) {
     return name.toLowerCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 }

@@ -9,16 +9,17 @@ import java.util.TreeMap;
 /**
  * The ways in which a technology's settings can be written.
  *
- * @param programs commands that start a server of it, and nothing else
- * @param files names of its own configuration files
- * @param environment variables, with {@code {KEY}} for the key in upper case: {@code KAFKA_{KEY}}
- * @param options command lines, with {@code {key}} and {@code {value}}; only for documentation and
- *     tests, as every option is read
+ * @param programs the commands that start its server, and nothing else
+ * @param files the names of its own configuration files
+ * @param environment patterns of environment variables, with {@code {KEY}} for the key in upper
+ *     case: {@code KAFKA_{KEY}}
+ * @param options patterns of command-line options, with {@code {key}} and {@code {value}}; only for
+ *     documentation and tests, as every option is read
  * @param parentKeys parent keys that may enclose a setting: {@code bootstrap.dcs}
  * @param voter a setting that marks vote-only servers, whose other settings are ignored: {@code
  *     process.roles=controller}
  * @param joins settings that only a cluster member has; a trailing {@code *} matches any text
- * @param usedAs packages that imply a use of the technology: {@code queue}
+ * @param usedAs the packages that imply a use of the technology, by that use, such as {@code queue}
  * @param patterns extraction patterns; if two give the same attribute, the first wins
  */
 public record SettingSyntax(
@@ -31,7 +32,8 @@ public record SettingSyntax(
     List<String> joins,
     SortedMap<String, List<String>> usedAs,
     List<FactExtractionPattern> patterns) {
-  /** Keys as they are. */
+
+  /** The syntax of a technology whose settings are written only under their own keys. */
   public static final SettingSyntax PLAIN =
       new SettingSyntax(
           List.of(),

@@ -8,16 +8,16 @@ import java.util.Optional;
  * A catalog entry: how to recognize a technology, and what it guarantees by default. Facts that
  * were not researched are absent, never guessed.
  *
- * @param id stable, lower-case; the file name in the catalog
- * @param type what a component that runs it is
+ * @param id a stable, lower-case name, which is also the file name in the catalog
+ * @param type the type of a component that runs it
  * @param roles what it is used as, the primary use first
  * @param stateful whether a lost member can take data or a quorum with it
- * @param quorums one for each group of voters; empty when nobody votes
- * @param sources general reading; single facts name their own
+ * @param quorums one model for each group of voters; empty when nobody votes
+ * @param sources general references; single facts name their own
  * @param spelling how its settings are written
  * @param hazards configurations that cause outages or data loss
- * @param traits what rules need to know of its members and clients
- * @param replication what the failure analysis needs to know; absent if it keeps no data
+ * @param traits the behavior of its members and clients that rules depend on
+ * @param replication the input of the failure analysis; absent if it keeps no data
  */
 public record Technology(
     String id,
@@ -121,7 +121,7 @@ public record Technology(
     return primaryRole() == TechnologyRole.OBSERVABILITY || primaryRole() == TechnologyRole.ADMIN;
   }
 
-  /** Whether its members or clients behave so. */
+  /** Whether its members or clients have the trait. */
   public boolean has(ClusteringTrait trait) {
     return traits.contains(trait);
   }
@@ -132,8 +132,8 @@ public record Technology(
   }
 
   /** The quorum of this group of voters. */
-  public Optional<QuorumModel> quorum(String of) {
-    return quorums.stream().filter(quorum -> quorum.of().equals(of)).findFirst();
+  public Optional<QuorumModel> quorum(String voterGroup) {
+    return quorums.stream().filter(quorum -> quorum.of().equals(voterGroup)).findFirst();
   }
 
   @Override

@@ -26,33 +26,39 @@ final class TechnologyIndex implements TechnologyLookup {
   private static final List<String> APPLICATION_PREFIXES =
       List.of("spring.", "quarkus.", "management.", "eureka.", "zuul.");
 
-  private final List<Technology> all;
-  private final Function<String, List<PublicChart>> charts;
-  private final Map<String, Technology> ids = new HashMap<>();
+  private final List<Technology> sortedTechnologies;
+  private final Function<String, List<PublicChart>> chartLoader;
+  private final Map<String, Technology> technologiesById = new HashMap<>();
   private final FingerprintPatternIndex images = new FingerprintPatternIndex(Glob::ofPath);
+
+  /** Image names without an owner, for references whose owner is an unresolved variable. */
   private final FingerprintPatternIndex bareImages = new FingerprintPatternIndex(Glob::ofPath);
-  private final FingerprintPatternIndex imageNames = new FingerprintPatternIndex(Glob::ofPath);
+
+  /** Image names that only resemble a technology, such as {@code acme/redis}. */
+  private final FingerprintPatternIndex weakImages = new FingerprintPatternIndex(Glob::ofPath);
+
   private final Map<PackageEcosystem, FingerprintPatternIndex> dependencies =
       new EnumMap<>(PackageEcosystem.class);
   private final FingerprintPatternIndex urlSchemes = new FingerprintPatternIndex(Glob::ofBeginning);
-  private final FingerprintPatternIndex keys = new FingerprintPatternIndex(Glob::of);
+  private final FingerprintPatternIndex configurationKeys = new FingerprintPatternIndex(Glob::of);
   private final FingerprintPatternIndex keysWithValue = new FingerprintPatternIndex(Glob::of);
   private final FingerprintPatternIndex environment = new FingerprintPatternIndex(Glob::of);
   private final FingerprintPatternIndex files = new FingerprintPatternIndex(Glob::ofPath);
   private final FingerprintPatternIndex javaImports = new FingerprintPatternIndex(Glob::of);
   private final FingerprintPatternIndex annotations = new FingerprintPatternIndex(Glob::of);
-  private final Map<String, List<ResourcePattern>> resources = new HashMap<>();
+  private final Map<String, List<ResourcePattern>> resourcePatternsByKind = new HashMap<>();
 
   private record ResourcePattern(Glob api, CustomResourceMatch match) {}
 
-  TechnologyIndex(List<Technology> technologies, Function<String, List<PublicChart>> charts) {
-    this.charts = charts;
-    all = technologies.stream().sorted(Comparator.comparing(Technology::id)).toList();
+  TechnologyIndex(List<Technology> technologies, Function<String, List<PublicChart>> chartLoader) {
+    this.chartLoader = chartLoader;
+    sortedTechnologies =
+        technologies.stream().sorted(Comparator.comparing(Technology::id)).toList();
     for (PackageEcosystem ecosystem : PackageEcosystem.values()) {
       dependencies.put(ecosystem, new FingerprintPatternIndex(Glob::of));
     }
-    for (Technology technology : all) {
-      if (ids.put(technology.id(), technology) != null) {
+    for (Technology technology : sortedTechnologies) {
+      if (technologiesById.put(technology.id(), technology) != null) {
         throw new IllegalArgumentException("two technologies are called " + technology.id());
       }
       addImages(technology);
@@ -66,10 +72,11 @@ final class TechnologyIndex implements TechnologyLookup {
     Fingerprints fingerprints = technology.fingerprints();
     images.add(fingerprints.images(), technology, SERVER, STRONG);
     bareImages.add(bareNames(technology), technology, SERVER, STRONG);
-    imageNames.add(fingerprints.weakImages(), technology, SERVER, WEAK);
+    weakImages.add(fingerprints.weakImages(), technology, SERVER, WEAK);
     for (String image : fingerprints.images()) {
+      // The name of an official image under another owner, as in acme/redis, may be a custom build.
       if (image.indexOf('/') < 0) {
-        imageNames.add(List.of("*/" + image, "*/*/" + image), technology, SERVER, WEAK);
+        weakImages.add(List.of("*/" + image, "*/*/" + image), technology, SERVER, WEAK);
       }
     }
   }
@@ -80,10 +87,10 @@ final class TechnologyIndex implements TechnologyLookup {
   private static List<String> bareNames(Technology technology) {
     List<String> names = new ArrayList<>(technology.fingerprints().bareImages());
     for (String image : technology.fingerprints().images()) {
-      String last = image.substring(image.lastIndexOf('/') + 1);
-      boolean named = image.equals(last) || last.contains(technology.id());
-      if (named && last.indexOf('*') < 0 && !names.contains(last)) {
-        names.add(last);
+      String lastSegment = image.substring(image.lastIndexOf('/') + 1);
+      boolean namesTechnology = image.equals(lastSegment) || lastSegment.contains(technology.id());
+      if (namesTechnology && lastSegment.indexOf('*') < 0 && !names.contains(lastSegment)) {
+        names.add(lastSegment);
       }
     }
     return names;
@@ -93,10 +100,12 @@ final class TechnologyIndex implements TechnologyLookup {
     Fingerprints fingerprints = technology.fingerprints();
     fingerprints
         .dependencies()
-        .forEach((in, names) -> dependenciesOf(in).add(names, technology, CLIENT, STRONG));
+        .forEach(
+            (ecosystem, names) -> dependenciesOf(ecosystem).add(names, technology, CLIENT, STRONG));
     fingerprints
         .serverDependencies()
-        .forEach((in, names) -> dependenciesOf(in).add(names, technology, SERVER, STRONG));
+        .forEach(
+            (ecosystem, names) -> dependenciesOf(ecosystem).add(names, technology, SERVER, STRONG));
     for (String prefix : fingerprints.javaImports()) {
       javaImports.add(List.of(prefix + "*"), technology, CLIENT, STRONG);
     }
@@ -108,20 +117,23 @@ final class TechnologyIndex implements TechnologyLookup {
     Fingerprints fingerprints = technology.fingerprints();
     urlSchemes.add(fingerprints.urlSchemes(), technology, CLIENT, STRONG);
     for (String key : fingerprints.configurationKeys()) {
+      // Some keys identify a technology only with a certain value, which is compared as written.
       if (key.indexOf('=') >= 0) {
         String name = relaxed(key.substring(0, key.indexOf('=')));
         keysWithValue.add(
             List.of(name + key.substring(key.indexOf('='))), technology, CLIENT, STRONG);
       } else {
-        keys.add(List.of(relaxed(key)), technology, CLIENT, STRONG);
-        if (isApplications(key)) {
+        configurationKeys.add(List.of(relaxed(key)), technology, CLIENT, STRONG);
+        if (isApplicationKey(key)) {
           environment.add(List.of(environmentName(key)), technology, CLIENT, STRONG);
         }
       }
     }
     for (String key : fingerprints.serverConfigurationKeys()) {
-      keys.add(List.of(relaxed(key)), technology, SERVER, isApplications(key) ? STRONG : WEAK);
-      if (isApplications(key)) {
+      // A server's own keys can be generic, whereas a framework prefix makes a key unambiguous.
+      configurationKeys.add(
+          List.of(relaxed(key)), technology, SERVER, isApplicationKey(key) ? STRONG : WEAK);
+      if (isApplicationKey(key)) {
         environment.add(List.of(environmentName(key)), technology, SERVER, STRONG);
       }
     }
@@ -134,13 +146,13 @@ final class TechnologyIndex implements TechnologyLookup {
   }
 
   /** Whether the key is an application's own, in which case the environment may set it, too. */
-  private static boolean isApplications(String key) {
+  private static boolean isApplicationKey(String key) {
     return APPLICATION_PREFIXES.stream().anyMatch(key::startsWith);
   }
 
   private void addResources(Technology technology) {
     for (CustomResource resource : technology.fingerprints().resources()) {
-      resources
+      resourcePatternsByKind
           .computeIfAbsent(resource.kind(), unused -> new ArrayList<>())
           .add(
               new ResourcePattern(
@@ -150,17 +162,17 @@ final class TechnologyIndex implements TechnologyLookup {
 
   @Override
   public List<Technology> all() {
-    return all;
+    return sortedTechnologies;
   }
 
   @Override
   public List<PublicChart> charts(String name) {
-    return charts.apply(name);
+    return chartLoader.apply(name);
   }
 
   @Override
   public Optional<Technology> byId(String id) {
-    return Optional.ofNullable(ids.get(id));
+    return Optional.ofNullable(technologiesById.get(id));
   }
 
   @Override
@@ -169,21 +181,27 @@ final class TechnologyIndex implements TechnologyLookup {
   }
 
   private Optional<Technology> byImage(ImageName name) {
+    // In ${REPO}/kafka the owner is unknown, so the last segment has to decide alone.
     if (!name.ownerKnown() && name.segments().size() == 1) {
       return first(bareImages.longest(name.tail(1)));
     }
-    Optional<Technology> exact = first(images.longest(name.repository()));
+    Optional<Technology> match = first(images.longest(name.repository()));
     // A mirror keeps the whole name behind its own folders: mirror/bitnami/kafka, x/library/mongo.
-    for (int count = name.segments().size() - 1; exact.isEmpty() && count >= 2; count--) {
-      String tail = name.tail(count);
-      exact = first(images.longest(tail.startsWith("library/") ? tail.substring(8) : tail));
+    for (int segmentCount = name.segments().size() - 1;
+        match.isEmpty() && segmentCount >= 2;
+        segmentCount--) {
+      String tail = name.tail(segmentCount);
+      match =
+          first(
+              images.longest(
+                  tail.startsWith("library/") ? tail.substring("library/".length()) : tail));
     }
-    return exact;
+    return match;
   }
 
   @Override
   public List<FingerprintMatch> byImageName(String image) {
-    return ImageName.parse(image).map(name -> imageNames.find(name.repository())).orElse(List.of());
+    return ImageName.parse(image).map(name -> weakImages.find(name.repository())).orElse(List.of());
   }
 
   @Override
@@ -197,18 +215,21 @@ final class TechnologyIndex implements TechnologyLookup {
 
   @Override
   public Optional<Technology> byUrlScheme(String value) {
+    // An address has a scheme with a colon, or is a connection string of key=value pairs.
     if (value.indexOf(':') < 0 && value.indexOf('=') < 0) {
       return Optional.empty();
     }
     return first(urlSchemes.longest(withoutWrapper(value.strip())));
   }
 
+  /** Removes a wrapper driver: {@code jdbc:p6spy:mysql://db} becomes {@code jdbc:mysql://db}. */
   private static String withoutWrapper(String address) {
     for (String protocol : List.of("jdbc:", "r2dbc:")) {
       for (String wrapper : DRIVER_WRAPPERS) {
         if (address.startsWith(protocol + wrapper)) {
-          String inner = address.substring(protocol.length() + wrapper.length());
-          return inner.startsWith(protocol) ? inner : protocol + inner;
+          String wrappedAddress = address.substring(protocol.length() + wrapper.length());
+          // Some wrappers repeat the protocol in the wrapped address.
+          return wrappedAddress.startsWith(protocol) ? wrappedAddress : protocol + wrappedAddress;
         }
       }
     }
@@ -217,7 +238,7 @@ final class TechnologyIndex implements TechnologyLookup {
 
   @Override
   public List<FingerprintMatch> byConfigurationKey(String key) {
-    return keys.find(relaxed(key));
+    return configurationKeys.find(relaxed(key));
   }
 
   @Override
@@ -232,9 +253,10 @@ final class TechnologyIndex implements TechnologyLookup {
 
   @Override
   public List<FingerprintMatch> byFileName(String path) {
-    String last = path.substring(path.lastIndexOf('/') + 1);
-    int folder = path.lastIndexOf('/', path.length() - last.length() - 2) + 1;
-    return union(files.find(path.substring(folder)), files.find(last));
+    String fileName = path.substring(path.lastIndexOf('/') + 1);
+    // A pattern may include the parent folder. The search starts before the slash that ends it.
+    int parentFolderStart = path.lastIndexOf('/', path.length() - fileName.length() - 2) + 1;
+    return union(files.find(path.substring(parentFolderStart)), files.find(fileName));
   }
 
   /** All matches of the first list, and those of the second for other technologies. */
@@ -243,7 +265,7 @@ final class TechnologyIndex implements TechnologyLookup {
     List<FingerprintMatch> union = new ArrayList<>(first);
     for (FingerprintMatch match : second) {
       String id = match.technology().id();
-      if (first.stream().noneMatch(seen -> seen.technology().id().equals(id))) {
+      if (first.stream().noneMatch(earlier -> earlier.technology().id().equals(id))) {
         union.add(match);
       }
     }
@@ -252,7 +274,7 @@ final class TechnologyIndex implements TechnologyLookup {
 
   @Override
   public List<CustomResourceMatch> byResource(String apiVersion, String kind) {
-    return resources.getOrDefault(kind, List.of()).stream()
+    return resourcePatternsByKind.getOrDefault(kind, List.of()).stream()
         .filter(pattern -> pattern.api().matches(apiVersion))
         .map(ResourcePattern::match)
         .toList();
@@ -277,6 +299,10 @@ final class TechnologyIndex implements TechnologyLookup {
     return key.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
   }
 
+  /**
+   * The variable from which Spring binds a key: {@code spring.redis.host} is {@code
+   * SPRING_REDIS_HOST}.
+   */
   private static String environmentName(String key) {
     return key.toUpperCase(Locale.ROOT).replace("-", "").replace('.', '_');
   }

@@ -10,7 +10,7 @@ import java.util.function.Function;
  */
 public interface TechnologyLookup {
 
-  /** An index over these, without charts. */
+  /** Builds an index over the technologies, without charts. */
   static TechnologyLookup of(List<Technology> technologies) {
     return of(technologies, name -> List.of());
   }
@@ -21,7 +21,7 @@ public interface TechnologyLookup {
     return new TechnologyIndex(technologies, charts);
   }
 
-  /** All, sorted by id. */
+  /** All technologies, sorted by id. */
   List<Technology> all();
 
   Optional<Technology> byId(String id);

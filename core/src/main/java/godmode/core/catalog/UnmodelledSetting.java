@@ -10,12 +10,12 @@ import java.util.function.Function;
  * A setting of a product that can change the result of the failure analysis, in a way that is not
  * computed. In the lists of values, {@code >1} is any larger number.
  *
- * @param key as the product spells it; {@code *} stands for any text
- * @param changes the attributes that are unknown if it is written
+ * @param key the key as the product spells it; {@code *} stands for any text
+ * @param changes the attributes that become unknown if the setting is present
  * @param only the values that have an effect; empty if all but the harmless ones do
  * @param harmless the values that have no effect, or whose effect is modelled
- * @param exceptions values of other settings or attributes beside which it has no effect; {@code -}
- *     means that none is written, and {@code *} is any
+ * @param exceptions values of other settings or attributes that cancel its effect; {@code -} means
+ *     that the other setting is absent, and {@code *} is any value
  */
 public record UnmodelledSetting(
     String key,
@@ -46,20 +46,25 @@ public record UnmodelledSetting(
   public boolean isExcepted(Function<String, Optional<String>> valueOf) {
     return exceptions.entrySet().stream()
         .anyMatch(
-            it ->
+            exception ->
                 valueOf
-                    .apply(it.getKey())
-                    .map(value -> it.getValue().contains(ANY) || isOneOf(it.getValue(), value))
-                    .orElse(it.getValue().contains(NOT_WRITTEN)));
+                    .apply(exception.getKey())
+                    .map(
+                        value ->
+                            exception.getValue().contains(ANY)
+                                || isOneOf(exception.getValue(), value))
+                    .orElse(exception.getValue().contains(NOT_WRITTEN)));
   }
 
   private static boolean isOneOf(List<String> accepted, String value) {
     return accepted.stream()
         .anyMatch(
-            one ->
-                one.startsWith(">")
+            acceptedValue ->
+                // An entry such as ">1" accepts any larger whole number.
+                acceptedValue.startsWith(">")
                     ? value.matches("\\d+")
-                        && Double.parseDouble(value) > Double.parseDouble(one.substring(1))
-                    : BooleanSettingParser.isSame(one, value));
+                        && Double.parseDouble(value)
+                            > Double.parseDouble(acceptedValue.substring(1))
+                    : BooleanSettingParser.isSame(acceptedValue, value));
   }
 }

@@ -10,13 +10,23 @@ import java.util.regex.Pattern;
  * versions.
  */
 public record VersionRange(List<Bound> bounds) {
+
+  /**
+   * Matches one bound, such as {@code >=3.0}. Group 1 is the operator, if any, and group 2 the
+   * version.
+   */
   private static final Pattern BOUND = Pattern.compile("(<=|>=|<|>|=)?\\s*v?(\\d+(?:\\.\\d+)*)");
-  private static final Pattern LEADING = Pattern.compile("^\\D{0,3}?(\\d+(?:\\.\\d+)*)");
+
+  /**
+   * Captures the version at the start of a tag, after at most three other characters: {@code
+   * v3.5.1}, {@code pg16}.
+   */
+  private static final Pattern LEADING_VERSION = Pattern.compile("^\\D{0,3}?(\\d+(?:\\.\\d+)*)");
 
   /** One comparison with a version. */
   private record Bound(String comparison, List<Integer> version) {
-    boolean holds(List<Integer> other) {
-      int order = compare(other, version);
+    boolean holds(List<Integer> candidate) {
+      int order = compare(candidate, version);
       return switch (comparison) {
         case "<" -> order < 0;
         case "<=" -> order <= 0;
@@ -44,16 +54,17 @@ public record VersionRange(List<Bound> bounds) {
   public static VersionRange of(String text) {
     List<Bound> bounds = new ArrayList<>();
     Matcher matcher = BOUND.matcher(text);
-    int end = 0;
+    int parsedEnd = 0;
     while (matcher.find()) {
-      if (!text.substring(end, matcher.start()).isBlank()) {
+      // Text between two bounds is invalid; the check after the loop reports it.
+      if (!text.substring(parsedEnd, matcher.start()).isBlank()) {
         break;
       }
       bounds.add(
           new Bound(matcher.group(1) == null ? "=" : matcher.group(1), numbers(matcher.group(2))));
-      end = matcher.end();
+      parsedEnd = matcher.end();
     }
-    if (bounds.isEmpty() || !text.substring(end).isBlank()) {
+    if (bounds.isEmpty() || !text.substring(parsedEnd).isBlank()) {
       throw new IllegalArgumentException(
           "'" + text + "' is no range of versions: write >=3.0 <4.0");
     }
@@ -62,13 +73,14 @@ public record VersionRange(List<Bound> bounds) {
 
   /** Whether a text begins with a version, as tags of images mostly do. */
   public static boolean isVersion(String text) {
-    return LEADING.matcher(text).find();
+    return LEADING_VERSION.matcher(text).find();
   }
 
   /** Whether the range contains a version. A suffix is ignored, as in {@code 3.12-management}. */
   public boolean includes(String version) {
-    Matcher matcher = LEADING.matcher(version);
+    Matcher matcher = LEADING_VERSION.matcher(version);
     if (!matcher.find()) {
+      // A tag such as "latest" names no version, so only the unbounded range contains it.
       return bounds.isEmpty();
     }
     List<Integer> numbers = numbers(matcher.group(1));
@@ -78,6 +90,7 @@ public record VersionRange(List<Bound> bounds) {
   private static List<Integer> numbers(String version) {
     List<Integer> numbers = new ArrayList<>();
     for (String part : version.split("\\.", -1)) {
+      // More than nine digits, as in a timestamp, may overflow an int.
       numbers.add(part.length() > 9 ? Integer.MAX_VALUE : Integer.valueOf(part));
     }
     return numbers;

@@ -3,11 +3,11 @@ package godmode.core.consistency;
 import java.util.List;
 
 /**
- * Answers that no system can satisfy together.
+ * Answers of the design record that no system can satisfy together.
  *
- * @param data the class of data they are about
- * @param why as one sentence
- * @param run the shortest execution that proves it, one sentence per step
+ * @param data the class of data that the answers are about
+ * @param why the reason for the conflict, as one sentence
+ * @param run the shortest execution that proves the conflict, one sentence per step
  * @param paths where the design record holds the answers
  */
 public record ConflictingAnswers(String data, String why, List<String> run, List<String> paths) {

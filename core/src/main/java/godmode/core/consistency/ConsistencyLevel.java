@@ -2,7 +2,10 @@ package godmode.core.consistency;
 
 import java.util.List;
 
-/** The consistency levels of operations, strongest first. */
+/**
+ * Tells which consistency levels need contact between replicas, and so cannot be kept on both sides
+ * of a partition.
+ */
 final class ConsistencyLevel {
   static final String LINEARIZABLE = "linearizable";
   private static final String BOUNDED = "bounded-staleness";
