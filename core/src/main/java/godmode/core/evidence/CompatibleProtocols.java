@@ -34,8 +34,9 @@ public final class CompatibleProtocols {
   private CompatibleProtocols() {}
 
   /** Whether a client of one may be talking to the other: they are one product, or one family. */
-  public static boolean areCompatible(String one, String other) {
-    return one.equals(other)
-        || FAMILIES.stream().anyMatch(family -> family.contains(one) && family.contains(other));
+  public static boolean areCompatible(String technology, String otherTechnology) {
+    return technology.equals(otherTechnology)
+        || FAMILIES.stream()
+            .anyMatch(family -> family.contains(technology) && family.contains(otherTechnology));
   }
 }

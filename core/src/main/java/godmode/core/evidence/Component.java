@@ -75,8 +75,8 @@ public record Component(
 
   /** What is known of it in one environment. */
   public Facts facts(Environment environment) {
-    Facts found = facts.get(environment);
-    return found == null ? Facts.none(id) : found;
+    Facts environmentFacts = facts.get(environment);
+    return environmentFacts == null ? Facts.none(id) : environmentFacts;
   }
 
   /**
@@ -91,8 +91,8 @@ public record Component(
 
   /** The same component, which also takes part in an environment, with its default facts. */
   Component alsoIn(Environment environment) {
-    SortedMap<Environment, Facts> more = new TreeMap<>(facts);
-    more.putIfAbsent(environment, facts(Environment.DEFAULT));
+    SortedMap<Environment, Facts> extendedFacts = new TreeMap<>(facts);
+    extendedFacts.putIfAbsent(environment, facts(Environment.DEFAULT));
     return new Component(
         id,
         names,
@@ -100,7 +100,7 @@ public record Component(
         technology,
         presence,
         members,
-        more,
+        extendedFacts,
         platforms,
         detectionSites,
         recognized);

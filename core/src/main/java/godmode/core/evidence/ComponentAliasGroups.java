@@ -14,20 +14,34 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Groups the names that belong to one component.
+ * Groups the names that belong to one component, as a union-find structure. An alias claim (a tie)
+ * says that two names mean the same component.
  *
  * <p>Things that one file runs side by side stay separate even if a name links them, such as two
  * containers built from one module or two versions behind one address. The shared name and its
  * claims then apply to each of them.
  */
 final class ComponentAliasGroups {
+
+  /** The parent of each name in the union-find forest. The root of a tree represents its group. */
   private final Map<ScopedComponentName, ScopedComponentName> parents = new HashMap<>();
-  private final Map<ScopedComponentName, Set<Slot>> slots = new HashMap<>();
+
+  /** The places where the names of a group are deployed, by the group's root. */
+  private final Map<ScopedComponentName, Set<Slot>> slotsByRoot = new HashMap<>();
+
+  /** For each name, the roots of the groups that it belongs to. */
   private final SortedMap<ScopedComponentName, List<ScopedComponentName>> owners = new TreeMap<>();
 
-  /** A name that a unit runs in one environment. */
+  /**
+   * A name under which a unit, such as one Compose project, deploys something in one environment.
+   */
   private record Slot(
       String unit, String namespace, Environment environment, ScopedComponentName name) {
+
+    /**
+     * Whether the two names must be different components: in one environment, one unit deploys
+     * both, or they lie in different namespaces.
+     */
     boolean contradicts(Slot other) {
       boolean inOtherNamespace =
           !namespace.isEmpty() && !other.namespace.isEmpty() && !namespace.equals(other.namespace);
@@ -42,24 +56,24 @@ final class ComponentAliasGroups {
     ComponentAliasGroups groups = new ComponentAliasGroups();
     List<List<ScopedComponentName>> ties = new ArrayList<>();
     Set<ScopedComponentName> names = new TreeSet<>();
-    for (Evidence seen : evidence) {
-      if (seen.claim() instanceof Claim.ComponentSeen component) {
-        ScopedComponentName name = systems.key(component.name(), seen);
+    for (Evidence item : evidence) {
+      if (item.claim() instanceof Claim.ComponentSeen component) {
+        ScopedComponentName name = systems.key(component.name(), item);
         names.add(name);
         if (component.presence() == ExistenceEvidenceKind.DEPLOYED) {
           groups
-              .slots
+              .slotsByRoot
               .computeIfAbsent(name, unused -> new HashSet<>())
               .add(
                   new Slot(
-                      seen.source().unit(),
-                      systems.namespace(seen.source()),
-                      seen.source().environment(),
+                      item.source().unit(),
+                      systems.namespace(item.source()),
+                      item.source().environment(),
                       name));
         }
-      } else if (seen.claim() instanceof Claim.SameAs sameAs) {
-        ScopedComponentName one = systems.key(sameAs.name(), seen);
-        ScopedComponentName other = systems.key(sameAs.other(), seen);
+      } else if (item.claim() instanceof Claim.SameAs sameAs) {
+        ScopedComponentName one = systems.key(sameAs.name(), item);
+        ScopedComponentName other = systems.key(sameAs.other(), item);
         names.add(one);
         names.add(other);
         ties.add(one.compareTo(other) <= 0 ? List.of(one, other) : List.of(other, one));
@@ -70,31 +84,34 @@ final class ComponentAliasGroups {
   }
 
   private void tie(Set<ScopedComponentName> names, List<List<ScopedComponentName>> ties) {
-    Set<ScopedComponentName> deployed = new HashSet<>(slots.keySet());
+    Set<ScopedComponentName> deployed = new HashSet<>(slotsByRoot.keySet());
+    // An attachment is a tie from a deployed name to one that is not deployed, in this order.
     List<List<ScopedComponentName>> attachments = new ArrayList<>();
     for (List<ScopedComponentName> tie : ties) {
-      boolean first = deployed.contains(tie.get(0));
-      if (first == deployed.contains(tie.get(1))) {
-        if (!first || agree(tie)) {
+      boolean isFirstDeployed = deployed.contains(tie.get(0));
+      if (isFirstDeployed == deployed.contains(tie.get(1))) {
+        // Two names that are not deployed cannot contradict each other.
+        if (!isFirstDeployed || canBeOneComponent(tie)) {
           unite(tie.get(0), tie.get(1));
         }
       } else {
-        attachments.add(first ? tie : List.of(tie.get(1), tie.get(0)));
+        attachments.add(isFirstDeployed ? tie : List.of(tie.get(1), tie.get(0)));
       }
     }
-    SortedMap<ScopedComponentName, Set<ScopedComponentName>> attached = new TreeMap<>();
+    SortedMap<ScopedComponentName, Set<ScopedComponentName>> deployedNamesByAlias = new TreeMap<>();
     for (List<ScopedComponentName> attachment : attachments) {
-      attached
+      deployedNamesByAlias
           .computeIfAbsent(root(attachment.get(1)), unused -> new TreeSet<>())
           .add(attachment.get(0));
     }
-    attached.values().stream().filter(this::agree).forEach(this::uniteAll);
+    // Deployed names that share an alias are one component, unless they run side by side.
+    deployedNamesByAlias.values().stream().filter(this::canBeOneComponent).forEach(this::uniteAll);
     for (ScopedComponentName name : names) {
       Set<ScopedComponentName> roots = new TreeSet<>();
       if (!deployed.contains(name)) {
-        attached
+        deployedNamesByAlias
             .getOrDefault(root(name), Collections.emptyNavigableSet())
-            .forEach(anchor -> roots.add(root(anchor)));
+            .forEach(deployedName -> roots.add(root(deployedName)));
       }
       owners.put(name, roots.isEmpty() ? List.of(root(name)) : List.copyOf(roots));
     }
@@ -105,41 +122,44 @@ final class ComponentAliasGroups {
     names.forEach(name -> unite(first, name));
   }
 
-  /** Whether no unit runs two of them as different things. */
-  private boolean agree(Collection<ScopedComponentName> names) {
-    List<Slot> all = new ArrayList<>();
+  /**
+   * Whether the names can mean one component, because no unit runs two of them as different things.
+   */
+  private boolean canBeOneComponent(Collection<ScopedComponentName> names) {
+    List<Slot> earlierSlots = new ArrayList<>();
     for (ScopedComponentName name : new LinkedHashSet<>(names.stream().map(this::root).toList())) {
-      Set<Slot> these = slots.getOrDefault(name, Set.of());
-      if (these.stream().anyMatch(slot -> all.stream().anyMatch(slot::contradicts))) {
+      Set<Slot> groupSlots = slotsByRoot.getOrDefault(name, Set.of());
+      if (groupSlots.stream().anyMatch(slot -> earlierSlots.stream().anyMatch(slot::contradicts))) {
         return false;
       }
-      all.addAll(these);
+      earlierSlots.addAll(groupSlots);
     }
     return true;
   }
 
   private ScopedComponentName root(ScopedComponentName name) {
-    ScopedComponentName at = name;
-    ScopedComponentName parent = parents.get(at);
+    ScopedComponentName current = name;
+    ScopedComponentName parent = parents.get(current);
     while (parent != null) {
-      at = parent;
-      parent = parents.get(at);
+      current = parent;
+      parent = parents.get(current);
     }
-    return at;
+    return current;
   }
 
-  private void unite(ScopedComponentName one, ScopedComponentName other) {
-    ScopedComponentName a = root(one);
-    ScopedComponentName b = root(other);
-    if (a.equals(b)) {
+  private void unite(ScopedComponentName firstName, ScopedComponentName secondName) {
+    ScopedComponentName firstRoot = root(firstName);
+    ScopedComponentName secondRoot = root(secondName);
+    if (firstRoot.equals(secondRoot)) {
       return;
     }
-    ScopedComponentName kept = a.compareTo(b) < 0 ? a : b;
-    ScopedComponentName gone = kept.equals(a) ? b : a;
-    parents.put(gone, kept);
-    Set<Slot> moved = slots.get(gone);
-    if (moved != null) {
-      slots.computeIfAbsent(kept, unused -> new HashSet<>()).addAll(moved);
+    // The smaller name stays the root, so that the result does not depend on the order of the ties.
+    ScopedComponentName keptRoot = firstRoot.compareTo(secondRoot) < 0 ? firstRoot : secondRoot;
+    ScopedComponentName mergedRoot = keptRoot.equals(firstRoot) ? secondRoot : firstRoot;
+    parents.put(mergedRoot, keptRoot);
+    Set<Slot> movedSlots = slotsByRoot.get(mergedRoot);
+    if (movedSlots != null) {
+      slotsByRoot.computeIfAbsent(keptRoot, unused -> new HashSet<>()).addAll(movedSlots);
     }
   }
 

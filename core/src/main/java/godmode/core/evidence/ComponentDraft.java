@@ -18,12 +18,18 @@ import java.util.stream.Stream;
 /** A component under construction: one group of names and all evidence about them. */
 final class ComponentDraft {
   /** The types that cannot be deployed here and become components wherever they are addressed. */
-  private static final Set<ComponentType> OUTSIDE =
+  private static final Set<ComponentType> EXTERNAL_TYPES =
       EnumSet.of(ComponentType.EXTERNAL_SERVICE, ComponentType.CONFIG_REPOSITORY);
 
+  /** The name that represents the group. */
   private final ScopedComponentName key;
+
+  /** All names of the group. */
   private final NavigableSet<ScopedComponentName> keys = new TreeSet<>();
+
+  /** The drafts that were merged into this cluster; empty for a single component. */
   private final List<ComponentDraft> parts;
+
   private final List<Evidence> evidence = new ArrayList<>();
   private final NavigableSet<Environment> addressedIn = new TreeSet<>();
   private String id = "";
@@ -39,20 +45,20 @@ final class ComponentDraft {
   ComponentDraft(List<ComponentDraft> parts) {
     this.key = parts.get(0).key;
     this.parts = List.copyOf(parts);
-    List<Evidence> all = new ArrayList<>();
+    List<Evidence> evidenceOfParts = new ArrayList<>();
     for (ComponentDraft draft : parts) {
       keys.addAll(draft.keys);
-      all.addAll(draft.evidence);
+      evidenceOfParts.addAll(draft.evidence);
     }
-    evidence.addAll(EvidenceOrder.of(all));
+    evidence.addAll(EvidenceOrder.of(evidenceOfParts));
   }
 
   void add(ScopedComponentName name) {
     keys.add(name);
   }
 
-  void add(Evidence about) {
-    evidence.add(about);
+  void add(Evidence item) {
+    evidence.add(item);
   }
 
   /** Records that something in these environments addresses it. */
@@ -60,15 +66,17 @@ final class ComponentDraft {
     addressedIn.addAll(environments);
   }
 
-  void name(String given) {
-    id = given;
+  void name(String assignedId) {
+    id = assignedId;
   }
 
   String id() {
     return id;
   }
 
-  /** Marks it as an alternative deployment of its whole cluster. */
+  /**
+   * Marks this part as an alternative deployment of its whole cluster, as opposed to one member.
+   */
   void markWholeCluster() {
     isWholeCluster = true;
   }
@@ -94,14 +102,14 @@ final class ComponentDraft {
     return Collections.unmodifiableList(evidence);
   }
 
-  /** The evidence that it exists, in order. */
+  /** The evidence that the component exists, in order. */
   List<Evidence> seen() {
-    return evidence.stream().filter(e -> e.claim() instanceof Claim.ComponentSeen).toList();
+    return evidence.stream().filter(item -> item.claim() instanceof Claim.ComponentSeen).toList();
   }
 
-  /** The evidence of that presence, in order. */
+  /** The evidence of one kind that the component exists, in order. */
   List<Evidence> seen(ExistenceEvidenceKind presence) {
-    return seen().stream().filter(e -> presenceOf(e) == presence).toList();
+    return seen().stream().filter(item -> presenceOf(item) == presence).toList();
   }
 
   static ExistenceEvidenceKind presenceOf(Evidence evidence) {
@@ -110,6 +118,7 @@ final class ComponentDraft {
         : ExistenceEvidenceKind.USED;
   }
 
+  /** The strongest kind of evidence that the component exists. */
   ExistenceEvidenceKind presence() {
     return seen().stream()
         .map(ComponentDraft::presenceOf)
@@ -126,28 +135,31 @@ final class ComponentDraft {
     return presence().compareTo(ExistenceEvidenceKind.BUILT) <= 0;
   }
 
-  /** Whether there is enough evidence for a component. */
+  /**
+   * Whether there is enough evidence for a component. An address alone suffices only for something
+   * outside the repository; any other unknown host may be an unresolved name of a known component.
+   */
   boolean exists() {
     if (isOwn()) {
       return true;
     }
     return presence() == ExistenceEvidenceKind.ADDRESSED
         && seen(ExistenceEvidenceKind.ADDRESSED).stream()
-            .map(e -> (Claim.ComponentSeen) e.claim())
+            .map(item -> (Claim.ComponentSeen) item.claim())
             .anyMatch(
-                seen ->
-                    HostNameClassifier.isExternal(HostNameClassifier.withoutPort(seen.name()))
-                        || seen.type().filter(OUTSIDE::contains).isPresent());
+                claim ->
+                    HostNameClassifier.isExternal(HostNameClassifier.withoutPort(claim.name()))
+                        || claim.type().filter(EXTERNAL_TYPES::contains).isPresent());
   }
 
   /** The environments that deploy it; if none does, those it is built or addressed in. */
   NavigableSet<Environment> environments() {
-    NavigableSet<Environment> found = new TreeSet<>();
-    seen(presence()).forEach(e -> found.add(e.source().environment()));
+    NavigableSet<Environment> environments = new TreeSet<>();
+    seen(presence()).forEach(item -> environments.add(item.source().environment()));
     if (!isOwn()) {
-      found.addAll(addressedIn);
+      environments.addAll(addressedIn);
     }
-    return found;
+    return environments;
   }
 
   /** Which kinds of file deploy it, for each of its environments. */
@@ -167,32 +179,33 @@ final class ComponentDraft {
     return platforms;
   }
 
-  /** What it does instead of holding data; empty if it holds data. */
+  /** The role of a member that holds no data, such as an arbiter; empty if it holds data. */
   Optional<NonDataMemberRole> role() {
     return evidence.stream()
         .flatMap(
-            about ->
-                about.claim() instanceof Claim.RoleSeen seen
-                    ? Stream.of(seen.role())
+            item ->
+                item.claim() instanceof Claim.RoleSeen roleClaim
+                    ? Stream.of(roleClaim.role())
                     : Stream.empty())
         .findFirst();
   }
 
   /** The parts that hold data; all parts if none does. */
   List<ComponentDraft> dataParts() {
-    List<ComponentDraft> holding = parts.stream().filter(draft -> draft.role().isEmpty()).toList();
-    return holding.isEmpty() ? parts : holding;
+    List<ComponentDraft> partsWithData =
+        parts.stream().filter(draft -> draft.role().isEmpty()).toList();
+    return partsWithData.isEmpty() ? parts : partsWithData;
   }
 
   /** All statements about its attributes. */
   FactCollector statements() {
     FactCollector collector = new FactCollector();
     if (parts.isEmpty()) {
-      for (Evidence about : evidence) {
-        if (about.claim() instanceof Claim.AttributeSeen seen) {
-          collector.add(key.name(), about, seen.said());
-        } else if (about.claim() instanceof Claim.AttributeUnread unread) {
-          collector.addGap(about, unread.attribute(), unread.why());
+      for (Evidence item : evidence) {
+        if (item.claim() instanceof Claim.AttributeSeen attributeClaim) {
+          collector.add(key.name(), item, attributeClaim.said());
+        } else if (item.claim() instanceof Claim.AttributeUnread unread) {
+          collector.addGap(item, unread.attribute(), unread.why());
         }
       }
       return collector;
@@ -205,25 +218,28 @@ final class ComponentDraft {
     SortedMap<Environment, Facts> facts = new TreeMap<>();
     FactCollector collector =
         statements()
+            // Attributes that only serve to combine groups of members are no facts of the
+            // component.
             .mapped(name -> Optional.<Attribute<?>>of(name).filter(GroupPlacement::isOfWhole));
-    environments().forEach(e -> facts.put(e, collector.facts(id, e)));
+    environments().forEach(environment -> facts.put(environment, collector.facts(id, environment)));
     return facts;
   }
 
   /** Values that stay unknown in its {@link #facts}. */
-  List<UnreadInput> unread(SortedMap<Environment, Facts> known) {
+  List<UnreadInput> unread(SortedMap<Environment, Facts> factsByEnvironment) {
     List<UnreadInput> unread = new ArrayList<>();
     FactCollector collector = statements();
-    known.forEach((e, facts) -> unread.addAll(collector.unread(id, e, facts)));
+    factsByEnvironment.forEach(
+        (environment, facts) -> unread.addAll(collector.unread(id, environment, facts)));
     return unread;
   }
 
-  /** The system whose files show it first. */
+  /** The number of the independent system whose files show the component first. */
   int system(IndependentSystems systems) {
-    Optional<Evidence> first =
+    Optional<Evidence> firstEvidence =
         seen(presence()).stream()
-            .filter(e -> systems.of(e) != ScopedComponentName.SHARED)
+            .filter(item -> systems.of(item) != ScopedComponentName.SHARED)
             .findFirst();
-    return first.map(systems::of).orElse(ScopedComponentName.SHARED);
+    return firstEvidence.map(systems::of).orElse(ScopedComponentName.SHARED);
   }
 }

@@ -13,13 +13,13 @@ import java.util.TreeMap;
 
 /** The components under construction, indexed by all their names. */
 final class ComponentDraftIndex {
-  private final List<ComponentDraft> all = new ArrayList<>();
+  private final List<ComponentDraft> allDrafts = new ArrayList<>();
   private final SortedMap<ScopedComponentName, List<ComponentDraft>> byName = new TreeMap<>();
 
   /** The names to try for each host. Thousands of claims can name the same few. */
-  private final Map<String, List<String>> candidates = new HashMap<>();
+  private final Map<String, List<String>> candidateNamesByHost = new HashMap<>();
 
-  /** One for each group of names with enough evidence for a component. */
+  /** Creates one draft for each group of names that has enough evidence for a component. */
   static ComponentDraftIndex of(
       Collection<Evidence> evidence, ComponentAliasGroups groups, IndependentSystems systems) {
     SortedMap<ScopedComponentName, ComponentDraft> byRoot = new TreeMap<>();
@@ -29,13 +29,13 @@ final class ComponentDraftIndex {
             (name, owners) ->
                 owners.forEach(
                     owner -> byRoot.computeIfAbsent(owner, ComponentDraft::new).add(name)));
-    for (Evidence seen : evidence) {
-      Set<ScopedComponentName> about = new LinkedHashSet<>();
-      for (String name : subjects(seen.claim())) {
-        about.addAll(groups.owners(systems.key(name, seen)));
+    for (Evidence item : evidence) {
+      Set<ScopedComponentName> subjectRoots = new LinkedHashSet<>();
+      for (String name : subjects(item.claim())) {
+        subjectRoots.addAll(groups.owners(systems.key(name, item)));
       }
-      for (ScopedComponentName owner : about) {
-        byRoot.computeIfAbsent(owner, ComponentDraft::new).add(seen);
+      for (ScopedComponentName owner : subjectRoots) {
+        byRoot.computeIfAbsent(owner, ComponentDraft::new).add(item);
       }
     }
     return new ComponentDraftIndex(
@@ -47,7 +47,7 @@ final class ComponentDraftIndex {
   }
 
   void add(ComponentDraft draft) {
-    all.add(draft);
+    allDrafts.add(draft);
     for (ScopedComponentName key : draft.keys()) {
       byName.computeIfAbsent(key, unused -> new ArrayList<>()).add(draft);
     }
@@ -58,9 +58,10 @@ final class ComponentDraftIndex {
     byName.computeIfAbsent(name, unused -> new ArrayList<>()).add(draft);
   }
 
+  /** The names of the components that a claim describes. */
   private static List<String> subjects(Claim claim) {
-    if (claim instanceof Claim.ComponentSeen seen) {
-      return List.of(seen.name());
+    if (claim instanceof Claim.ComponentSeen existence) {
+      return List.of(existence.name());
     }
     if (claim instanceof Claim.SameAs sameAs) {
       return List.of(sameAs.name(), sameAs.other());
@@ -68,17 +69,17 @@ final class ComponentDraftIndex {
     if (claim instanceof Claim.RoleSeen role) {
       return List.of(role.component());
     }
-    if (claim instanceof Claim.CalledAlso called) {
-      return List.of(called.name());
+    if (claim instanceof Claim.CalledAlso alias) {
+      return List.of(alias.name());
     }
-    if (claim instanceof Claim.AttributeSeen seen) {
-      return List.of(seen.component());
+    if (claim instanceof Claim.AttributeSeen attribute) {
+      return List.of(attribute.component());
     }
     return claim instanceof Claim.AttributeUnread unread ? List.of(unread.component()) : List.of();
   }
 
   List<ComponentDraft> all() {
-    return Collections.unmodifiableList(all);
+    return Collections.unmodifiableList(allDrafts);
   }
 
   /** The components of that name; several only where they share it. */
@@ -89,12 +90,12 @@ final class ComponentDraftIndex {
   /** The components that a host name or another name stands for, as this evidence means it. */
   List<ComponentDraft> addressed(String name, Evidence evidence, IndependentSystems systems) {
     List<String> names =
-        candidates.computeIfAbsent(
+        candidateNamesByHost.computeIfAbsent(
             name, host -> HostNameClassifier.candidates(HostNameClassifier.withoutPort(host)));
     for (String candidate : names) {
-      List<ComponentDraft> found = named(systems.key(candidate, evidence));
-      if (!found.isEmpty()) {
-        return found;
+      List<ComponentDraft> matchingDrafts = named(systems.key(candidate, evidence));
+      if (!matchingDrafts.isEmpty()) {
+        return matchingDrafts;
       }
     }
     return List.of();

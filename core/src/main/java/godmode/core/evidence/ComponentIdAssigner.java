@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class ComponentIdAssigner {
   private static final String USER = "user";
 
-  private final Set<String> taken = new HashSet<>();
+  private final Set<String> takenIds = new HashSet<>();
 
   private ComponentIdAssigner() {}
 
@@ -25,8 +25,10 @@ final class ComponentIdAssigner {
       ComponentDraftIndex drafts,
       IndependentSystems systems,
       Function<ComponentDraft, Optional<String>> preferredIds) {
-    ComponentIdAssigner ids = new ComponentIdAssigner();
-    List<ComponentDraft> order =
+    ComponentIdAssigner assigner = new ComponentIdAssigner();
+    // Cloud resources, buckets and clusters come last, so that a workload of the same name keeps
+    // the plain id.
+    List<ComponentDraft> draftsByPriority =
         drafts.all().stream()
             .sorted(
                 Comparator.comparing(
@@ -37,17 +39,17 @@ final class ComponentIdAssigner {
                     .thenComparing(draft -> draft.seen().get(0).at())
                     .thenComparing(ComponentDraft::key))
             .toList();
-    List<ComponentDraft> unnamed = new ArrayList<>();
-    for (ComponentDraft draft : order) {
+    List<ComponentDraft> draftsWithoutId = new ArrayList<>();
+    for (ComponentDraft draft : draftsByPriority) {
       draft.parts().stream()
           .filter(part -> part.id().isEmpty())
-          .forEach(part -> part.name(preferred(part)));
+          .forEach(part -> part.name(preferredName(part)));
       preferredIds
           .apply(draft)
-          .filter(id -> ids.taken.add(ScopedComponentName.fold(id)))
-          .ifPresentOrElse(draft::name, () -> unnamed.add(draft));
+          .filter(id -> assigner.takenIds.add(ScopedComponentName.fold(id)))
+          .ifPresentOrElse(draft::name, () -> draftsWithoutId.add(draft));
     }
-    unnamed.forEach(draft -> draft.name(ids.free(draft, systems)));
+    draftsWithoutId.forEach(draft -> draft.name(assigner.reserveFreeId(draft, systems)));
   }
 
   /** A bucket is often named like the database or the service that it belongs to. */
@@ -62,93 +64,103 @@ final class ComponentIdAssigner {
     return !draft.parts().isEmpty();
   }
 
-  private String free(ComponentDraft draft, IndependentSystems systems) {
+  /**
+   * Reserves the first id that is still free: the plain name, the name qualified with its system or
+   * a folder, or the name with a number.
+   */
+  private String reserveFreeId(ComponentDraft draft, IndependentSystems systems) {
     List<String> candidates = new ArrayList<>();
     if (isCluster(draft)) {
       ClusterMerger.commonName(draft.members().stream().map(ComponentDraft::key).toList())
           .ifPresent(candidates::add);
       candidates.add(draft.members().get(0).id());
     } else {
-      candidates.add(preferred(draft));
+      candidates.add(preferredName(draft));
+      // A longer host name, such as "db.shop" for "db", tells namesakes apart.
       draft.keys().stream()
           .map(ScopedComponentName::name)
           .filter(name -> name.startsWith(ScopedComponentName.fold(candidates.get(0)) + "."))
           .findFirst()
           .ifPresent(candidates::add);
     }
-    String last = candidates.get(candidates.size() - 1);
-    String title = systems.title(draft.system(systems), last);
-    if (!title.isEmpty()) {
-      candidates.add(title + "-" + last);
+    String baseName = candidates.get(candidates.size() - 1);
+    String systemName = systems.title(draft.system(systems), baseName);
+    if (!systemName.isEmpty()) {
+      candidates.add(systemName + "-" + baseName);
     }
     // Add enclosing folders, skipping packages, until one distinguishes it from its namesakes.
-    String place = FolderPaths.of(draft.seen().get(0).at().file());
-    for (String at = place.replaceFirst("/src/main/(java|kotlin)(/.*)?$", "");
-        !at.isEmpty();
-        at = FolderPaths.of(at)) {
-      candidates.add(FolderPaths.title(at, last) + "-" + last);
+    String sourceFolder = FolderPaths.of(draft.seen().get(0).at().file());
+    // The pattern cuts "orders/src/main/java/com/shop" to "orders".
+    for (String folder = sourceFolder.replaceFirst("/src/main/(java|kotlin)(/.*)?$", "");
+        !folder.isEmpty();
+        folder = FolderPaths.of(folder)) {
+      candidates.add(FolderPaths.title(folder, baseName) + "-" + baseName);
     }
-    Optional<String> found =
+    Optional<String> freeId =
         candidates.stream()
-            .filter(candidate -> taken.add(ScopedComponentName.fold(candidate)))
+            .filter(candidate -> takenIds.add(ScopedComponentName.fold(candidate)))
             .findFirst();
-    for (int i = 2; found.isEmpty(); i++) {
-      String numbered = last + "-" + i;
-      found =
-          taken.add(ScopedComponentName.fold(numbered)) ? Optional.of(numbered) : Optional.empty();
+    // The plain name counts as the first, so numbers begin with 2.
+    for (int i = 2; freeId.isEmpty(); i++) {
+      String numbered = baseName + "-" + i;
+      freeId =
+          takenIds.add(ScopedComponentName.fold(numbered))
+              ? Optional.of(numbered)
+              : Optional.empty();
     }
-    return found.get();
+    return freeId.get();
   }
 
   /**
    * The id {@code user} is reserved for the system's user, so a service of that name uses an alias.
    */
-  private static String preferred(ComponentDraft draft) {
-    String name = mostUsed(draft);
+  private static String preferredName(ComponentDraft draft) {
+    String name = mostUsedName(draft);
     if (!name.equalsIgnoreCase(USER)) {
       return name;
     }
     return draft.keys().stream()
         .map(ScopedComponentName::name)
         .filter(
-            other ->
-                !ScopedComponentName.isMade(other) && other.startsWith(USER) && !other.equals(USER))
+            alias ->
+                !ScopedComponentName.isMade(alias) && alias.startsWith(USER) && !alias.equals(USER))
         .min(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
         .orElse(name);
   }
 
   /** The name that most units deploy it under; else the one by which most evidence calls it. */
-  private static String mostUsed(ComponentDraft draft) {
-    Map<String, Set<String>> units = new LinkedHashMap<>();
-    Map<String, String> spelling = new LinkedHashMap<>();
+  private static String mostUsedName(ComponentDraft draft) {
+    Map<String, Set<String>> usesByName = new LinkedHashMap<>();
+    Map<String, String> spellingByName = new LinkedHashMap<>();
     for (Evidence evidence : draft.seen(draft.presence())) {
       String name = HostNameClassifier.withoutPort(((Claim.ComponentSeen) evidence.claim()).name());
+      // A name that a detector generated, such as "path:services/order", makes a poor id.
       if (!ScopedComponentName.isMade(name)) {
-        units
+        usesByName
             .computeIfAbsent(ScopedComponentName.fold(name), unused -> new TreeSet<>())
             .add(evidence.source().unit());
-        spelling.putIfAbsent(ScopedComponentName.fold(name), name);
+        spellingByName.putIfAbsent(ScopedComponentName.fold(name), name);
       }
     }
-    if (units.isEmpty()) {
-      for (Evidence about : draft.evidence()) {
-        if (about.claim() instanceof Claim.SameAs sameAs) {
-          for (String name : tied(draft, sameAs)) {
+    if (usesByName.isEmpty()) {
+      for (Evidence item : draft.evidence()) {
+        if (item.claim() instanceof Claim.SameAs sameAs) {
+          for (String name : ownNamesIn(draft, sameAs)) {
             if (!ScopedComponentName.isMade(name)) {
-              units
+              usesByName
                   .computeIfAbsent(ScopedComponentName.fold(name), unused -> new TreeSet<>())
-                  .add(about.at() + " " + about.detector());
-              spelling.putIfAbsent(ScopedComponentName.fold(name), name);
+                  .add(item.at() + " " + item.detector());
+              spellingByName.putIfAbsent(ScopedComponentName.fold(name), name);
             }
           }
         }
       }
     }
-    return units.entrySet().stream()
+    return usesByName.entrySet().stream()
         .min(
-            Comparator.comparing((Map.Entry<String, Set<String>> e) -> -e.getValue().size())
+            Comparator.comparing((Map.Entry<String, Set<String>> entry) -> -entry.getValue().size())
                 .thenComparing(Map.Entry::getKey))
-        .map(entry -> spelling.getOrDefault(entry.getKey(), entry.getKey()))
+        .map(entry -> spellingByName.getOrDefault(entry.getKey(), entry.getKey()))
         .or(
             () ->
                 Optional.of(ScopedComponentName.shown(draft.key().name()))
@@ -162,11 +174,13 @@ final class ComponentIdAssigner {
     names.put(ScopedComponentName.fold(draft.id()), draft.id());
     for (Evidence evidence : draft.evidence()) {
       for (String name : namesIn(draft, evidence.claim())) {
-        String shown = ScopedComponentName.shown(HostNameClassifier.withoutPort(name));
-        boolean isPlaceOnly =
-            ScopedComponentName.isMade(name) && (shown.equals(".") || FolderPaths.isUsual(shown));
-        if (!shown.isBlank() && !isPlaceOnly) {
-          names.putIfAbsent(ScopedComponentName.fold(shown), shown);
+        String displayName = ScopedComponentName.shown(HostNameClassifier.withoutPort(name));
+        // A name that is generated from the root or a conventional folder identifies nothing.
+        boolean isGenericFolder =
+            ScopedComponentName.isMade(name)
+                && (displayName.equals(".") || FolderPaths.isUsual(displayName));
+        if (!displayName.isBlank() && !isGenericFolder) {
+          names.putIfAbsent(ScopedComponentName.fold(displayName), displayName);
         }
       }
     }
@@ -176,7 +190,7 @@ final class ComponentIdAssigner {
   /**
    * The names of an alias claim that belong to this component; the other may belong to a sibling.
    */
-  private static List<String> tied(ComponentDraft draft, Claim.SameAs sameAs) {
+  private static List<String> ownNamesIn(ComponentDraft draft, Claim.SameAs sameAs) {
     return Stream.of(sameAs.name(), sameAs.other())
         .filter(
             name ->
@@ -186,12 +200,12 @@ final class ComponentIdAssigner {
   }
 
   private static List<String> namesIn(ComponentDraft draft, Claim claim) {
-    if (claim instanceof Claim.ComponentSeen seen) {
-      return List.of(seen.name());
+    if (claim instanceof Claim.ComponentSeen existence) {
+      return List.of(existence.name());
     }
     if (claim instanceof Claim.SameAs sameAs) {
-      return tied(draft, sameAs);
+      return ownNamesIn(draft, sameAs);
     }
-    return claim instanceof Claim.CalledAlso called ? List.of(called.other()) : List.of();
+    return claim instanceof Claim.CalledAlso alias ? List.of(alias.other()) : List.of();
   }
 }

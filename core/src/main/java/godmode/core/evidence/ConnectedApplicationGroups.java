@@ -17,7 +17,7 @@ import java.util.TreeSet;
  */
 public final class ConnectedApplicationGroups {
   /** The connection kinds that link the parts of one system. */
-  private static final Set<ConnectionKind> TELLING =
+  private static final Set<ConnectionKind> LINKING_KINDS =
       EnumSet.of(
           ConnectionKind.CALL,
           ConnectionKind.ROUTE,
@@ -30,28 +30,32 @@ public final class ConnectedApplicationGroups {
           ConnectionKind.COORDINATION,
           ConnectionKind.DEPENDENCY);
 
-  private final Map<String, String> roots = new HashMap<>();
+  /** The parent of each id in a union-find forest, in which each tree is one system. */
+  private final Map<String, String> parents = new HashMap<>();
 
   /**
    * Adds a connection.
    *
-   * @param named whether the address identifies the target
+   * @param isNamed whether the address identifies the target
    * @param target the type of the called component
    */
   public void add(
-      String from, String to, ConnectionKind kind, boolean named, ComponentType target) {
-    if (named && TELLING.contains(kind) && target != ComponentType.EXTERNAL_SERVICE) {
-      roots.put(root(from), root(to));
+      String from, String to, ConnectionKind kind, boolean isNamed, ComponentType target) {
+    // Unrelated systems can use the same external service.
+    if (isNamed && LINKING_KINDS.contains(kind) && target != ComponentType.EXTERNAL_SERVICE) {
+      parents.put(root(from), root(to));
     }
   }
 
   private String root(String id) {
     String root = id;
-    for (String up = roots.get(root); up != null && !up.equals(root); up = roots.get(root)) {
-      root = up;
+    for (String parent = parents.get(root);
+        parent != null && !parent.equals(root);
+        parent = parents.get(root)) {
+      root = parent;
     }
-    for (String at = id; at != null && !at.equals(root); ) { // path compression
-      at = roots.put(at, root);
+    for (String current = id; current != null && !current.equals(root); ) { // path compression
+      current = parents.put(current, root);
     }
     return root;
   }
@@ -62,10 +66,10 @@ public final class ConnectedApplicationGroups {
     for (String id : new TreeSet<>(ids)) {
       groups.computeIfAbsent(root(id), unused -> new ArrayList<>()).add(id);
     }
-    List<String> most = List.of();
+    List<String> largestGroup = List.of();
     for (List<String> group : groups.values()) {
-      most = group.size() > most.size() ? group : most;
+      largestGroup = group.size() > largestGroup.size() ? group : largestGroup;
     }
-    return List.copyOf(most);
+    return List.copyOf(largestGroup);
   }
 }

@@ -76,9 +76,17 @@ public record Connection(
 
   /** The same connection, which also exists in an environment. */
   Connection alsoIn(Environment environment) {
-    List<Environment> more =
+    List<Environment> extendedEnvironments =
         Stream.concat(environments.stream(), Stream.of(environment)).distinct().sorted().toList();
     return new Connection(
-        source, target, kind, protocol, more, facts, detectionSites, isNamed, addresses);
+        source,
+        target,
+        kind,
+        protocol,
+        extendedEnvironments,
+        facts,
+        detectionSites,
+        isNamed,
+        addresses);
   }
 }

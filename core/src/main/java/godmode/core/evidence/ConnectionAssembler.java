@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Turns claims about names into connections between components. */
+/**
+ * Turns claims about names into connections between components, and merges or drops those that a
+ * more specific connection explains.
+ */
 final class ConnectionAssembler {
   /** The types of first-party applications. */
   private static final Set<ComponentType> APPLICATIONS =
@@ -24,7 +27,7 @@ final class ConnectionAssembler {
           ComponentType.EXTERNAL_SERVICE);
 
   private final Map<ComponentDraft, List<ConnectionDraft>> bySource = new LinkedHashMap<>();
-  private final Map<ComponentDraft, ResolvedComponentType> kinds = new HashMap<>();
+  private final Map<ComponentDraft, ResolvedComponentType> resolvedTypes = new HashMap<>();
   private final TechnologyTypeLookup types;
 
   private ConnectionAssembler(TechnologyTypeLookup types) {
@@ -35,18 +38,19 @@ final class ConnectionAssembler {
   static ConnectionAssembler of(
       Collection<Evidence> evidence, AddressResolver addresses, TechnologyTypeLookup types) {
     ConnectionAssembler connections = new ConnectionAssembler(types);
-    for (Evidence seen : evidence) {
-      if (seen.claim() instanceof Claim.ConnectionSeen claim
+    for (Evidence item : evidence) {
+      if (item.claim() instanceof Claim.ConnectionSeen claim
+          // Client libraries name no target, so they are added after all addresses.
           && claim.kind() != ConnectionKind.USER
           && !AddressResolver.isClient(claim.target())) {
-        connections.add(seen, claim, addresses);
+        connections.add(item, claim, addresses);
       }
     }
     connections.addClients(evidence, addresses);
     connections.mergeUnknownProtocols();
     connections.dropStartOrder();
     connections.dropPlainCalls();
-    connections.tellTargets();
+    connections.recordEnvironmentsOnTargets();
     return connections;
   }
 
@@ -60,12 +64,16 @@ final class ConnectionAssembler {
     for (ComponentDraft source : sources) {
       for (ComponentDraft target : targets) {
         if (source != target) {
-          ResolvedComponentType there =
-              kinds.computeIfAbsent(target, draft -> ResolvedComponentType.of(draft, types));
-          ConnectionKind kind = meant(claim.kind(), there.type());
-          boolean isKnown = kind != claim.kind() && there.technology().isPresent();
-          String protocol = isKnown ? there.technology().orElseThrow() : claim.protocol();
-          find(source, target, kind, protocol).add(evidence);
+          ResolvedComponentType targetType =
+              resolvedTypes.computeIfAbsent(
+                  target, draft -> ResolvedComponentType.of(draft, types));
+          ConnectionKind kind = refinedKind(claim.kind(), targetType.type());
+          // A call that turns out to go to a known product uses that product's protocol.
+          boolean takesProtocolFromTarget =
+              kind != claim.kind() && targetType.technology().isPresent();
+          String protocol =
+              takesProtocolFromTarget ? targetType.technology().orElseThrow() : claim.protocol();
+          findOrCreate(source, target, kind, protocol).add(evidence);
         }
       }
     }
@@ -78,66 +86,82 @@ final class ConnectionAssembler {
   private void addClients(Collection<Evidence> evidence, AddressResolver addresses) {
     List<Runnable> additions =
         new ArrayList<>(); // Decide all of them on the state before any is added.
-    for (Evidence seen : evidence) {
-      if (seen.claim() instanceof Claim.ConnectionSeen claim
+    for (Evidence item : evidence) {
+      if (item.claim() instanceof Claim.ConnectionSeen claim
           && AddressResolver.isClient(claim.target())) {
-        List<List<ConnectionDraft>> told =
-            addresses.owners(claim.source(), seen).stream()
-                .map(source -> from(source).stream().filter(one -> uses(one, claim)).toList())
-                .filter(known -> !known.isEmpty())
+        List<List<ConnectionDraft>> matchesBySource =
+            addresses.owners(claim.source(), item).stream()
+                .map(
+                    source ->
+                        from(source).stream()
+                            .filter(connection -> matchesClient(connection, claim))
+                            .toList())
+                .filter(connections -> !connections.isEmpty())
                 .toList();
-        if (told.isEmpty()) {
-          additions.add(() -> add(seen, claim, addresses));
+        if (matchesBySource.isEmpty()) {
+          additions.add(() -> add(item, claim, addresses));
         }
-        told.stream()
-            .filter(known -> claim.kind() != ConnectionKind.DEPENDENCY && isOneDependency(known))
-            .forEach(known -> additions.add(() -> refine(known, seen, claim)));
+        matchesBySource.stream()
+            .filter(
+                connections ->
+                    claim.kind() != ConnectionKind.DEPENDENCY && isOneDependency(connections))
+            .forEach(connections -> additions.add(() -> refine(connections, item, claim)));
       }
     }
     additions.forEach(Runnable::run);
   }
 
-  private static boolean isOneDependency(List<ConnectionDraft> known) {
-    return known.stream()
+  /** Whether all the connections lead to one target, and none says what flows over it. */
+  private static boolean isOneDependency(List<ConnectionDraft> connections) {
+    return connections.stream()
         .allMatch(
-            one ->
-                one.kind() == ConnectionKind.DEPENDENCY && one.target() == known.get(0).target());
+            connection ->
+                connection.kind() == ConnectionKind.DEPENDENCY
+                    && connection.target() == connections.get(0).target());
   }
 
-  private void refine(List<ConnectionDraft> known, Evidence evidence, Claim.ConnectionSeen claim) {
-    ComponentDraft target = known.get(0).target();
+  private void refine(
+      List<ConnectionDraft> connections, Evidence evidence, Claim.ConnectionSeen claim) {
+    ComponentDraft target = connections.get(0).target();
     String protocol = ResolvedComponentType.of(target, types).technology().orElse(claim.protocol());
-    ConnectionDraft better = find(known.get(0).source(), target, claim.kind(), protocol);
-    known.forEach(better::addAll);
-    better.add(evidence);
+    ConnectionDraft refined =
+        findOrCreate(connections.get(0).source(), target, claim.kind(), protocol);
+    connections.forEach(refined::addAll);
+    refined.add(evidence);
   }
 
-  private boolean uses(ConnectionDraft one, Claim.ConnectionSeen claim) {
-    return CompatibleProtocols.areCompatible(one.protocol(), claim.protocol())
-        || ResolvedComponentType.of(one.target(), types)
+  /**
+   * Whether a connection speaks the protocol of a client library, or leads to a product that does.
+   */
+  private boolean matchesClient(ConnectionDraft connection, Claim.ConnectionSeen claim) {
+    return CompatibleProtocols.areCompatible(connection.protocol(), claim.protocol())
+        || ResolvedComponentType.of(connection.target(), types)
             .technology()
-            .filter(there -> CompatibleProtocols.areCompatible(there, claim.protocol()))
+            .filter(technology -> CompatibleProtocols.areCompatible(technology, claim.protocol()))
             .isPresent();
   }
 
   /** A call to an off-the-shelf component takes its kind from that component's type. */
-  private static ConnectionKind meant(ConnectionKind said, ComponentType target) {
-    return said == ConnectionKind.CALL && !APPLICATIONS.contains(target)
+  private static ConnectionKind refinedKind(ConnectionKind claimedKind, ComponentType target) {
+    return claimedKind == ConnectionKind.CALL && !APPLICATIONS.contains(target)
         ? ConnectionKind.to(target)
-        : said;
+        : claimedKind;
   }
 
-  private ConnectionDraft find(
+  private ConnectionDraft findOrCreate(
       ComponentDraft source, ComponentDraft target, ConnectionKind kind, String protocol) {
-    List<ConnectionDraft> known = bySource.computeIfAbsent(source, unused -> new ArrayList<>());
-    for (ConnectionDraft one : known) {
-      if (one.target() == target && one.kind() == kind && one.protocol().equals(protocol)) {
-        return one;
+    List<ConnectionDraft> connections =
+        bySource.computeIfAbsent(source, unused -> new ArrayList<>());
+    for (ConnectionDraft connection : connections) {
+      if (connection.target() == target
+          && connection.kind() == kind
+          && connection.protocol().equals(protocol)) {
+        return connection;
       }
     }
-    ConnectionDraft made = new ConnectionDraft(source, target, kind, protocol);
-    known.add(made);
-    return made;
+    ConnectionDraft created = new ConnectionDraft(source, target, kind, protocol);
+    connections.add(created);
+    return created;
   }
 
   /** The connections from a component, indexed because a large repository has thousands. */
@@ -149,31 +173,40 @@ final class ConnectionAssembler {
     return bySource.values().stream().flatMap(List::stream).toList();
   }
 
+  /** Merges each connection without a protocol into an otherwise equal one that has a protocol. */
   private void mergeUnknownProtocols() {
-    for (ConnectionDraft vague : all()) {
-      if (vague.protocol().isEmpty()) {
-        from(vague.source()).stream()
-            .filter(one -> !one.protocol().isEmpty() && one.kind() == vague.kind())
-            .filter(one -> one.target() == vague.target())
+    for (ConnectionDraft withoutProtocol : all()) {
+      if (withoutProtocol.protocol().isEmpty()) {
+        from(withoutProtocol.source()).stream()
+            .filter(
+                connection ->
+                    !connection.protocol().isEmpty() && connection.kind() == withoutProtocol.kind())
+            .filter(connection -> connection.target() == withoutProtocol.target())
             .min(Comparator.comparing(ConnectionDraft::protocol))
             .ifPresent(
-                one -> {
-                  one.addAll(vague);
-                  from(vague.source()).remove(vague);
+                withProtocol -> {
+                  withProtocol.addAll(withoutProtocol);
+                  from(withoutProtocol.source()).remove(withoutProtocol);
                 });
       }
     }
   }
 
+  /**
+   * Removes the plain dependencies that another connection between the same components explains.
+   */
   private void dropStartOrder() {
-    for (ConnectionDraft one : all()) {
-      boolean known =
-          one.kind() == ConnectionKind.DEPENDENCY
-              && Stream.of(from(one.source()), from(one.target()))
+    for (ConnectionDraft connection : all()) {
+      boolean isSuperseded =
+          connection.kind() == ConnectionKind.DEPENDENCY
+              && Stream.of(from(connection.source()), from(connection.target()))
                   .flatMap(List::stream)
-                  .anyMatch(o -> o.kind() != ConnectionKind.DEPENDENCY && isBetter(o, one));
-      if (known) {
-        from(one.source()).remove(one);
+                  .anyMatch(
+                      other ->
+                          other.kind() != ConnectionKind.DEPENDENCY
+                              && supersedes(other, connection));
+      if (isSuperseded) {
+        from(connection.source()).remove(connection);
       }
     }
   }
@@ -181,7 +214,7 @@ final class ConnectionAssembler {
   /**
    * Any other connection between the two supersedes start order; an address keeps its direction.
    */
-  private static boolean isBetter(ConnectionDraft other, ConnectionDraft dependency) {
+  private static boolean supersedes(ConnectionDraft other, ConnectionDraft dependency) {
     return dependency.protocol().isEmpty()
         ? other.connects(dependency)
         : other.source() == dependency.source() && other.target() == dependency.target();
@@ -195,17 +228,23 @@ final class ConnectionAssembler {
     for (ConnectionDraft call : all()) {
       if (call.kind() == ConnectionKind.CALL) {
         ComponentType type = ResolvedComponentType.of(call.target(), types).type();
-        List<ConnectionDraft> beside = from(call.source());
-        beside.stream()
-            .filter(one -> one.target() == call.target() && says(one.kind(), type))
-            .filter(one -> one.environments(beside).containsAll(call.environments(beside)))
+        List<ConnectionDraft> siblings = from(call.source());
+        siblings.stream()
+            .filter(
+                sibling -> sibling.target() == call.target() && explainsCall(sibling.kind(), type))
+            // The call stays if it exists in an environment that the other connection lacks.
+            .filter(
+                sibling -> sibling.environments(siblings).containsAll(call.environments(siblings)))
             .findFirst()
-            .ifPresent(one -> beside.remove(call));
+            .ifPresent(sibling -> siblings.remove(call));
       }
     }
   }
 
-  private static boolean says(ConnectionKind kind, ComponentType target) {
+  /**
+   * Whether a connection of this kind is more specific than a plain call to a target of this type.
+   */
+  private static boolean explainsCall(ConnectionKind kind, ComponentType target) {
     return kind == ConnectionKind.ROUTE
         || (kind != ConnectionKind.CALL
             && kind != ConnectionKind.DEPENDENCY
@@ -213,15 +252,15 @@ final class ConnectionAssembler {
   }
 
   /** An external component exists in every environment in which something addresses it. */
-  private void tellTargets() {
-    for (ConnectionDraft one : all()) {
-      if (!one.target().isOwn()) {
-        one.target().addressedIn(one.environments(from(one.source())));
+  private void recordEnvironmentsOnTargets() {
+    for (ConnectionDraft connection : all()) {
+      if (!connection.target().isOwn()) {
+        connection.target().addressedIn(connection.environments(from(connection.source())));
       }
     }
   }
 
   List<Connection> made() {
-    return all().stream().map(one -> one.connection(from(one.source()))).sorted().toList();
+    return all().stream().map(draft -> draft.connection(from(draft.source()))).sorted().toList();
   }
 }

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /** A connection under construction. */
 final class ConnectionDraft {
   /** Kinds of which a component has one per protocol, so that a second one replaces the first. */
-  private static final List<ConnectionKind> SINGLE =
+  private static final List<ConnectionKind> EXCLUSIVE_KINDS =
       List.of(ConnectionKind.DATA, ConnectionKind.CONFIG, ConnectionKind.DISCOVERY);
 
   private final ComponentDraft source;
@@ -26,8 +26,8 @@ final class ConnectionDraft {
     this.protocol = protocol;
   }
 
-  void add(Evidence seen) {
-    evidence.add(seen);
+  void add(Evidence item) {
+    evidence.add(item);
   }
 
   void addAll(ConnectionDraft other) {
@@ -50,6 +50,7 @@ final class ConnectionDraft {
     return protocol;
   }
 
+  /** Whether both connect the same two components, in either direction. */
   boolean connects(ConnectionDraft other) {
     return (source == other.source && target == other.target)
         || (source == other.target && target == other.source);
@@ -58,32 +59,38 @@ final class ConnectionDraft {
   /**
    * The environments with evidence for this connection, except those in which it is replaced.
    *
-   * @param beside all connections of the same source
+   * @param siblings all connections of the same source
    */
-  NavigableSet<Environment> environments(Collection<ConnectionDraft> beside) {
-    NavigableSet<Environment> common = common();
-    NavigableSet<Environment> found = new TreeSet<>();
-    for (Evidence seen : evidence) {
-      Environment own = seen.source().environment();
-      ClaimEnvironments.of(seen, common).stream()
-          .filter(where -> where.equals(own) || beside.stream().noneMatch(c -> replaces(c, where)))
-          .forEach(found::add);
+  NavigableSet<Environment> environments(Collection<ConnectionDraft> siblings) {
+    NavigableSet<Environment> sharedEnvironments = environmentsOfBothEnds();
+    NavigableSet<Environment> environments = new TreeSet<>();
+    for (Evidence item : evidence) {
+      Environment statedIn = item.source().environment();
+      ClaimEnvironments.of(item, sharedEnvironments).stream()
+          .filter(
+              environment ->
+                  environment.equals(statedIn)
+                      || siblings.stream().noneMatch(sibling -> replaces(sibling, environment)))
+          .forEach(environments::add);
     }
-    return found;
+    return environments;
   }
 
-  private NavigableSet<Environment> common() {
-    NavigableSet<Environment> common = new TreeSet<>(source.environments());
+  /**
+   * The environments in which both ends exist. An external target exists wherever it is addressed.
+   */
+  private NavigableSet<Environment> environmentsOfBothEnds() {
+    NavigableSet<Environment> environments = new TreeSet<>(source.environments());
     if (target.isOwn()) {
-      common.retainAll(target.environments());
+      environments.retainAll(target.environments());
     }
-    return common;
+    return environments;
   }
 
   /** Whether the other connection overrides this one in that environment. */
   private boolean replaces(ConnectionDraft other, Environment environment) {
     return other != this
-        && SINGLE.contains(kind)
+        && EXCLUSIVE_KINDS.contains(kind)
         && other.source == source
         && other.kind == kind
         && other.protocol.equals(protocol)
@@ -92,46 +99,53 @@ final class ConnectionDraft {
   }
 
   private boolean isExplicitIn(Environment environment) {
-    return evidence.stream().anyMatch(e -> e.source().environment().equals(environment));
+    return evidence.stream().anyMatch(item -> item.source().environment().equals(environment));
   }
 
-  Connection connection(Collection<ConnectionDraft> beside) {
+  Connection connection(Collection<ConnectionDraft> siblings) {
     FactCollector collector = new FactCollector();
     List<Evidence> sorted = EvidenceOrder.of(evidence);
-    for (Evidence seen : sorted) {
-      ((Claim.ConnectionSeen) seen.claim())
+    for (Evidence item : sorted) {
+      ((Claim.ConnectionSeen) item.claim())
           .properties()
-          .forEach(observed -> collector.add(source.id(), seen, observed));
+          .forEach(observed -> collector.add(source.id(), item, observed));
     }
     return new Connection(
         source.id(),
         target.id(),
         kind,
         protocol,
-        List.copyOf(environments(beside)),
+        List.copyOf(environments(siblings)),
         collector.facts(source.id() + " -> " + target.id()),
         EvidenceOrder.sightings(sorted),
         isNamed(),
         sorted.stream().filter(ConnectionDraft::isAddress).map(Evidence::at).distinct().toList());
   }
 
+  /**
+   * Whether evidence gives the name of the target, as opposed to a technology, a client library or
+   * a start order.
+   */
   private static boolean isAddress(Evidence evidence) {
-    Claim.ConnectionSeen seen = (Claim.ConnectionSeen) evidence.claim();
-    return !seen.target().startsWith(AddressResolver.TECHNOLOGY)
-        && !AddressResolver.isClient(seen.target())
-        && (seen.kind() != ConnectionKind.DEPENDENCY || !seen.protocol().isEmpty());
+    Claim.ConnectionSeen claim = (Claim.ConnectionSeen) evidence.claim();
+    return !claim.target().startsWith(AddressResolver.TECHNOLOGY)
+        && !AddressResolver.isClient(claim.target())
+        && (claim.kind() != ConnectionKind.DEPENDENCY || !claim.protocol().isEmpty());
   }
 
-  /** A target that is built here or deployed with the source is the one that runs next to it. */
+  /**
+   * Whether it is clear which component is meant. Even a local address is clear if the target is
+   * built here or deployed with the source.
+   */
   private boolean isNamed() {
-    boolean together =
+    boolean isDeployedTogether =
         source.isDeployed()
             && target.isDeployed()
             && source.environments().stream().anyMatch(target.environments()::contains);
-    return together
+    return isDeployedTogether
         || !target.seen(ExistenceEvidenceKind.BUILT).isEmpty()
         || evidence.stream()
-            .map(seen -> (Claim.ConnectionSeen) seen.claim())
-            .anyMatch(seen -> !seen.target().startsWith(AddressResolver.TECHNOLOGY));
+            .map(item -> (Claim.ConnectionSeen) item.claim())
+            .anyMatch(claim -> !claim.target().startsWith(AddressResolver.TECHNOLOGY));
   }
 }

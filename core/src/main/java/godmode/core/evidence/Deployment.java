@@ -29,6 +29,8 @@ public record Deployment(
     Set<String> shared,
     Map<Environment, Set<String>> formerContents,
     List<Omission> omissions) {
+
+  /** Matches a path with a folder such as {@code archive}, {@code _old} or {@code .deprecated}. */
   private static final Pattern ARCHIVE =
       Pattern.compile(
           "(?i)(^|/)[._]?(archived?|deprecated|obsolete|old|attic|unused|disabled)(/|$)");

@@ -12,26 +12,31 @@ import java.util.stream.Stream;
 /**
  * Decides which programs, and which stores that only their code suggests, belong to a deployment.
  * Its own files cannot tell, so this also looks at the whole repository.
+ *
+ * @param whole the topology of the whole repository
+ * @param environment the environment of the deployment
  */
 record DeploymentContents(Topology whole, Environment environment) {
+
   /**
-   * Source code is the same everywhere, so its locks and flows are those of the whole repository.
+   * Corrects the topology that was assembled from the deployment's own evidence. Source code is the
+   * same everywhere, so the locks and flows are taken from the whole repository.
    */
   Topology of(Topology assembled) {
     Topology topology = withClientsStartedByHand(withoutOptionalStores(assembled));
-    Set<String> here = ids(topology, it -> it.facts().containsKey(environment));
-    Set<String> byHand = new HashSet<>(here);
-    byHand.removeAll(ids(assembled, it -> it.facts().containsKey(environment)));
+    Set<String> deployedIds = ids(topology, it -> it.facts().containsKey(environment));
+    Set<String> manuallyStartedIds = new HashSet<>(deployedIds);
+    manuallyStartedIds.removeAll(ids(assembled, it -> it.facts().containsKey(environment)));
     return new Topology(
         whole.classification(),
         topology.components(),
         topology.connections(),
         topology.topics(),
         whole.guards().stream()
-            .filter(it -> it.owner().isEmpty() || here.contains(it.owner()))
+            .filter(it -> it.owner().isEmpty() || deployedIds.contains(it.owner()))
             .toList(),
         whole.flows().stream()
-            .filter(it -> it.owner().isEmpty() || here.contains(it.owner()))
+            .filter(it -> it.owner().isEmpty() || deployedIds.contains(it.owner()))
             .toList(),
         List.of(environment),
         List.of(),
@@ -39,17 +44,21 @@ record DeploymentContents(Topology whole, Environment environment) {
         List.of(),
         List.of(),
         topology.installations(),
-        topology.wiring().stream().map(detected -> withWiringHere(detected, byHand)).toList());
+        topology.wiring().stream()
+            .map(detected -> inThisEnvironment(detected, manuallyStartedIds))
+            .toList());
   }
 
   /** A program that is started by hand has the wiring of its default configuration. */
-  private DetectedWiring withWiringHere(DetectedWiring detected, Set<String> byHand) {
-    return owners(detected.wiring()).anyMatch(byHand::contains)
+  private DetectedWiring inThisEnvironment(
+      DetectedWiring detected, Set<String> manuallyStartedIds) {
+    return owners(detected.wiring()).anyMatch(manuallyStartedIds::contains)
             && detected.environments().contains(Environment.DEFAULT)
         ? new DetectedWiring(detected.wiring(), List.of(environment), detected.at())
         : detected;
   }
 
+  /** The components whose configuration or code contains a piece of wiring. */
   private static Stream<String> owners(Wiring wiring) {
     if (wiring instanceof Wiring.Entry entry) {
       return entry.through().isEmpty() ? Stream.of(entry.handler()) : entry.through().stream();
@@ -68,29 +77,33 @@ record DeploymentContents(Topology whole, Environment environment) {
    * only the code suggests it here, and the repository deploys its product elsewhere.
    */
   private Topology withoutOptionalStores(Topology topology) {
-    Set<String> external =
+    Set<String> externalIds =
         ids(
             whole,
-            it ->
-                it.presence() == ExistenceEvidenceKind.ADDRESSED
-                    && it.facts().containsKey(environment));
-    Set<String> named =
+            component ->
+                component.presence() == ExistenceEvidenceKind.ADDRESSED
+                    && component.facts().containsKey(environment));
+    Set<String> addressedIds =
         topology.connections().stream()
             .filter(it -> !it.addresses().isEmpty())
             .map(Connection::target)
             .collect(Collectors.toSet());
-    Set<String> optional =
+    Set<String> optionalStoreIds =
         ids(
             topology,
-            it ->
-                it.presence() == ExistenceEvidenceKind.ADDRESSED
-                    && !named.contains(it.id())
-                    && !external.contains(it.id()));
-    return optional.isEmpty()
+            component ->
+                component.presence() == ExistenceEvidenceKind.ADDRESSED
+                    && !addressedIds.contains(component.id())
+                    && !externalIds.contains(component.id()));
+    return optionalStoreIds.isEmpty()
         ? topology
         : topology.rearranged(
-            topology.components().stream().filter(it -> !optional.contains(it.id())).toList(),
-            topology.connections().stream().filter(it -> !optional.contains(it.target())).toList());
+            topology.components().stream()
+                .filter(it -> !optionalStoreIds.contains(it.id()))
+                .toList(),
+            topology.connections().stream()
+                .filter(it -> !optionalStoreIds.contains(it.target()))
+                .toList());
   }
 
   /**
@@ -102,39 +115,42 @@ record DeploymentContents(Topology whole, Environment environment) {
     if (!environment.isForDevelopment()) {
       return topology;
     }
-    Set<String> stores =
+    Set<String> storeIds =
         ids(topology, it -> it.type().keepsState() && it.platforms().containsKey(environment));
-    Set<String> programs =
+    Set<String> undeployedPrograms =
         ids(
             topology,
-            it ->
-                it.presence() == ExistenceEvidenceKind.BUILT
-                    && !it.facts().containsKey(environment));
-    List<Connection> general =
+            component ->
+                component.presence() == ExistenceEvidenceKind.BUILT
+                    && !component.facts().containsKey(environment));
+    List<Connection> defaultConnections =
         topology.connections().stream()
             .filter(it -> it.environments().contains(Environment.DEFAULT))
+            // Only connections that the whole repository confirms count. Its list is sorted.
             .filter(it -> Collections.binarySearch(whole.connections(), it) >= 0)
             .toList();
     Set<String> clients = new HashSet<>();
-    general.stream()
-        .filter(it -> programs.contains(it.source()) && stores.contains(it.target()))
+    defaultConnections.stream()
+        .filter(it -> undeployedPrograms.contains(it.source()) && storeIds.contains(it.target()))
         .forEach(it -> clients.add(it.source()));
-    addPeers(clients, programs, general);
-    Set<String> running = ids(topology, it -> it.platforms().containsKey(environment));
-    Set<Connection> used =
-        general.stream()
+    addPeers(clients, undeployedPrograms, defaultConnections);
+    Set<String> deployedIds = ids(topology, it -> it.platforms().containsKey(environment));
+    Set<Connection> clientConnections =
+        defaultConnections.stream()
             .filter(
-                it ->
-                    it.kind() == ConnectionKind.USER
-                        ? clients.contains(it.target())
-                        : clients.contains(it.source())
-                            && (clients.contains(it.target()) || running.contains(it.target())))
+                connection ->
+                    connection.kind() == ConnectionKind.USER
+                        ? clients.contains(connection.target())
+                        : clients.contains(connection.source())
+                            && (clients.contains(connection.target())
+                                || deployedIds.contains(connection.target())))
             .collect(
                 Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
-    used.forEach(it -> clients.add(it.source()));
+    // This adds the user, who is the source of the connections to the clients.
+    clientConnections.forEach(it -> clients.add(it.source()));
     List<Connection> connections =
         topology.connections().stream()
-            .map(it -> used.contains(it) ? it.alsoIn(environment) : it)
+            .map(it -> clientConnections.contains(it) ? it.alsoIn(environment) : it)
             .toList();
     return topology.rearranged(
         topology.components().stream()
@@ -143,26 +159,28 @@ record DeploymentContents(Topology whole, Environment environment) {
         connections);
   }
 
-  private static void addPeers(Set<String> clients, Set<String> programs, List<Connection> all) {
+  /** Adds the programs that call a client or are called by one, until no more are found. */
+  private static void addPeers(
+      Set<String> clients, Set<String> programs, List<Connection> connections) {
     List<List<String>> calls =
-        all.stream()
+        connections.stream()
             .filter(it -> it.kind() == ConnectionKind.CALL || it.kind() == ConnectionKind.ROUTE)
             .map(it -> List.of(it.source(), it.target()))
             .filter(programs::containsAll)
             .toList();
-    int before;
+    int previousSize;
     do {
-      before = clients.size();
+      previousSize = clients.size();
       calls.stream()
           .filter(ends -> !Collections.disjoint(clients, ends))
           .toList()
           .forEach(clients::addAll);
-    } while (clients.size() > before);
+    } while (clients.size() > previousSize);
   }
 
-  private static Set<String> ids(Topology topology, Predicate<Component> wanted) {
+  private static Set<String> ids(Topology topology, Predicate<Component> condition) {
     return topology.components().stream()
-        .filter(wanted)
+        .filter(condition)
         .map(Component::id)
         .collect(Collectors.toSet());
   }

@@ -44,21 +44,23 @@ final class DeploymentIsolation {
     }
   }
 
+  /** The result of assembling the whole repository. */
   private final Assembly assembly;
-  private final SourceCodeEvidence code;
+
+  private final SourceCodeEvidence sourceCode;
   private final Map<Evidence.Source, List<Evidence>> bySource;
 
   /** The component of the whole repository that each claim of existence is about. */
-  private final Map<Evidence, ComponentDraft> components = new HashMap<>();
+  private final Map<Evidence, ComponentDraft> componentsByEvidence = new HashMap<>();
 
   private DeploymentIsolation(Assembly assembly) {
     this.assembly = assembly;
-    this.code = new SourceCodeEvidence(assembly);
+    this.sourceCode = new SourceCodeEvidence(assembly);
     this.bySource = assembly.evidence().stream().collect(Collectors.groupingBy(Evidence::source));
     for (ComponentDraft component : assembly.drafts().all()) {
       component
           .seen(component.presence())
-          .forEach(evidence -> components.putIfAbsent(key(evidence), component));
+          .forEach(evidence -> componentsByEvidence.putIfAbsent(key(evidence), component));
     }
   }
 
@@ -69,16 +71,18 @@ final class DeploymentIsolation {
    */
   static List<Deployment> of(Assembly assembly, Assembler assembler, ParseCache cache) {
     List<DeploymentSplitter.Group> groups = DeploymentSplitter.of(assembly);
-    List<Evidence> applied =
+    List<Evidence> applyEvidence =
         assembly.evidence().stream()
             .filter(evidence -> evidence.claim() instanceof Claim.Applied)
             .toList();
-    Function<DeploymentSplitter.Group, Topology> topology = group -> assembly.topology();
-    Function<DeploymentSplitter.Group, List<Evidence>> code = group -> assembly.evidence();
+    Function<DeploymentSplitter.Group, Topology> topologyOfGroup = group -> assembly.topology();
+    Function<DeploymentSplitter.Group, List<Evidence>> codeEvidenceOfGroup =
+        group -> assembly.evidence();
+    // A single deployment is the whole repository, so it needs no second assembly.
     if (groups.size() > 1) {
       DeploymentIsolation isolation = new DeploymentIsolation(assembly);
-      topology = group -> isolation.topologyOf(group, assembler, cache);
-      code = isolation.code::ofModulesIn;
+      topologyOfGroup = group -> isolation.topologyOf(group, assembler, cache);
+      codeEvidenceOfGroup = isolation.sourceCode::ofModulesIn;
     }
     List<Deployment> deployments = new ArrayList<>();
     for (DeploymentSplitter.Group group : groups) {
@@ -86,14 +90,14 @@ final class DeploymentIsolation {
           new Deployment(
               group.environment(),
               group.files(),
-              appliedBy(group, applied),
+              appliedBy(group, applyEvidence),
               group.extent(),
-              topology.apply(group),
+              topologyOfGroup.apply(group),
               group.shared(),
               group.formerContents(),
               Stream.concat(
                       group.omissions().stream(),
-                      code.apply(group).stream()
+                      codeEvidenceOfGroup.apply(group).stream()
                           .filter(it -> it.source().platform() == SourceFileKind.APPLICATION)
                           .flatMap(Omission::in))
                   .toList()));
@@ -118,33 +122,40 @@ final class DeploymentIsolation {
 
   private List<String> idsIn(List<Evidence> evidence) {
     return evidence.stream()
-        .map(seen -> components.get(key(seen)))
+        .map(item -> componentsByEvidence.get(key(item)))
         .map(component -> component == null ? "" : component.id())
         .toList();
   }
 
-  /** What applies the most of its own units. */
+  /**
+   * The tool and path that apply the most of the group's units, such as "Flux applies
+   * clusters/prod".
+   */
   private static Optional<String> appliedBy(
-      DeploymentSplitter.Group group, List<Evidence> applied) {
-    Map<String, Integer> reasons = new LinkedHashMap<>();
-    for (Evidence evidence : applied) {
-      Claim.Applied it = (Claim.Applied) evidence.claim();
-      boolean applies =
-          it.cluster().isPresent()
+      DeploymentSplitter.Group group, List<Evidence> applyEvidence) {
+    Map<String, Integer> countsByReason = new LinkedHashMap<>();
+    for (Evidence evidence : applyEvidence) {
+      Claim.Applied claim = (Claim.Applied) evidence.claim();
+      // A GitOps claim comes from the unit that it applies; other tools, such as CI, only name a
+      // path.
+      boolean appliesToGroup =
+          claim.cluster().isPresent()
               ? group.sources().contains(evidence.source())
                   && evidence.source().environment().selects(group.environment())
                   && group.files().containsAll(evidence.source().paths())
               : group.files().stream()
                   .anyMatch(
                       file ->
-                          file.equals(it.path())
-                              || FolderPaths.isBelow(file, it.path())
-                              || FolderPaths.of(it.path()).equals(file));
-      if (applies) {
-        reasons.merge(it.tool() + " applies " + it.path(), 1, Integer::sum);
+                          file.equals(claim.path())
+                              || FolderPaths.isBelow(file, claim.path())
+                              || FolderPaths.of(claim.path()).equals(file));
+      if (appliesToGroup) {
+        countsByReason.merge(claim.tool() + " applies " + claim.path(), 1, Integer::sum);
       }
     }
-    return reasons.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    return countsByReason.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
   }
 
   /** The same claim is the same component, also where a shared unit joins another environment. */
@@ -154,26 +165,27 @@ final class DeploymentIsolation {
 
   private Optional<String> idOf(ComponentDraft draft) {
     return draft.seen(draft.presence()).stream()
-        .flatMap(evidence -> Stream.ofNullable(components.get(key(evidence))))
+        .flatMap(evidence -> Stream.ofNullable(componentsByEvidence.get(key(evidence))))
         .map(ComponentDraft::id)
         .findFirst();
   }
 
   private List<Evidence> evidenceOf(DeploymentSplitter.Group group) {
     Environment environment = group.environment().base();
-    List<Evidence> own = new ArrayList<>(code.ofModulesIn(group));
+    List<Evidence> groupEvidence = new ArrayList<>(sourceCode.ofModulesIn(group));
     for (Evidence.Source source : group.sources()) {
       for (Evidence original : bySource.getOrDefault(source, List.of())) {
         Evidence evidence = original.in(environment);
-        own.add(evidence);
+        groupEvidence.add(evidence);
         if (evidence.claim() instanceof Claim.ComponentSeen workload) {
-          ComponentDraft component = components.get(key(evidence));
+          ComponentDraft component = componentsByEvidence.get(key(evidence));
+          // What other units show about a workload's source code holds in this deployment too.
           if (component != null && component.parts().isEmpty() && component.isDeployed()) {
-            own.addAll(code.shownElsewhere(component, workload.name(), evidence));
+            groupEvidence.addAll(sourceCode.shownElsewhere(component, workload.name(), evidence));
           }
         }
       }
     }
-    return own;
+    return groupEvidence;
   }
 }

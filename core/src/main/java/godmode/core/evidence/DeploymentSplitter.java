@@ -19,18 +19,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which units of an environment run together.
+ * Decides which units of an environment run together. A unit is what is read as a whole, such as a
+ * Compose project, a Helm release, a folder of manifests or a Terraform root.
  *
- * <p>Manifests, releases and Terraform roots do, unless two of them deploy the same component: then
- * they are alternatives. What GitOps applies to one cluster stays together. A Compose project runs
- * with another only if they are parts of one system or address each other, and never with a cluster
- * or a cloud.
+ * <p>Manifests, releases and Terraform roots run together, unless two of them deploy the same
+ * component: then they are alternatives. What GitOps applies to one cluster stays together. A
+ * Compose project runs with another only if they are parts of one system or address each other, and
+ * never with a cluster or a cloud.
  */
 final class DeploymentSplitter {
+
   /**
-   * The units of one deployment.
+   * The units of one deployment. {@link Deployment} describes the other components.
    *
-   * @param sources its own, and those of the default environment that it refers to
+   * @param sources its own units, and those of the default environment that it refers to
    * @param systems the {@linkplain IndependentSystems systems} that these belong to
    */
   record Group(
@@ -43,7 +45,7 @@ final class DeploymentSplitter {
       Map<Environment, Set<String>> formerContents,
       List<Omission> omissions) {}
 
-  private final SortedMap<Environment, List<PlacedUnit>> units = new TreeMap<>();
+  private final SortedMap<Environment, List<PlacedUnit>> unitsByEnvironment = new TreeMap<>();
   private final Map<Evidence.Source, PlacedUnit> bySource = new LinkedHashMap<>();
 
   private DeploymentSplitter() {}
@@ -51,27 +53,28 @@ final class DeploymentSplitter {
   /** The deployments of all environments, in the order of their names. */
   static List<Group> of(Assembly assembly) {
     DeploymentSplitter splitter = new DeploymentSplitter();
-    assembly.evidence().forEach(evidence -> splitter.note(evidence, assembly));
+    assembly.evidence().forEach(evidence -> splitter.recordEvidence(evidence, assembly));
     assembly.drafts().all().forEach(splitter::noteDeployed);
-    List<List<PlacedUnit>> unnamed =
-        together(splitter.units.getOrDefault(Environment.DEFAULT, List.of()));
+    List<List<PlacedUnit>> defaultGroups =
+        groupUnits(splitter.unitsByEnvironment.getOrDefault(Environment.DEFAULT, List.of()));
     List<Group> groups = new ArrayList<>();
     for (Environment environment : assembly.topology().environments()) {
-      List<List<PlacedUnit>> together =
+      List<List<PlacedUnit>> unitGroups =
           environment.equals(Environment.DEFAULT)
-              ? unnamed
-              : together(splitter.units.getOrDefault(environment, List.of()));
-      List<String> labels = labels(together);
-      for (int i = 0; i < together.size(); i++) {
-        Environment name = together.size() == 1 ? environment : environment.part(labels.get(i));
-        groups.add(splitter.group(name, together.get(i), unnamed));
+              ? defaultGroups
+              : groupUnits(splitter.unitsByEnvironment.getOrDefault(environment, List.of()));
+      List<String> labels = labels(unitGroups);
+      for (int i = 0; i < unitGroups.size(); i++) {
+        Environment name = unitGroups.size() == 1 ? environment : environment.part(labels.get(i));
+        groups.add(splitter.group(name, unitGroups.get(i), defaultGroups));
       }
     }
     groups.sort(Comparator.comparing(Group::environment));
     return groups;
   }
 
-  private void note(Evidence evidence, Assembly assembly) {
+  private void recordEvidence(Evidence evidence, Assembly assembly) {
+    // Source code deploys nothing, so it forms no unit.
     if (evidence.source().platform() == SourceFileKind.APPLICATION) {
       return;
     }
@@ -79,7 +82,9 @@ final class DeploymentSplitter {
     if (unit == null) {
       unit = new PlacedUnit(evidence.source(), assembly.systems().of(evidence));
       bySource.put(evidence.source(), unit);
-      units.computeIfAbsent(evidence.source().environment(), unused -> new ArrayList<>()).add(unit);
+      unitsByEnvironment
+          .computeIfAbsent(evidence.source().environment(), unused -> new ArrayList<>())
+          .add(unit);
     }
     if (evidence.claim() instanceof Claim.ConnectionSeen connection) {
       assembly.drafts().addressed(connection.target(), evidence, assembly.systems()).stream()
@@ -95,8 +100,8 @@ final class DeploymentSplitter {
       applied.cluster().ifPresent(unit.clusters::add);
     } else if (evidence.claim() instanceof Claim.FormerEnvironment former) {
       unit.formerEnvironments.add(former.environment());
-    } else if (evidence.claim() instanceof Claim.WiringSeen it
-        && it.wiring() instanceof Wiring.Part) {
+    } else if (evidence.claim() instanceof Claim.WiringSeen wiringClaim
+        && wiringClaim.wiring() instanceof Wiring.Part) {
       unit.hasOtherParts = true;
     } else if (evidence.claim() instanceof Claim.Omitted) {
       unit.hasOtherParts = true;
@@ -112,11 +117,12 @@ final class DeploymentSplitter {
           component.parts().isEmpty() || component.members().contains(draft)
               ? List.of(draft)
               : component.parts();
-      List<Evidence> deployed = draft.seen(ExistenceEvidenceKind.DEPLOYED);
-      for (Evidence evidence : deployed) {
+      List<Evidence> deploymentEvidence = draft.seen(ExistenceEvidenceKind.DEPLOYED);
+      for (Evidence evidence : deploymentEvidence) {
         PlacedUnit unit = bySource.get(evidence.source());
         if (unit != null) {
           unit.deploys.addAll(covered);
+          // Unrelated applications often have the same job, so jobs do not make units alternatives.
           if (!((Claim.ComponentSeen) evidence.claim())
               .type()
               .equals(Optional.of(ComponentType.JOB))) {
@@ -124,40 +130,44 @@ final class DeploymentSplitter {
           }
           unit.components.add(component);
           unit.isInSeveralEnvironments |=
-              deployed.stream()
+              deploymentEvidence.stream()
                   .anyMatch(
-                      it ->
-                          it.source().unit().equals(evidence.source().unit())
-                              && !it.source().equals(evidence.source()));
+                      otherEvidence ->
+                          otherEvidence.source().unit().equals(evidence.source().unit())
+                              && !otherEvidence.source().equals(evidence.source()));
         }
       }
     }
   }
 
   /** At least one group, which is empty if only source code describes the environment. */
-  private static List<List<PlacedUnit>> together(List<PlacedUnit> units) {
-    List<PlacedUnit> deploying = units.stream().filter(unit -> !unit.deploys.isEmpty()).toList();
+  private static List<List<PlacedUnit>> groupUnits(List<PlacedUnit> units) {
+    List<PlacedUnit> deployingUnits =
+        units.stream().filter(unit -> !unit.deploys.isEmpty()).toList();
     List<List<PlacedUnit>> groups =
-        clusters(deploying.stream().filter(it -> !it.isCompose()).toList());
-    groups.addAll(invocations(deploying.stream().filter(PlacedUnit::isCompose).toList()));
+        groupClusterUnits(deployingUnits.stream().filter(it -> !it.isCompose()).toList());
+    groups.addAll(
+        groupComposeProjects(deployingUnits.stream().filter(PlacedUnit::isCompose).toList()));
     if (groups.isEmpty()) {
       groups.add(new ArrayList<>());
     }
     // A unit that only describes something, such as a topic or a budget, goes with what is nearest.
     for (PlacedUnit unit : units) {
       if (unit.deploys.isEmpty()) {
-        List<List<PlacedUnit>> applied =
+        List<List<PlacedUnit>> groupsOnSameCluster =
             groups.stream().filter(it -> sharesCluster(unit, it)).toList();
-        (applied.isEmpty() ? List.of(nearest(unit, groups)) : applied).forEach(it -> it.add(unit));
+        (groupsOnSameCluster.isEmpty() ? List.of(nearest(unit, groups)) : groupsOnSameCluster)
+            .forEach(it -> it.add(unit));
       }
     }
     return groups;
   }
 
   /**
-   * Starts from what is applied to each cluster. Clusters that repeat nothing complete each other.
+   * Groups manifests, releases and Terraform roots, starting from what GitOps applies to each
+   * cluster. The units of two clusters form one group if they deploy no component twice.
    */
-  private static List<List<PlacedUnit>> clusters(List<PlacedUnit> units) {
+  private static List<List<PlacedUnit>> groupClusterUnits(List<PlacedUnit> units) {
     SortedMap<String, List<PlacedUnit>> byCluster = new TreeMap<>();
     for (PlacedUnit unit : units) {
       unit.clusters.forEach(
@@ -165,7 +175,7 @@ final class DeploymentSplitter {
     }
     List<List<PlacedUnit>> groups = new ArrayList<>();
     for (List<PlacedUnit> cluster : byCluster.values()) {
-      for (List<PlacedUnit> part : alternatives(cluster, new ArrayList<>())) {
+      for (List<PlacedUnit> part : splitIntoAlternatives(cluster, new ArrayList<>())) {
         groups.stream()
             .filter(group -> !overlaps(without(group, part), without(part, group)))
             .findFirst()
@@ -173,16 +183,16 @@ final class DeploymentSplitter {
       }
     }
     List<PlacedUnit> unapplied = UnappliedUnits.among(units);
-    alternatives(
+    splitIntoAlternatives(
         without(units.stream().filter(it -> it.clusters.isEmpty()).toList(), unapplied), groups);
-    groups.addAll(alternatives(unapplied, new ArrayList<>()));
+    groups.addAll(splitIntoAlternatives(unapplied, new ArrayList<>()));
     return groups;
   }
 
   private static List<PlacedUnit> without(List<PlacedUnit> units, List<PlacedUnit> others) {
-    Set<PlacedUnit> left = new LinkedHashSet<>(units);
-    others.forEach(left::remove);
-    return List.copyOf(left);
+    Set<PlacedUnit> remaining = new LinkedHashSet<>(units);
+    others.forEach(remaining::remove);
+    return List.copyOf(remaining);
   }
 
   static boolean sharesCluster(PlacedUnit unit, List<PlacedUnit> group) {
@@ -190,10 +200,13 @@ final class DeploymentSplitter {
         && group.stream().anyMatch(it -> !Collections.disjoint(it.clusters, unit.clusters));
   }
 
-  /** Units that deploy something twice found further groups; the others join the nearest. */
-  private static List<List<PlacedUnit>> alternatives(
+  /**
+   * Adds units to the groups, and returns these. A unit that deploys a component a second time
+   * starts a further group; the others join the nearest one.
+   */
+  private static List<List<PlacedUnit>> splitIntoAlternatives(
       List<PlacedUnit> units, List<List<PlacedUnit>> groups) {
-    Map<ComponentDraft, Long> times =
+    Map<ComponentDraft, Long> deploymentCounts =
         Stream.concat(units.stream(), groups.stream().flatMap(List::stream))
             .flatMap(unit -> unit.servers.stream())
             .collect(Collectors.groupingBy(draft -> draft, Collectors.counting()));
@@ -203,21 +216,21 @@ final class DeploymentSplitter {
                 Collectors.partitioningBy(
                     unit ->
                         unit.servers.stream()
-                            .anyMatch(draft -> times.getOrDefault(draft, 0L) > 1)));
-    List<List<PlacedUnit>> applied = groups.stream().map(List::copyOf).toList();
+                            .anyMatch(draft -> deploymentCounts.getOrDefault(draft, 0L) > 1)));
+    List<List<PlacedUnit>> appliedGroups = groups.stream().map(List::copyOf).toList();
     for (PlacedUnit unit : byOverlap.getOrDefault(true, List.of())) {
       join(unit, groups.stream().filter(group -> !overlaps(group, List.of(unit))).toList(), groups);
     }
     // Beside what GitOps applies, an alternative is only a leftover and attracts nothing.
-    List<List<PlacedUnit>> founders =
-        applied.isEmpty() ? groups.stream().map(List::copyOf).toList() : applied;
+    List<List<PlacedUnit>> joinableGroups =
+        appliedGroups.isEmpty() ? groups.stream().map(List::copyOf).toList() : appliedGroups;
     for (PlacedUnit unit : byOverlap.getOrDefault(false, List.of())) {
-      if (founders.isEmpty()) {
+      if (joinableGroups.isEmpty()) {
         join(unit, groups, groups);
-      } else if (applied.isEmpty() && isUnrelated(unit, founders)) {
+      } else if (appliedGroups.isEmpty() && isUnrelated(unit, joinableGroups)) {
         groups.add(new ArrayList<>(List.of(unit)));
       } else {
-        groups.get(founders.indexOf(nearest(unit, founders))).add(unit);
+        groups.get(joinableGroups.indexOf(nearest(unit, joinableGroups))).add(unit);
       }
     }
     return groups;
@@ -225,14 +238,14 @@ final class DeploymentSplitter {
 
   /** Whether nothing ties a unit to any of the alternatives but that it uses their names. */
   private static boolean isUnrelated(PlacedUnit unit, List<List<PlacedUnit>> alternatives) {
-    List<PlacedUnit> all = alternatives.stream().flatMap(List::stream).toList();
-    return all.stream().anyMatch(it -> !Collections.disjoint(it.names, unit.names))
-        && all.stream()
+    List<PlacedUnit> alternativeUnits = alternatives.stream().flatMap(List::stream).toList();
+    return alternativeUnits.stream().anyMatch(it -> !Collections.disjoint(it.names, unit.names))
+        && alternativeUnits.stream()
             .noneMatch(
-                it ->
-                    FolderPaths.shared(it.folder, unit.folder) > 0
-                        || it.refersTo(unit)
-                        || unit.refersTo(it));
+                other ->
+                    FolderPaths.shared(other.folder, unit.folder) > 0
+                        || other.refersTo(unit)
+                        || unit.refersTo(other));
   }
 
   private static void join(
@@ -244,7 +257,8 @@ final class DeploymentSplitter {
     }
   }
 
-  private static List<List<PlacedUnit>> invocations(List<PlacedUnit> projects) {
+  /** Groups the Compose projects that belong together and deploy no component twice. */
+  private static List<List<PlacedUnit>> groupComposeProjects(List<PlacedUnit> projects) {
     List<List<PlacedUnit>> groups = new ArrayList<>();
     for (PlacedUnit project : projects) {
       List<PlacedUnit> joined = new ArrayList<>(List.of(project));
@@ -260,21 +274,25 @@ final class DeploymentSplitter {
     return groups;
   }
 
-  private static boolean belongTogether(PlacedUnit one, PlacedUnit other) {
-    return one.system == other.system
-        || one.refersTo(other)
-        || other.refersTo(one)
-        || !Collections.disjoint(one.components, other.components);
+  private static boolean belongTogether(PlacedUnit project, PlacedUnit otherProject) {
+    return project.system == otherProject.system
+        || project.refersTo(otherProject)
+        || otherProject.refersTo(project)
+        || !Collections.disjoint(project.components, otherProject.components);
   }
 
-  static boolean overlaps(List<PlacedUnit> some, List<PlacedUnit> others) {
-    return some.stream()
+  /** Whether two sets of units deploy the same component, jobs aside. */
+  static boolean overlaps(List<PlacedUnit> units, List<PlacedUnit> others) {
+    return units.stream()
         .anyMatch(
-            one -> others.stream().anyMatch(it -> !Collections.disjoint(one.servers, it.servers)));
+            unit ->
+                others.stream()
+                    .anyMatch(other -> !Collections.disjoint(unit.servers, other.servers)));
   }
 
   /**
-   * Of the groups on its platform, the one with the closest folder, then the one that refers to it.
+   * The group that fits a unit best. Its platform counts first, then the closest folder, then a
+   * reference between them, and then the number of deployed components.
    */
   private static List<PlacedUnit> nearest(PlacedUnit unit, List<List<PlacedUnit>> groups) {
     if (groups.size() == 1) {
@@ -300,26 +318,28 @@ final class DeploymentSplitter {
    * Names that tell the groups apart: the platform if that suffices, else the folder or the file.
    */
   private static List<String> labels(List<List<PlacedUnit>> groups) {
-    List<List<String>> candidates = groups.stream().map(DeploymentSplitter::candidates).toList();
+    List<List<String>> labelsByGroup =
+        groups.stream().map(DeploymentSplitter::candidateLabels).toList();
     Set<String> taken = new HashSet<>();
     List<String> labels = new ArrayList<>();
-    for (List<String> own : candidates) {
+    for (List<String> groupLabels : labelsByGroup) {
       String label =
-          own.stream()
+          groupLabels.stream()
               .filter(name -> !name.isEmpty())
-              .filter(name -> candidates.stream().filter(it -> it.contains(name)).count() == 1)
+              .filter(name -> labelsByGroup.stream().filter(it -> it.contains(name)).count() == 1)
               .findFirst()
-              .orElse(own.get(0));
-      String free = label;
-      for (int number = 2; !taken.add(free); number++) {
-        free = label + "-" + number;
+              .orElse(groupLabels.get(0));
+      String uniqueLabel = label;
+      for (int number = 2; !taken.add(uniqueLabel); number++) {
+        uniqueLabel = label + "-" + number;
       }
-      labels.add(free);
+      labels.add(uniqueLabel);
     }
     return labels;
   }
 
-  private static List<String> candidates(List<PlacedUnit> group) {
+  /** The possible labels of a group, from the most general to the most specific. */
+  private static List<String> candidateLabels(List<PlacedUnit> group) {
     if (group.isEmpty()) {
       return List.of("code");
     }
@@ -331,13 +351,13 @@ final class DeploymentSplitter {
             : group.stream().allMatch(it -> it.source.platform() == SourceFileKind.CLOUD)
                 ? "cloud"
                 : "cluster";
-    Set<String> clusters = new TreeSet<>(first.clusters);
+    Set<String> commonClusters = new TreeSet<>(first.clusters);
     group.stream()
         .filter(it -> !it.clusters.isEmpty())
-        .forEach(it -> clusters.retainAll(it.clusters));
+        .forEach(it -> commonClusters.retainAll(it.clusters));
     return Stream.of(
             platform,
-            clusters.stream()
+            commonClusters.stream()
                 .findFirst()
                 .map(name -> name.isEmpty() ? "gitops" : FolderPaths.title(name, "flux"))
                 .orElse(""),
@@ -345,47 +365,50 @@ final class DeploymentSplitter {
             folder,
             first.folder,
             String.join("+", first.source.paths()))
+        // Removes the extension of a file such as "compose.yaml".
         .map(name -> ScopedComponentName.fold(name).replaceAll("\\.ya?ml\\b", ""))
         .map(name -> name.replaceAll("[^\\p{L}\\p{N}._/+-]+", "-")) // A name must be easy to type.
+        // Trims dashes at both ends.
         .map(name -> name.replaceAll("^-+|-+$", ""))
         .toList();
   }
 
   private Group group(
-      Environment environment, List<PlacedUnit> own, List<List<PlacedUnit>> unnamed) {
-    List<PlacedUnit> all = new ArrayList<>(own);
-    all.addAll(SharedUnits.ofDefault(environment, own, unnamed));
-    List<PlacedUnit> bases = SharedUnits.composeBases(own, bySource.values());
-    all.addAll(bases);
+      Environment environment, List<PlacedUnit> ownUnits, List<List<PlacedUnit>> defaultGroups) {
+    List<PlacedUnit> allUnits = new ArrayList<>(ownUnits);
+    allUnits.addAll(SharedUnits.ofDefault(environment, ownUnits, defaultGroups));
+    List<PlacedUnit> bases = SharedUnits.composeBases(ownUnits, bySource.values());
+    allUnits.addAll(bases);
     Map<Environment, Set<String>> formerContents = new HashMap<>();
-    for (PlacedUnit unit : own) {
+    for (PlacedUnit unit : ownUnits) {
       for (Environment former : unit.formerEnvironments) {
         if (!unit.components.isEmpty() && !former.selects(environment)) {
           formerContents.computeIfAbsent(former, it -> new HashSet<>()).addAll(ids(List.of(unit)));
         }
       }
     }
-    Set<String> shared = ids(without(all, own));
-    shared.removeAll(ids(own));
+    Set<String> sharedIds = ids(without(allUnits, ownUnits));
+    sharedIds.removeAll(ids(ownUnits));
     return new Group(
         environment,
-        all.stream().map(unit -> unit.source).collect(Collectors.toSet()),
-        all.stream().map(unit -> unit.system).collect(Collectors.toSet()),
-        files(all),
-        extent(own, bases),
-        shared,
+        allUnits.stream().map(unit -> unit.source).collect(Collectors.toSet()),
+        allUnits.stream().map(unit -> unit.system).collect(Collectors.toSet()),
+        files(allUnits),
+        extent(ownUnits, bases),
+        sharedIds,
         formerContents,
-        omissions(all));
+        omissions(allUnits));
   }
 
-  private static Deployment.Extent extent(List<PlacedUnit> own, List<PlacedUnit> bases) {
+  private static Deployment.Extent extent(List<PlacedUnit> ownUnits, List<PlacedUnit> bases) {
     if (!bases.isEmpty()) {
       return bases.stream().allMatch(PlacedUnit::isFragment)
           ? Deployment.Extent.FRAGMENT
           : Deployment.Extent.EXTENSION;
     }
-    List<PlacedUnit> deploying = own.stream().filter(it -> !it.deploys.isEmpty()).toList();
-    return !deploying.isEmpty() && deploying.stream().allMatch(PlacedUnit::isFragment)
+    List<PlacedUnit> deployingUnits =
+        ownUnits.stream().filter(it -> !it.deploys.isEmpty()).toList();
+    return !deployingUnits.isEmpty() && deployingUnits.stream().allMatch(PlacedUnit::isFragment)
         ? Deployment.Extent.FRAGMENT
         : Deployment.Extent.WHOLE;
   }
@@ -411,6 +434,8 @@ final class DeploymentSplitter {
   private static List<String> files(Collection<PlacedUnit> units) {
     boolean hasCloud = units.stream().anyMatch(it -> it.isCloud() && !it.deploys.isEmpty());
     return units.stream()
+        // A Terraform root that only creates a part such as a NAT gateway still belongs to a cloud
+        // deployment.
         .filter(it -> !it.deploys.isEmpty() || (hasCloud && it.isCloud() && it.hasOtherParts))
         .flatMap(unit -> unit.source.paths().stream())
         .sorted()

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /** The contents of a deployment unit, used to decide whether two units deploy the same system. */
 final class DeploymentUnit {
   /** Generic names that any system may use. */
-  private static final Set<String> GENERIC =
+  private static final Set<String> GENERIC_NAMES =
       Set.of(
           "api",
           "app",
@@ -30,37 +30,50 @@ final class DeploymentUnit {
           "worker");
 
   private final String name;
-  private final Set<String> deployed = new TreeSet<>();
+  private final Set<String> deployedNames = new TreeSet<>();
+
+  /** The deployed names that are first-party services, as opposed to infrastructure. */
   private final Set<String> services = new TreeSet<>();
-  private final Map<String, String> stores = new HashMap<>();
+
+  private final Map<String, String> technologyByStore = new HashMap<>();
+
+  /**
+   * The generated names, such as {@code path:services/order}, of the modules that the unit runs.
+   */
   private final Set<String> modules = new TreeSet<>();
+
   private final Map<String, Set<String>> modulesByService = new HashMap<>();
   private final Map<String, Set<String>> aliases = new HashMap<>();
   private final Set<SourceFileKind> platforms = new TreeSet<>();
   private final Set<Environment> environments = new TreeSet<>();
   private final List<SourceLocation> places = new ArrayList<>();
   private String folder = "";
-  private int foldersSeen;
+
+  /**
+   * The number of places from which {@link #folder} was computed, to notice when it is out of date.
+   */
+  private int placeCountOfFolder;
 
   DeploymentUnit(String name) {
     this.name = name;
   }
 
   void add(Evidence evidence, TechnologyTypeLookup types) {
-    if (evidence.claim() instanceof Claim.ComponentSeen seen
-        && seen.presence() == ExistenceEvidenceKind.DEPLOYED) {
-      String key = ScopedComponentName.fold(seen.name());
-      deployed.add(key);
+    if (evidence.claim() instanceof Claim.ComponentSeen component
+        && component.presence() == ExistenceEvidenceKind.DEPLOYED) {
+      String key = ScopedComponentName.fold(component.name());
+      deployedNames.add(key);
       platforms.add(evidence.source().platform());
       environments.add(evidence.source().environment());
       places.add(evidence.at());
-      seen.technology()
+      component
+          .technology()
           .filter(id -> types.of(id).filter(ComponentType::keepsState).isPresent())
-          .ifPresent(id -> stores.putIfAbsent(key, id));
-      boolean ownService =
-          seen.technology().filter(types::isInfrastructure).isEmpty()
-              && seen.type().filter(type -> type != ComponentType.SERVICE).isEmpty();
-      if (ownService) {
+          .ifPresent(id -> technologyByStore.putIfAbsent(key, id));
+      boolean isOwnService =
+          component.technology().filter(types::isInfrastructure).isEmpty()
+              && component.type().filter(type -> type != ComponentType.SERVICE).isEmpty();
+      if (isOwnService) {
         services.add(key);
       }
     } else if (evidence.claim() instanceof Claim.SameAs sameAs) {
@@ -69,18 +82,19 @@ final class DeploymentUnit {
     }
   }
 
-  private void addTie(String one, String other) {
-    if (!ScopedComponentName.isMade(one) && !ScopedComponentName.isMade(other)) {
-      aliases.computeIfAbsent(one, unused -> new TreeSet<>()).add(other);
+  private void addTie(String componentName, String alias) {
+    if (!ScopedComponentName.isMade(componentName) && !ScopedComponentName.isMade(alias)) {
+      aliases.computeIfAbsent(componentName, unused -> new TreeSet<>()).add(alias);
     }
-    if (ScopedComponentName.isMade(other) && !ScopedComponentName.isMade(one)) {
-      modules.add(other);
-      modulesByService.computeIfAbsent(one, unused -> new TreeSet<>()).add(other);
+    // A generated name stands for the module from which the service is built.
+    if (ScopedComponentName.isMade(alias) && !ScopedComponentName.isMade(componentName)) {
+      modules.add(alias);
+      modulesByService.computeIfAbsent(componentName, unused -> new TreeSet<>()).add(alias);
     }
   }
 
   boolean isDeploying() {
-    return !deployed.isEmpty();
+    return !deployedNames.isEmpty();
   }
 
   String name() {
@@ -97,9 +111,9 @@ final class DeploymentUnit {
 
   /** The folder that holds all of its files. */
   String folder() {
-    if (foldersSeen != places.size()) {
+    if (placeCountOfFolder != places.size()) {
       folder = commonFolder();
-      foldersSeen = places.size();
+      placeCountOfFolder = places.size();
     }
     return folder;
   }
@@ -125,36 +139,39 @@ final class DeploymentUnit {
       return false;
     }
     if (services.isEmpty() && other.services.isEmpty()) {
-      return isAlternative(other) && half(deployed, other.deployed, other);
+      // Units with nothing but infrastructure can only be compared by that.
+      return isAlternative(other) && sharesHalfOf(deployedNames, other.deployedNames, other);
     }
-    return half(services, other.services, other);
+    return sharesHalfOf(services, other.services, other);
   }
 
   /**
    * Whether both use one store name for different technologies, as samples of one application do.
    */
   private boolean hasOtherStores(DeploymentUnit other) {
-    return stores.entrySet().stream()
+    return technologyByStore.entrySet().stream()
         .anyMatch(
             store -> {
-              String there = other.stores.getOrDefault(store.getKey(), store.getValue());
-              return !CompatibleProtocols.areCompatible(store.getValue(), there);
+              String otherTechnology =
+                  other.technologyByStore.getOrDefault(store.getKey(), store.getValue());
+              return !CompatibleProtocols.areCompatible(store.getValue(), otherTechnology);
             });
   }
 
-  private boolean half(Set<String> mine, Set<String> others, DeploymentUnit other) {
-    Set<String> known = new TreeSet<>();
-    others.forEach(key -> known.addAll(other.namesOf(key)));
-    long shared =
-        mine.stream()
+  /** Whether the two units share at least half of the names of the smaller set. */
+  private boolean sharesHalfOf(Set<String> ownKeys, Set<String> otherKeys, DeploymentUnit other) {
+    Set<String> otherNames = new TreeSet<>();
+    otherKeys.forEach(key -> otherNames.addAll(other.namesOf(key)));
+    long sharedCount =
+        ownKeys.stream()
             .filter(
                 key ->
                     namesOf(key).stream()
-                        .filter(known::contains)
-                        .anyMatch(name -> !GENERIC.contains(name) || isAlternative(other)))
+                        .filter(otherNames::contains)
+                        .anyMatch(name -> !GENERIC_NAMES.contains(name) || isAlternative(other)))
             .filter(key -> !buildDifferently(key, other))
             .count();
-    return shared > 0 && 2 * shared >= Math.min(mine.size(), others.size());
+    return sharedCount > 0 && 2 * sharedCount >= Math.min(ownKeys.size(), otherKeys.size());
   }
 
   private Set<String> namesOf(String key) {
@@ -163,12 +180,18 @@ final class DeploymentUnit {
     return names;
   }
 
+  /** Whether both units build the service of this name, but from different modules. */
   private boolean buildDifferently(String key, DeploymentUnit other) {
-    Set<String> here = modulesByService.getOrDefault(key, new TreeSet<>());
-    Set<String> there = other.modulesByService.getOrDefault(key, new TreeSet<>());
-    return !here.isEmpty() && !there.isEmpty() && here.stream().noneMatch(there::contains);
+    Set<String> ownModules = modulesByService.getOrDefault(key, new TreeSet<>());
+    Set<String> otherModules = other.modulesByService.getOrDefault(key, new TreeSet<>());
+    return !ownModules.isEmpty()
+        && !otherModules.isEmpty()
+        && ownModules.stream().noneMatch(otherModules::contains);
   }
 
+  /**
+   * Whether the units use different platforms or environments, so that they do not run together.
+   */
   private boolean isAlternative(DeploymentUnit other) {
     return platforms.stream().noneMatch(other.platforms::contains)
         || environments.stream().noneMatch(other.environments::contains);
@@ -189,6 +212,6 @@ final class DeploymentUnit {
 
   /** Whether both deploy something of one name, and no store of one name is another product. */
   boolean sharesNameWith(DeploymentUnit other) {
-    return !hasOtherStores(other) && deployed.stream().anyMatch(other.deployed::contains);
+    return !hasOtherStores(other) && deployedNames.stream().anyMatch(other.deployedNames::contains);
   }
 }

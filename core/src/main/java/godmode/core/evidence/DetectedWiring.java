@@ -4,7 +4,10 @@ import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 
-/** A statement about entries, shared parts or needs, in which the names are resolved. */
+/**
+ * A statement about an entry point, a shared part or a need, in which names are resolved to
+ * component ids.
+ */
 public record DetectedWiring(
     Wiring wiring, List<Environment> environments, Optional<SourceLocation> at) {
   public DetectedWiring {
