@@ -11,14 +11,14 @@ import java.util.Optional;
 public interface Downloads {
 
   /** A repository without a lock file. */
-  Downloads NONE = (item, at) -> Lookup.UNLISTED;
+  Downloads NONE = (item, location) -> Lookup.UNLISTED;
 
   /**
    * What is known of an item.
    *
-   * @param at where the repository refers to it
+   * @param location where the repository refers to it
    */
-  Lookup find(Item item, SourceLocation at);
+  Lookup find(Item item, SourceLocation location);
 
   /** What can be downloaded. */
   enum Kind {
@@ -55,8 +55,9 @@ public interface Downloads {
     /** A commit ID is shortened, because a whole one would be masked like a token. */
     @Override
     public String toString() {
-      String shown = version.replaceFirst("^([0-9a-f]{10})[0-9a-f]{30}$", "$1");
-      return (kind.word() + " " + source + " " + shown).strip();
+      // Keeps the first 10 of the 40 hexadecimal digits of a commit ID.
+      String shownVersion = version.replaceFirst("^([0-9a-f]{10})[0-9a-f]{30}$", "$1");
+      return (kind.word() + " " + source + " " + shownVersion).strip();
     }
   }
 

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  *     name derived from a file
  * @param declaredProduction whether the configuration lists it as production; not part of its
  *     identity
- * @param baseName the name without the part: {@code default} for {@code default/compose}
+ * @param baseName the name without the label that tells several deployments of one environment
+ *     apart: {@code default} for {@code default/compose}
  */
 public record Environment(String name, boolean declaredProduction, String baseName)
     implements Comparable<Environment> {
@@ -28,16 +29,21 @@ public record Environment(String name, boolean declaredProduction, String baseNa
   /** A chart with its cluster switched on, which its own values do not do. */
   public static final Environment CLUSTER_MODE = new Environment("cluster-mode");
 
+  /** Matches a name with a whole word for development, such as {@code dev-small} or {@code e2e}. */
   private static final Pattern FOR_DEVELOPMENT =
       Pattern.compile(
           "(.*[^a-z])?(dev|development|local|tests?|testing|ci|e2e|sandbox|ephemeral|demos?"
               + "|examples?|samples?|quick-?start|playground|tutorials?|non-?prod(uction)?|standalone"
               + "|minikube|kind|k3d|docker-desktop)([^a-z].*)?");
 
+  /** Matches a name with a whole word for a stage, such as {@code eu-staging} or {@code qa2}. */
   private static final Pattern BEFORE_PRODUCTION =
       Pattern.compile(
           "(.*[^a-z])?(stag(e|ing)|stg|pre-?prod(uction)?|uat|qa|preview|debug|int(egration|g)|acceptance|training)([^a-z].*)?");
 
+  /**
+   * Finds a whole word for production: the one in {@code eu-prod2}, but none in {@code products}.
+   */
   private static final Pattern LIKE_PRODUCTION =
       Pattern.compile("(?<![a-z])(prod|production|prd|live)(?![a-z])");
 
@@ -55,7 +61,10 @@ public record Environment(String name, boolean declaredProduction, String baseNa
     return name.equals(baseName) ? this : new Environment(baseName, declaredProduction, baseName);
   }
 
-  /** Whether this name stands for the other deployment: it is the same, or holds it. */
+  /**
+   * Whether this environment is the other one, or contains it as {@code default} contains {@code
+   * default/compose}.
+   */
   public boolean selects(Environment other) {
     return name.equals(other.name) || name.equals(other.baseName);
   }
@@ -106,15 +115,16 @@ public record Environment(String name, boolean declaredProduction, String baseNa
     if (equals(DEFAULT)) {
       return setup;
     }
-    boolean isStage = isProduction() || equals(STAGING) || isForDevelopment();
-    return isStage ? this : new Environment(setup.name + "-" + name);
+    boolean namesOwnEnvironment = isProduction() || equals(STAGING) || isForDevelopment();
+    return namesOwnEnvironment ? this : new Environment(setup.name + "-" + name);
   }
 
   /** The default environment first, then by name. */
   @Override
   public int compareTo(Environment other) {
-    int byDefault = Boolean.compare(!DEFAULT.selects(this), !DEFAULT.selects(other));
-    return byDefault == 0 || equals(other) ? name.compareTo(other.name) : byDefault;
+    int defaultFirstOrder = Boolean.compare(!DEFAULT.selects(this), !DEFAULT.selects(other));
+    // Environments with the same name are equal, so they must compare as equal whatever their base.
+    return defaultFirstOrder == 0 || equals(other) ? name.compareTo(other.name) : defaultFirstOrder;
   }
 
   @Override

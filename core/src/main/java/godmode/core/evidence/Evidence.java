@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * A claim with its source location.
  *
- * @param detector id of the detector that read it
+ * @param detector the id of the detector that read it
+ * @param directness whether the file states the claim, or the detector inferred it
  */
 public record Evidence(
     Claim claim, SourceLocation at, String detector, InferenceLevel directness, Source source) {

@@ -37,17 +37,18 @@ final class EvidenceOrder {
         order = evidence.detector().compareTo(other.evidence.detector());
       }
       if (order == 0) {
-        order = kind().compareTo(other.kind());
+        order = claimType().compareTo(other.claimType());
       }
       // The resources of one module share a line, and their text is long.
       if (order == 0
-          && evidence.claim() instanceof Claim.AboutInstallation one
-          && other.evidence.claim() instanceof Claim.AboutInstallation another) {
-        order = one.owner().compareTo(another.owner());
+          && evidence.claim() instanceof Claim.AboutInstallation thisClaim
+          && other.evidence.claim() instanceof Claim.AboutInstallation otherClaim) {
+        order = thisClaim.owner().compareTo(otherClaim.owner());
       }
       if (order == 0) {
         order = briefText().compareTo(other.briefText());
       }
+      // Equal claims have equal text, so the expensive text is needed only for different ones.
       if (order == 0 && !evidence.claim().equals(other.evidence.claim())) {
         order = text().compareTo(other.text());
       }
@@ -58,7 +59,8 @@ final class EvidenceOrder {
      * Tells apart the handlers and the limits of one line, without the cost of their whole text.
      */
     private String briefText() {
-      Wiring wiring = evidence.claim() instanceof Claim.WiringSeen seen ? seen.wiring() : null;
+      Wiring wiring =
+          evidence.claim() instanceof Claim.WiringSeen wiringClaim ? wiringClaim.wiring() : null;
       if (wiring instanceof Limit limit) {
         Limit.Scope scope = limit.scope();
         return String.join(
@@ -74,7 +76,7 @@ final class EvidenceOrder {
       return wiring instanceof Handler handler ? handler.owner() : "";
     }
 
-    private String kind() {
+    private String claimType() {
       return evidence.claim().getClass().getSimpleName();
     }
   }
@@ -91,7 +93,7 @@ final class EvidenceOrder {
   /** The distinct locations of the evidence. */
   static List<DetectionSite> sightings(Collection<Evidence> evidence) {
     return evidence.stream()
-        .map(seen -> new DetectionSite(seen.at(), seen.detector()))
+        .map(item -> new DetectionSite(item.at(), item.detector()))
         .sorted()
         .distinct()
         .toList();

@@ -16,8 +16,8 @@ public interface EvidenceSink {
   /** A sink bound to its detector and source. */
   record Scoped(EvidenceSink sink, String detector, Evidence.Source source) {
     /** Reports a claim that the file states explicitly. */
-    public void stated(Claim claim, SourceLocation at) {
-      sink.accept(new Evidence(claim, at, detector, InferenceLevel.STATED, source));
+    public void stated(Claim claim, SourceLocation location) {
+      sink.accept(new Evidence(claim, location, detector, InferenceLevel.STATED, source));
     }
 
     /** The same sink, in which every connection is only a possible one. */
@@ -44,8 +44,8 @@ public interface EvidenceSink {
     }
 
     /** Reports a claim that is inferred from the file. */
-    public void inferred(Claim claim, SourceLocation at) {
-      sink.accept(new Evidence(claim, at, detector, InferenceLevel.INFERRED, source));
+    public void inferred(Claim claim, SourceLocation location) {
+      sink.accept(new Evidence(claim, location, detector, InferenceLevel.INFERRED, source));
     }
   }
 }

@@ -20,27 +20,31 @@ import java.util.TreeSet;
  * balancers and web applications, or its services if it has none of these.
  */
 final class ExternalEntryPoints {
-  private static final Set<ComponentType> FRONT =
+
+  /** The types of "front": a component through which users reach the services behind it. */
+  private static final Set<ComponentType> FRONT_TYPES =
       EnumSet.of(
           ComponentType.GATEWAY,
           ComponentType.LOAD_BALANCER,
           ComponentType.WEB_APP,
           ComponentType.WEB_SERVER);
 
-  private final String id;
+  private final String userId;
+
+  /** The entries by their key, which is the id of the target followed by the protocol. */
   private final SortedMap<List<String>, Entry> entries =
-      new TreeMap<>(ExternalEntryPoints::compare);
+      new TreeMap<>(ExternalEntryPoints::compareKeys);
 
   /** The evidence that one component can be reached in one way. */
   private record Entry(ComponentDraft target, String protocol, List<Evidence> evidence) {}
 
-  private ExternalEntryPoints(String id) {
-    this.id = id;
+  private ExternalEntryPoints(String userId) {
+    this.userId = userId;
   }
 
-  private static int compare(List<String> one, List<String> other) {
-    int first = one.get(0).compareTo(other.get(0));
-    return first != 0 ? first : one.get(1).compareTo(other.get(1));
+  private static int compareKeys(List<String> key, List<String> otherKey) {
+    int orderByTarget = key.get(0).compareTo(otherKey.get(0));
+    return orderByTarget != 0 ? orderByTarget : key.get(1).compareTo(otherKey.get(1));
   }
 
   static ExternalEntryPoints of(
@@ -50,63 +54,71 @@ final class ExternalEntryPoints {
       IndependentSystems systems,
       TechnologyTypeLookup types,
       Collection<Connection> connections) {
-    boolean taken = drafts.all().stream().anyMatch(draft -> draft.id().equalsIgnoreCase("user"));
-    ExternalEntryPoints points = new ExternalEntryPoints(taken ? "end-user" : "user");
-    Map<ComponentDraft, List<Evidence>> published = new LinkedHashMap<>();
-    for (Evidence seen : evidence) {
-      if (seen.claim() instanceof Claim.ConnectionSeen claim
+    boolean isUserIdTaken =
+        drafts.all().stream().anyMatch(draft -> draft.id().equalsIgnoreCase("user"));
+    ExternalEntryPoints entryPoints = new ExternalEntryPoints(isUserIdTaken ? "end-user" : "user");
+    Map<ComponentDraft, List<Evidence>> evidenceByPublishedTarget = new LinkedHashMap<>();
+    for (Evidence item : evidence) {
+      if (item.claim() instanceof Claim.ConnectionSeen claim
           && claim.kind() == ConnectionKind.USER) {
-        addresses.owners(claim.target(), seen).stream()
+        addresses.owners(claim.target(), item).stream()
             .filter(ComponentDraft::isOwn)
             .forEach(
-                target -> published.computeIfAbsent(target, unused -> new ArrayList<>()).add(seen));
+                target ->
+                    evidenceByPublishedTarget
+                        .computeIfAbsent(target, unused -> new ArrayList<>())
+                        .add(item));
       }
     }
-    Set<Integer> withFront = new LinkedHashSet<>();
-    published.keySet().stream()
-        .filter(target -> FRONT.contains(ResolvedComponentType.of(target, types).type()))
-        .forEach(target -> withFront.add(target.system(systems)));
-    points.addHidden(drafts, withFront, systems, types);
-    Set<String> fronts = new LinkedHashSet<>();
-    published.keySet().stream()
-        .filter(target -> FRONT.contains(ResolvedComponentType.of(target, types).type()))
-        .forEach(target -> fronts.add(target.id()));
-    Set<String> behindFront = new LinkedHashSet<>();
+    Set<Integer> systemsWithFront = new LinkedHashSet<>();
+    evidenceByPublishedTarget.keySet().stream()
+        .filter(target -> FRONT_TYPES.contains(ResolvedComponentType.of(target, types).type()))
+        .forEach(target -> systemsWithFront.add(target.system(systems)));
+    entryPoints.addUnpublishedGateways(drafts, systemsWithFront, systems, types);
+    Set<String> frontIds = new LinkedHashSet<>();
+    evidenceByPublishedTarget.keySet().stream()
+        .filter(target -> FRONT_TYPES.contains(ResolvedComponentType.of(target, types).type()))
+        .forEach(target -> frontIds.add(target.id()));
+    Set<String> idsBehindFront = new LinkedHashSet<>();
     connections.stream()
-        .filter(one -> one.kind() == ConnectionKind.ROUTE && fronts.contains(one.source()))
-        .forEach(one -> behindFront.add(one.target()));
-    published.forEach(
-        (target, because) -> {
+        .filter(route -> route.kind() == ConnectionKind.ROUTE && frontIds.contains(route.source()))
+        .forEach(route -> idsBehindFront.add(route.target()));
+    evidenceByPublishedTarget.forEach(
+        (target, publishingEvidence) -> {
           ComponentType type = ResolvedComponentType.of(target, types).type();
-          boolean isFront = FRONT.contains(type);
+          boolean isFront = FRONT_TYPES.contains(type);
+          // Where a system has a front, users enter through it even if a service also publishes a
+          // port.
           if (isFront
               || (type == ComponentType.SERVICE
-                  && !behindFront.contains(target.id())
-                  && !withFront.contains(target.system(systems)))) {
-            because.forEach(
-                seen -> points.add(target, seen, ((Claim.ConnectionSeen) seen.claim()).protocol()));
+                  && !idsBehindFront.contains(target.id())
+                  && !systemsWithFront.contains(target.system(systems)))) {
+            publishingEvidence.forEach(
+                item ->
+                    entryPoints.add(
+                        target, item, ((Claim.ConnectionSeen) item.claim()).protocol()));
           }
         });
-    return points;
+    return entryPoints;
   }
 
   /**
    * A gateway is an entry point even without a published port, unless something is in front of it.
    */
-  private void addHidden(
+  private void addUnpublishedGateways(
       ComponentDraftIndex drafts,
-      Set<Integer> withFront,
+      Set<Integer> systemsWithFront,
       IndependentSystems systems,
       TechnologyTypeLookup types) {
-    List<ComponentDraft> hidden =
+    List<ComponentDraft> unpublishedGateways =
         drafts.all().stream()
             .filter(ComponentDraft::isOwn)
             .filter(draft -> ResolvedComponentType.of(draft, types).type() == ComponentType.GATEWAY)
-            .filter(draft -> !withFront.contains(draft.system(systems)))
+            .filter(draft -> !systemsWithFront.contains(draft.system(systems)))
             .toList();
-    for (ComponentDraft gateway : hidden) {
+    for (ComponentDraft gateway : unpublishedGateways) {
       gateway.seen(gateway.presence()).forEach(evidence -> add(gateway, evidence, ""));
-      withFront.add(gateway.system(systems));
+      systemsWithFront.add(gateway.system(systems));
     }
   }
 
@@ -122,24 +134,25 @@ final class ExternalEntryPoints {
   List<Connection> connections() {
     List<Connection> connections = new ArrayList<>();
     for (Entry entry : entries.values()) {
-      boolean isVague =
+      // An entry without a protocol adds nothing if another entry names one for the same target.
+      boolean hasMoreSpecificEntry =
           entry.protocol.isEmpty()
               && entries.values().stream()
-                  .anyMatch(e -> e.target == entry.target && !e.protocol.isEmpty());
-      if (isVague) {
+                  .anyMatch(other -> other.target == entry.target && !other.protocol.isEmpty());
+      if (hasMoreSpecificEntry) {
         continue;
       }
       NavigableSet<Environment> environments = new TreeSet<>();
       entry.evidence.forEach(
-          e -> environments.addAll(ClaimEnvironments.of(e, entry.target.environments())));
+          item -> environments.addAll(ClaimEnvironments.of(item, entry.target.environments())));
       connections.add(
           new Connection(
-              id,
+              userId,
               entry.target.id(),
               ConnectionKind.USER,
               entry.protocol,
               List.copyOf(environments),
-              Facts.none(id + " -> " + entry.target.id()),
+              Facts.none(userId + " -> " + entry.target.id()),
               EvidenceOrder.sightings(entry.evidence)));
     }
     return connections;
@@ -154,14 +167,14 @@ final class ExternalEntryPoints {
     SortedMap<Environment, List<SourceFileKind>> platforms = new TreeMap<>();
     List<DetectionSite> sightings = new ArrayList<>();
     for (Connection connection : connections()) {
-      connection.environments().forEach(e -> facts.put(e, Facts.none(id)));
-      connection.environments().forEach(e -> platforms.put(e, List.of()));
+      connection.environments().forEach(environment -> facts.put(environment, Facts.none(userId)));
+      connection.environments().forEach(environment -> platforms.put(environment, List.of()));
       sightings.addAll(connection.detectionSites());
     }
     return Optional.of(
         new Component(
-            id,
-            id.equals("user") ? List.of(id) : List.of(id, "user"),
+            userId,
+            userId.equals("user") ? List.of(userId) : List.of(userId, "user"),
             ComponentType.USER,
             Optional.empty(),
             ExistenceEvidenceKind.ADDRESSED,

@@ -24,13 +24,14 @@ import java.util.function.Predicate;
  * Collects the evidence about one subject and resolves it into facts.
  *
  * <p>Within an environment, manifests override Compose files, which override application files.
- * Files of one kind that disagree make the fact disputed. Within a unit, stated values override
- * inferred ones, then the earlier location wins. An unreadable value does not fall back to a weaker
- * kind of file. A component that manifests deploy takes no facts from Compose files alone, because
- * those describe another deployment.
+ * Files of one kind that disagree make the fact disputed. Within a unit (what is read as a whole,
+ * such as one Compose project), stated values override inferred ones, then the earlier location
+ * wins. An unreadable value (a "gap") does not fall back to a weaker kind of file. A component that
+ * manifests deploy takes no facts from Compose files alone, because those describe another
+ * deployment.
  */
 final class FactCollector {
-  private final List<Statement> said = new ArrayList<>();
+  private final List<Statement> statements = new ArrayList<>();
   private final List<Gap> gaps = new ArrayList<>();
 
   /**
@@ -45,7 +46,7 @@ final class FactCollector {
       Evidence.Source source, Attribute<?> attribute, String why, SourceLocation at) {}
 
   void add(String about, Evidence evidence, ObservedValue<?> value) {
-    said.add(new Statement(about, evidence.source(), value, evidence.detector()));
+    statements.add(new Statement(about, evidence.source(), value, evidence.detector()));
     Persistence.impliedBy(value).ifPresent(implied -> add(about, evidence, implied));
   }
 
@@ -55,10 +56,12 @@ final class FactCollector {
 
   /** A copy without the statements about an attribute. */
   FactCollector without(Attribute<?> attribute) {
-    FactCollector rest = new FactCollector();
-    said.stream().filter(s -> !s.value.attribute().equals(attribute)).forEach(rest.said::add);
-    gaps.stream().filter(gap -> !gap.attribute.equals(attribute)).forEach(rest.gaps::add);
-    return rest;
+    FactCollector remaining = new FactCollector();
+    statements.stream()
+        .filter(statement -> !statement.value.attribute().equals(attribute))
+        .forEach(remaining.statements::add);
+    gaps.stream().filter(gap -> !gap.attribute.equals(attribute)).forEach(remaining.gaps::add);
+    return remaining;
   }
 
   /**
@@ -66,10 +69,10 @@ final class FactCollector {
    * environment overrides them.
    */
   Facts facts(String owner, Environment environment) {
-    Facts own = facts(owner, source -> source.environment().equals(environment));
+    Facts environmentFacts = facts(owner, source -> source.environment().equals(environment));
     return environment.equals(Environment.DEFAULT)
-        ? own
-        : own.over(
+        ? environmentFacts
+        : environmentFacts.over(
             facts(
                 owner,
                 source ->
@@ -80,7 +83,7 @@ final class FactCollector {
   /** The facts of all environments combined; later environments fill the gaps of earlier ones. */
   Facts facts(String owner) {
     NavigableSet<Environment> environments = new TreeSet<>();
-    said.forEach(statement -> environments.add(statement.source.environment()));
+    statements.forEach(statement -> environments.add(statement.source.environment()));
     gaps.forEach(gap -> environments.add(gap.source.environment()));
     Facts facts = Facts.none(owner);
     for (Environment environment : environments) {
@@ -93,6 +96,7 @@ final class FactCollector {
   List<UnreadInput> unread(String owner, Environment environment, Facts facts) {
     return gaps.stream()
         .filter(gap -> gap.source.environment().equals(environment))
+        // Raw product settings are not listed, only the attributes of the design.
         .filter(gap -> !gap.attribute.isSetting())
         .filter(gap -> facts.get(gap.attribute) instanceof Fact.Unknown)
         .map(
@@ -102,69 +106,81 @@ final class FactCollector {
         .toList();
   }
 
-  private Facts facts(String owner, Predicate<Evidence.Source> wanted) {
-    SortedMap<String, List<Statement>> saidOf = new TreeMap<>();
-    for (Statement statement : said) {
-      if (wanted.test(statement.source)) {
-        saidOf
+  private Facts facts(String owner, Predicate<Evidence.Source> isWantedSource) {
+    SortedMap<String, List<Statement>> statementsByAttribute = new TreeMap<>();
+    for (Statement statement : statements) {
+      if (isWantedSource.test(statement.source)) {
+        statementsByAttribute
             .computeIfAbsent(statement.value.attribute().name(), unused -> new ArrayList<>())
             .add(statement);
       }
     }
-    SortedMap<String, List<Gap>> gapsOf = new TreeMap<>();
+    SortedMap<String, List<Gap>> gapsByAttribute = new TreeMap<>();
     for (Gap gap : gaps) {
-      if (wanted.test(gap.source)) {
-        gapsOf.computeIfAbsent(gap.attribute.name(), unused -> new ArrayList<>()).add(gap);
+      if (isWantedSource.test(gap.source)) {
+        gapsByAttribute.computeIfAbsent(gap.attribute.name(), unused -> new ArrayList<>()).add(gap);
       }
     }
-    NavigableSet<String> attributes = new TreeSet<>(saidOf.keySet());
-    attributes.addAll(gapsOf.keySet());
+    NavigableSet<String> attributes = new TreeSet<>(statementsByAttribute.keySet());
+    attributes.addAll(gapsByAttribute.keySet());
     Facts.Collector collector = Facts.about(owner);
-    String members = Attributes.MEMBERS.name();
-    boolean inCluster =
-        platforms(saidOf.getOrDefault(members, List.of()), gapsOf.getOrDefault(members, List.of()))
+    String membersAttribute = Attributes.MEMBERS.name();
+    boolean isDeployedByManifests =
+        platforms(
+                statementsByAttribute.getOrDefault(membersAttribute, List.of()),
+                gapsByAttribute.getOrDefault(membersAttribute, List.of()))
             .contains(SourceFileKind.CLUSTER);
     for (String attribute : attributes) {
-      List<Statement> values = saidOf.getOrDefault(attribute, List.of());
-      List<Gap> unread = gapsOf.getOrDefault(attribute, List.of());
-      platforms(values, unread).stream()
-          .filter(platform -> !inCluster || platform != SourceFileKind.COMPOSE)
+      List<Statement> values = statementsByAttribute.getOrDefault(attribute, List.of());
+      List<Gap> attributeGaps = gapsByAttribute.getOrDefault(attribute, List.of());
+      platforms(values, attributeGaps).stream()
+          // Compose files describe another deployment than the manifests do.
+          .filter(platform -> !isDeployedByManifests || platform != SourceFileKind.COMPOSE)
           .findFirst()
-          .ifPresent(believed -> collect(collector, believed, values, unread));
+          .ifPresent(
+              strongestPlatform -> collect(collector, strongestPlatform, values, attributeGaps));
     }
     return collector.facts();
   }
 
   /** The platforms with evidence, strongest first. */
-  private static NavigableSet<SourceFileKind> platforms(List<Statement> said, List<Gap> gaps) {
+  private static NavigableSet<SourceFileKind> platforms(
+      List<Statement> statements, List<Gap> gaps) {
     NavigableSet<SourceFileKind> platforms = new TreeSet<>();
-    said.forEach(statement -> platforms.add(statement.source.platform()));
+    statements.forEach(statement -> platforms.add(statement.source.platform()));
     gaps.forEach(gap -> platforms.add(gap.source.platform()));
     return platforms;
   }
 
   private static void collect(
-      Facts.Collector collector, SourceFileKind believed, List<Statement> said, List<Gap> gaps) {
-    List<Statement> kept = believed(said, believed);
-    for (Statement statement : kept) {
+      Facts.Collector collector,
+      SourceFileKind strongestPlatform,
+      List<Statement> statements,
+      List<Gap> gaps) {
+    List<Statement> believedStatements = believed(statements, strongestPlatform);
+    for (Statement statement : believedStatements) {
       add(collector, statement.value, statement.detector);
     }
-    for (Statement other : said) {
-      boolean agrees = kept.stream().anyMatch(one -> one.value.value().equals(other.value.value()));
+    // An overridden statement with the same value still counts as evidence for that value.
+    for (Statement other : statements) {
+      boolean agrees =
+          believedStatements.stream()
+              .anyMatch(
+                  believedStatement -> believedStatement.value.value().equals(other.value.value()));
       if (agrees) {
         add(collector, other.value, other.detector);
       }
     }
     gaps.stream()
-        .filter(gap -> gap.source.platform() == believed)
+        .filter(gap -> gap.source.platform() == strongestPlatform)
         .min(Comparator.comparing(Gap::at).thenComparing(Gap::why))
         .ifPresent(gap -> collector.unknown(gap.attribute, gap.why));
   }
 
-  /** One statement of each unit about each name. */
-  private static List<Statement> believed(List<Statement> said, SourceFileKind platform) {
-    Map<List<String>, Statement> ofUnit = new LinkedHashMap<>();
-    said.stream()
+  /** Selects the statement that wins for each unit and name, among those of one platform. */
+  private static List<Statement> believed(List<Statement> statements, SourceFileKind platform) {
+    Map<List<String>, Statement> winnersByUnitAndName = new LinkedHashMap<>();
+    statements.stream()
         .filter(statement -> statement.source.platform() == platform)
         .sorted(
             Comparator.comparing((Statement statement) -> statement.value.directness())
@@ -172,8 +188,9 @@ final class FactCollector {
                 .thenComparing(statement -> statement.value.value().toString()))
         .forEach(
             statement ->
-                ofUnit.putIfAbsent(List.of(statement.source.unit(), statement.about), statement));
-    return ofUnit.values().stream()
+                winnersByUnitAndName.putIfAbsent(
+                    List.of(statement.source.unit(), statement.about), statement));
+    return winnersByUnitAndName.values().stream()
         .sorted(
             Comparator.comparing((Statement statement) -> statement.value.at())
                 .thenComparing(Statement::detector)
@@ -181,16 +198,17 @@ final class FactCollector {
         .toList();
   }
 
-  private static <T> void add(Facts.Collector collector, ObservedValue<T> said, String detector) {
+  private static <T> void add(
+      Facts.Collector collector, ObservedValue<T> observed, String detector) {
     collector.add(
-        said.attribute(),
-        said.value(),
-        new FactOrigin.Detected(said.at(), detector, said.directness(), said.key()));
+        observed.attribute(),
+        observed.value(),
+        new FactOrigin.Detected(observed.at(), detector, observed.directness(), observed.key()));
   }
 
   /** The replica count that a unit states for one part. */
   Optional<ObservedValue<?>> members(String unit, Environment environment) {
-    return said.stream()
+    return statements.stream()
         .filter(statement -> statement.source.unit().equals(unit))
         .filter(statement -> statement.source.environment().equals(environment))
         .map(Statement::value)
@@ -198,10 +216,11 @@ final class FactCollector {
         .min(
             Comparator.comparing((ObservedValue<?> value) -> value.directness())
                 .thenComparing(ObservedValue::at))
+        // The identity mapping only widens the wildcard type.
         .map(value -> value);
   }
 
-  /** Why it cannot be known how many of one part a unit runs. */
+  /** Returns the reasons why a unit's replica count for one part could not be read. */
   List<String> membersUnread(String unit, Environment environment) {
     return gaps.stream()
         .filter(gap -> gap.source.unit().equals(unit))
@@ -214,57 +233,73 @@ final class FactCollector {
 
   /** Adds all statements of another collector, in order. */
   void addAll(FactCollector others) {
-    said.addAll(others.said);
+    statements.addAll(others.statements);
     gaps.addAll(others.gaps);
   }
 
   /**
    * Renames the attributes that the function maps, and leaves out those that it maps to nothing.
    */
-  FactCollector mapped(Function<Attribute<?>, Optional<Attribute<?>>> names) {
+  FactCollector mapped(Function<Attribute<?>, Optional<Attribute<?>>> renaming) {
     FactCollector mapped = new FactCollector();
-    for (Statement one : said) {
-      names
-          .apply(one.value.attribute())
+    for (Statement statement : statements) {
+      renaming
+          .apply(statement.value.attribute())
           .ifPresent(
-              name ->
-                  mapped.said.add(
+              newAttribute ->
+                  mapped.statements.add(
                       new Statement(
-                          one.about, one.source, renamed(name, one.value), one.detector)));
+                          statement.about,
+                          statement.source,
+                          renamed(newAttribute, statement.value),
+                          statement.detector)));
     }
     for (Gap gap : gaps) {
-      names
+      renaming
           .apply(gap.attribute)
-          .ifPresent(name -> mapped.gaps.add(new Gap(gap.source, name, gap.why, gap.at)));
+          .ifPresent(
+              newAttribute -> mapped.gaps.add(new Gap(gap.source, newAttribute, gap.why, gap.at)));
     }
     return mapped;
   }
 
-  static <T> ObservedValue<T> renamed(Attribute<T> name, ObservedValue<?> value) {
+  static <T> ObservedValue<T> renamed(Attribute<T> attribute, ObservedValue<?> value) {
     return new ObservedValue<>(
-        name, name.type().cast(value.value()), value.at(), value.directness(), value.key());
+        attribute,
+        attribute.type().cast(value.value()),
+        value.at(),
+        value.directness(),
+        value.key());
   }
 
   /** For each source, the believed statement of each part about an attribute. */
   Collection<List<Statement>> byPart(Attribute<?> attribute) {
     Map<Evidence.Source, List<Statement>> bySource = new LinkedHashMap<>();
-    said.stream()
-        .filter(one -> one.value.attribute().equals(attribute))
-        .forEach(one -> bySource.computeIfAbsent(one.source, unused -> new ArrayList<>()).add(one));
+    statements.stream()
+        .filter(statement -> statement.value.attribute().equals(attribute))
+        .forEach(
+            statement ->
+                bySource
+                    .computeIfAbsent(statement.source, unused -> new ArrayList<>())
+                    .add(statement));
     return bySource.entrySet().stream()
-        .map(all -> believed(all.getValue(), all.getKey().platform()))
+        .map(sourceEntry -> believed(sourceEntry.getValue(), sourceEntry.getKey().platform()))
         .toList();
   }
 
   /** Removes what some sources state about an attribute. */
   void remove(Collection<Evidence.Source> sources, Attribute<?> attribute) {
-    said.removeIf(one -> one.value.attribute().equals(attribute) && sources.contains(one.source));
+    statements.removeIf(
+        statement ->
+            statement.value.attribute().equals(attribute) && sources.contains(statement.source));
   }
 
   /** Replaces all statements of the same source about the value's attribute. */
   void replace(Statement basis, ObservedValue<?> value) {
-    said.removeIf(
-        one -> one.source.equals(basis.source) && one.value.attribute().equals(value.attribute()));
-    said.add(new Statement(basis.about, basis.source, value, basis.detector));
+    statements.removeIf(
+        statement ->
+            statement.source.equals(basis.source)
+                && statement.value.attribute().equals(value.attribute()));
+    statements.add(new Statement(basis.about, basis.source, value, basis.detector));
   }
 }

@@ -14,22 +14,23 @@ import java.nio.file.PathMatcher;
  */
 public record FilePattern(String text) {
   public FilePattern {
-    text = plain(text);
+    text = normalize(text);
   }
 
   /** Parses a user-supplied pattern. */
-  public static FilePattern of(String written) {
-    return new FilePattern(written);
+  public static FilePattern of(String pattern) {
+    return new FilePattern(pattern);
   }
 
-  private static String plain(String written) {
-    String text = written.strip();
-    String before;
+  private static String normalize(String pattern) {
+    String text = pattern.strip();
+    String previousText;
+    // One replacement can expose the next, as in "a/././b".
     do {
-      before = text;
+      previousText = text;
       text = text.replace("/./", "/").replace("//", "/");
       text = text.startsWith("./") ? text.substring(2) : text;
-    } while (!text.equals(before));
+    } while (!text.equals(previousText));
     return text;
   }
 
@@ -45,11 +46,12 @@ public record FilePattern(String text) {
     if (text.endsWith("/")) {
       return new FilePattern(text + "**").fits(file);
     }
-    boolean atRoot = text.startsWith("**/") && new FilePattern(text.substring(3)).fits(file);
-    return atRoot || matches(file);
+    // Java's glob "**/x" needs a folder before x, but users expect it to match x at the root, too.
+    boolean matchesAtRoot = text.startsWith("**/") && new FilePattern(text.substring(3)).fits(file);
+    return matchesAtRoot || matchesGlob(file);
   }
 
-  private boolean matches(String file) {
+  private boolean matchesGlob(String file) {
     try {
       PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + text);
       return matcher.matches(Path.of(file));

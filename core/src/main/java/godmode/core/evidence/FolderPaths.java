@@ -6,7 +6,7 @@ import java.util.Set;
 /** Paths of folders, without a slash at the end; the root is empty. */
 final class FolderPaths {
   /** Conventional folder names that every project uses. */
-  private static final Set<String> USUAL =
+  private static final Set<String> CONVENTIONAL_NAMES =
       Set.of(
           "build",
           "chart",
@@ -35,7 +35,7 @@ final class FolderPaths {
 
   /** Whether a folder name is conventional, and so does not identify its contents. */
   static boolean isUsual(String name) {
-    return USUAL.contains(ScopedComponentName.fold(name));
+    return CONVENTIONAL_NAMES.contains(ScopedComponentName.fold(name));
   }
 
   /** The folder of a file. */
@@ -70,16 +70,19 @@ final class FolderPaths {
   }
 
   /** The number of leading path segments that they share. */
-  static int shared(String one, String other) {
-    int shared = 0;
-    for (int at = 0; ; at++) {
-      boolean ends = at == one.length() || one.charAt(at) == '/';
-      if (ends != (at == other.length() || other.charAt(at) == '/')) {
-        return shared;
+  static int shared(String folder, String otherFolder) {
+    int sharedSegments = 0;
+    for (int index = 0; ; index++) {
+      boolean isSegmentEnd = index == folder.length() || folder.charAt(index) == '/';
+      if (isSegmentEnd != (index == otherFolder.length() || otherFolder.charAt(index) == '/')) {
+        return sharedSegments;
       }
-      shared += ends && at > 0 ? 1 : 0;
-      if (at == one.length() || at == other.length() || one.charAt(at) != other.charAt(at)) {
-        return shared;
+      // A separator at index 0, or an empty path, ends no segment.
+      sharedSegments += isSegmentEnd && index > 0 ? 1 : 0;
+      if (index == folder.length()
+          || index == otherFolder.length()
+          || folder.charAt(index) != otherFolder.charAt(index)) {
+        return sharedSegments;
       }
     }
   }
@@ -90,13 +93,14 @@ final class FolderPaths {
    * @param except the name to be disambiguated, which the result must differ from
    */
   static String title(String folder, String except) {
-    String at = folder;
-    while (!at.isEmpty()) {
-      String last = at.substring(at.lastIndexOf('/') + 1);
-      if (!USUAL.contains(ScopedComponentName.fold(last)) && !last.equalsIgnoreCase(except)) {
-        return last;
+    String currentFolder = folder;
+    while (!currentFolder.isEmpty()) {
+      String lastSegment = currentFolder.substring(currentFolder.lastIndexOf('/') + 1);
+      if (!CONVENTIONAL_NAMES.contains(ScopedComponentName.fold(lastSegment))
+          && !lastSegment.equalsIgnoreCase(except)) {
+        return lastSegment;
       }
-      at = of(at);
+      currentFolder = of(currentFolder);
     }
     return folder.substring(folder.lastIndexOf('/') + 1);
   }

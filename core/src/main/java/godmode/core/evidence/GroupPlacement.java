@@ -23,9 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The placement of a cluster whose members are deployed in groups: node pools, racks, StatefulSets
- * or Swarm services. Each group has its own zones, and the cluster has their union. A constraint
- * keeps apart only the groups that it counts, so the shares of the others add up.
+ * Computes the placement of a cluster whose members are deployed in groups: node pools, racks,
+ * StatefulSets or Swarm services. Each group has its own zones, and the cluster has their union. A
+ * spread constraint keeps apart only the groups that it counts, so the members that different
+ * constraints allow in one place (a node or a zone) add up.
  */
 public final class GroupPlacement {
   /** What groups say about their placement, and what {@link #combine} replaces. */
@@ -48,7 +49,11 @@ public final class GroupPlacement {
           .flatMap(attribute -> Stream.<Attribute<?>>of(attribute, attribute.ofVoters()))
           .collect(Collectors.toUnmodifiableSet());
 
-  private static final Map<Attribute<?>, Attribute<?>> BY_DOUBT =
+  /**
+   * A "doubt" is the attribute that names a setting which is not modelled. This maps each doubt to
+   * the attribute that it makes unknown.
+   */
+  private static final Map<Attribute<?>, Attribute<?>> ATTRIBUTES_BY_DOUBT =
       Stream.concat(
               ATTRIBUTES.stream(),
               Stream.of(Attributes.MAX_UNAVAILABLE, Attributes.STOPPED_PER_UPDATE))
@@ -57,7 +62,10 @@ public final class GroupPlacement {
   /** An even spread over nodes is only stated with at least this {@code minDomains}. */
   private static final int EVEN_NODES = 3;
 
-  /** Tells only whether groups add up to an even spread where the number of zones is unknown. */
+  /**
+   * The assumed number of zones where it is unknown. It only decides whether groups add up to an
+   * even spread.
+   */
   private static final int USUAL_ZONES = 3;
 
   /** Stands for all places that no group names. */
@@ -76,6 +84,12 @@ public final class GroupPlacement {
     }
   }
 
+  /**
+   * The attributes that describe placement at one level, that of nodes or that of zones.
+   *
+   * @param scope tells which pods the spread constraint counts
+   * @param names lists the nodes or zones to which a group is confined, separated by commas
+   */
   private record Level(
       Attribute<SpreadConstraint> spread, Attribute<String> scope, Attribute<String> names) {
     static final Level NODE =
@@ -88,6 +102,8 @@ public final class GroupPlacement {
     }
 
     boolean isEnforced(Group group) {
+      // The constraints are ordered by strength, and those before EXISTING do not force members
+      // apart.
       return spreadOf(group).compareTo(EXISTING) >= 0;
     }
 
@@ -108,25 +124,26 @@ public final class GroupPlacement {
   }
 
   private final List<Group> groups;
-  private final List<Group> others;
-  private final List<ObservedValue<?>> combined = new ArrayList<>();
+  private final List<Group> otherGroups;
+  private final List<ObservedValue<?>> combinedFacts = new ArrayList<>();
 
-  private GroupPlacement(List<Group> groups, List<Group> others) {
+  private GroupPlacement(List<Group> groups, List<Group> otherGroups) {
     this.groups = groups;
-    this.others = others;
+    this.otherGroups = otherGroups;
   }
 
   /**
    * The placement of some groups as a whole.
    *
-   * @param others further pods of the cluster, which a spread constraint may count with them
+   * @param otherGroups further pods of the cluster, which a spread constraint may count with them
    */
-  public static List<ObservedValue<?>> combine(List<Group> groups, List<Group> others) {
+  public static List<ObservedValue<?>> combine(List<Group> groups, List<Group> otherGroups) {
     List<Group> running = groups.stream().filter(group -> size(group) != 0).toList();
-    GroupPlacement whole = new GroupPlacement(running.isEmpty() ? groups : running, others);
-    whole.combineZones();
-    whole.combineNodes();
-    return whole.combined;
+    GroupPlacement placement =
+        new GroupPlacement(running.isEmpty() ? groups : running, otherGroups);
+    placement.combineZones();
+    placement.combineNodes();
+    return placement.combinedFacts;
   }
 
   /** False for the attributes that only serve to combine groups, and that no component has. */
@@ -148,67 +165,73 @@ public final class GroupPlacement {
 
   static Attribute<?> ofVoters(Attribute<?> attribute) {
     return doubted(attribute)
-        .<Attribute<?>>map(known -> known.ofVoters().unmodelled())
+        .<Attribute<?>>map(doubtedAttribute -> doubtedAttribute.ofVoters().unmodelled())
         .orElseGet(attribute::ofVoters);
   }
 
   private static Optional<Attribute<?>> doubted(Attribute<?> attribute) {
-    return Optional.ofNullable(BY_DOUBT.get(attribute));
+    return Optional.ofNullable(ATTRIBUTES_BY_DOUBT.get(attribute));
   }
 
   /** Whether every group is confined to zones in which no other group runs. */
   public static boolean haveOwnZones(List<Group> groups) {
-    List<String> named = groups.stream().flatMap(it -> Level.ZONE.places(it).stream()).toList();
+    List<String> zoneNames = groups.stream().flatMap(it -> Level.ZONE.places(it).stream()).toList();
     return groups.stream().noneMatch(group -> Level.ZONE.places(group).isEmpty())
-        && Set.copyOf(named).size() == named.size();
+        && Set.copyOf(zoneNames).size() == zoneNames.size();
   }
 
   private void combineZones() {
-    Set<String> named = named(Level.ZONE);
-    Optional<Integer> zones = zones(groups);
-    if (groups.size() > 1 && named.size() > 1 && named.stream().anyMatch(it -> it.contains("$"))) {
-      unknown(Attributes.ZONES, "zones that placeholders name", Level.ZONE);
-      unknown(Attributes.ZONE_SPREAD, "zones that placeholders name", Level.ZONE);
+    Set<String> zoneNames = namedPlaces(Level.ZONE);
+    Optional<Integer> zoneCount = zoneCountOf(groups);
+    // Two names with placeholders, such as ${ZONE}, may or may not be the same zone.
+    if (groups.size() > 1
+        && zoneNames.size() > 1
+        && zoneNames.stream().anyMatch(it -> it.contains("$"))) {
+      stateUnknown(Attributes.ZONES, "zones that placeholders name", Level.ZONE);
+      stateUnknown(Attributes.ZONE_SPREAD, "zones that placeholders name", Level.ZONE);
       return;
     }
-    zones.ifPresent(
+    zoneCount.ifPresent(
         count ->
-            first(Attributes.ZONES)
+            firstFact(Attributes.ZONES)
                 .ifPresent(
                     basis ->
-                        combined.add(
+                        combinedFacts.add(
                             new ObservedValue<>(
                                 Attributes.ZONES, count, basis.at(), basis.directness()))));
     if (!needsCounting(Level.ZONE)) {
-      weakest(Level.ZONE).ifPresent(combined::add);
+      weakest(Level.ZONE).ifPresent(combinedFacts::add);
       return;
     }
-    if (!isCounted()) {
-      unknown(Attributes.ZONE_SPREAD, "groups of unknown size", Level.ZONE);
+    if (!areAllSizesKnown()) {
+      stateUnknown(Attributes.ZONE_SPREAD, "groups of unknown size", Level.ZONE);
       return;
     }
-    int most =
+    int maxMembersPerZone =
         places(Level.ZONE).stream()
-            .mapToInt(zone -> most(Level.ZONE, group -> Level.ZONE.allows(group, zone)))
+            .mapToInt(
+                zone -> maxMembersInOnePlace(Level.ZONE, group -> Level.ZONE.allows(group, zone)))
             .max()
             .orElseThrow();
-    boolean isOpen =
+    boolean isZoneCountUnknown =
         groups.stream()
-            .anyMatch(it -> Level.ZONE.spreadOf(it) == EVEN && zones(List.of(it)).isEmpty());
-    boolean isEven = most == ceil(total(), zones.orElse(USUAL_ZONES));
-    if (isOpen && most < total()) {
+            .anyMatch(it -> Level.ZONE.spreadOf(it) == EVEN && zoneCountOf(List.of(it)).isEmpty());
+    boolean isEven =
+        maxMembersPerZone == divideRoundingUp(totalMembers(), zoneCount.orElse(USUAL_ZONES));
+    // Without a number of zones, the computed maximum rests on USUAL_ZONES and must not be stated.
+    if (isZoneCountUnknown && maxMembersPerZone < totalMembers()) {
       if (isEven) {
         state(Attributes.ZONE_SPREAD, EVEN, Level.ZONE);
       } else {
         String cause =
             "constraints that count other pods than these, in an unknown number of zones";
-        unknown(Attributes.ZONE_SPREAD, cause, Level.ZONE);
+        stateUnknown(Attributes.ZONE_SPREAD, cause, Level.ZONE);
       }
-    } else if (most == 1 && total() > 1) {
+    } else if (maxMembersPerZone == 1 && totalMembers() > 1) {
       state(Attributes.ZONE_SPREAD, ONE_EACH, Level.ZONE);
-    } else if (most < total()) {
+    } else if (maxMembersPerZone < totalMembers()) {
       state(Attributes.ZONE_SPREAD, isEven ? EVEN : EXISTING, Level.ZONE);
-      state(Attributes.MEMBERS_PER_ZONE, most, Level.ZONE);
+      state(Attributes.MEMBERS_PER_ZONE, maxMembersPerZone, Level.ZONE);
     } else {
       state(Attributes.ZONE_SPREAD, NONE, Level.ZONE);
     }
@@ -216,95 +239,106 @@ public final class GroupPlacement {
 
   private void combineNodes() {
     if (!needsCounting(Level.NODE)) {
-      weakest(Level.NODE).ifPresent(combined::add);
+      weakest(Level.NODE).ifPresent(combinedFacts::add);
       return;
     }
-    if (!isCounted()) {
-      unknown(Attributes.NODE_SPREAD, "groups of unknown size", Level.NODE);
+    if (!areAllSizesKnown()) {
+      stateUnknown(Attributes.NODE_SPREAD, "groups of unknown size", Level.NODE);
       return;
     }
-    int most = 0;
+    int maxMembersPerNode = 0;
     for (String zone : places(Level.ZONE)) {
       for (String node : places(Level.NODE)) {
-        Predicate<Group> isThere = it -> Level.ZONE.allows(it, zone) && Level.NODE.allows(it, node);
-        most = Math.max(most, most(Level.NODE, isThere));
+        Predicate<Group> mayRunThere =
+            it -> Level.ZONE.allows(it, zone) && Level.NODE.allows(it, node);
+        maxMembersPerNode =
+            Math.max(maxMembersPerNode, maxMembersInOnePlace(Level.NODE, mayRunThere));
       }
     }
     boolean isPinned = groups.stream().allMatch(group -> Level.NODE.spreadOf(group) == PINNED);
-    SpreadConstraint spread = most == 1 ? ONE_EACH : isPinned ? PINNED : NONE;
+    SpreadConstraint spread = maxMembersPerNode == 1 ? ONE_EACH : isPinned ? PINNED : NONE;
     state(Attributes.NODE_SPREAD, spread, Level.NODE);
-    if (most > 1 && most < total()) {
-      state(Attributes.MEMBERS_PER_NODE, most, Level.NODE);
+    if (maxMembersPerNode > 1 && maxMembersPerNode < totalMembers()) {
+      state(Attributes.MEMBERS_PER_NODE, maxMembersPerNode, Level.NODE);
     }
   }
 
   /** Whether the weakest constraint of a group does not describe the whole. */
   private boolean needsCounting(Level level) {
-    if (groups.size() > 1 && !named(level).isEmpty()) {
+    // Groups that are confined to named places may overlap there.
+    if (groups.size() > 1 && !namedPlaces(level).isEmpty()) {
       return true;
     }
+    // One group without an enforced constraint already makes the whole unconstrained.
     if (!groups.stream().allMatch(level::isEnforced)) {
       return false;
     }
-    Group any = groups.get(0);
+    Group firstGroup = groups.get(0);
+    // Groups with different scopes are spread independently. Other pods under the same constraint
+    // raise the number that one place may hold, unless it allows only one.
     return groups.stream().map(it -> it.value(level.scope)).distinct().count() > 1
-        || (level.spreadOf(any) != ONE_EACH
-            && others.stream().anyMatch(it -> level.constraint(it).equals(level.constraint(any))));
+        || (level.spreadOf(firstGroup) != ONE_EACH
+            && otherGroups.stream()
+                .anyMatch(it -> level.constraint(it).equals(level.constraint(firstGroup))));
   }
 
   /** How many members one place can hold, if these groups may run there. */
-  private int most(Level level, Predicate<Group> isThere) {
-    int free = 0;
+  private int maxMembersInOnePlace(Level level, Predicate<Group> mayRunThere) {
+    int unconstrainedMembers = 0;
     Map<String, List<Group>> byConstraint = new HashMap<>();
-    for (Group group : groups.stream().filter(isThere).toList()) {
+    for (Group group : groups.stream().filter(mayRunThere).toList()) {
       if (level.isEnforced(group)) {
         byConstraint.computeIfAbsent(level.constraint(group), it -> new ArrayList<>()).add(group);
       } else {
-        free += size(group);
+        unconstrainedMembers += size(group);
       }
     }
-    return free
+    return unconstrainedMembers
         + byConstraint.values().stream()
-            .mapToInt(together -> Math.min(sum(together.stream()), limit(level, together)))
+            .mapToInt(
+                sharingGroups ->
+                    Math.min(
+                        sumOfSizes(sharingGroups.stream()), podLimitPerPlace(level, sharingGroups)))
             .sum();
   }
 
   /** How many pods the common constraint of some groups allows in one place. */
-  private int limit(Level level, List<Group> together) {
-    Group any = together.get(0);
-    if (level.spreadOf(any) == ONE_EACH) {
+  private int podLimitPerPlace(Level level, List<Group> sharingGroups) {
+    Group firstGroup = sharingGroups.get(0);
+    if (level.spreadOf(firstGroup) == ONE_EACH) {
       return 1;
     }
-    int counted =
-        sum(
-            Stream.concat(groups.stream(), others.stream())
-                .filter(group -> level.constraint(group).equals(level.constraint(any))));
+    int countedPods =
+        sumOfSizes(
+            Stream.concat(groups.stream(), otherGroups.stream())
+                .filter(group -> level.constraint(group).equals(level.constraint(firstGroup))));
     if (level.equals(Level.NODE)) {
-      return ceil(counted, level.spreadOf(any) == EVEN ? EVEN_NODES : 2);
+      // Any weaker enforced constraint is assumed to use only two nodes.
+      return divideRoundingUp(countedPods, level.spreadOf(firstGroup) == EVEN ? EVEN_NODES : 2);
     }
     // The scheduler balances a pod only over the zones in which that pod may run.
-    return ceil(
-        counted,
-        together.stream()
-            .mapToInt(group -> zones(List.of(group)).orElse(USUAL_ZONES))
+    return divideRoundingUp(
+        countedPods,
+        sharingGroups.stream()
+            .mapToInt(group -> zoneCountOf(List.of(group)).orElse(USUAL_ZONES))
             .min()
             .orElseThrow());
   }
 
   /** The union of named zones, and no fewer than any group demands; empty if a group is free. */
-  private static Optional<Integer> zones(List<Group> groups) {
+  private static Optional<Integer> zoneCountOf(List<Group> groups) {
     if (groups.stream().anyMatch(group -> group.fact(Attributes.ZONES).isEmpty())) {
       return Optional.empty();
     }
-    int named =
+    int namedZoneCount =
         (int) groups.stream().flatMap(it -> Level.ZONE.places(it).stream()).distinct().count();
     return groups.stream()
         .flatMap(group -> group.value(Attributes.ZONES).stream())
         .max(Comparator.naturalOrder())
-        .map(demanded -> Math.max(1, Math.max(named, demanded)));
+        .map(demanded -> Math.max(1, Math.max(namedZoneCount, demanded)));
   }
 
-  /** Empty unless every group has a constraint. */
+  /** Returns the weakest spread constraint of the groups; empty unless every group has one. */
   private Optional<ObservedValue<?>> weakest(Level level) {
     return groups.stream().anyMatch(group -> group.fact(level.spread).isEmpty())
         ? Optional.empty()
@@ -313,40 +347,41 @@ public final class GroupPlacement {
             .flatMap(group -> group.fact(level.spread));
   }
 
-  private Set<String> named(Level level) {
-    Set<String> named = new TreeSet<>();
-    groups.forEach(group -> named.addAll(level.places(group)));
-    return named;
+  private Set<String> namedPlaces(Level level) {
+    Set<String> names = new TreeSet<>();
+    groups.forEach(group -> names.addAll(level.places(group)));
+    return names;
   }
 
   private Set<String> places(Level level) {
-    Set<String> places = named(level);
+    Set<String> places = namedPlaces(level);
     places.add(ELSEWHERE);
     return places;
   }
 
-  private Optional<ObservedValue<?>> first(Attribute<?> attribute) {
+  private Optional<ObservedValue<?>> firstFact(Attribute<?> attribute) {
     return groups.stream().flatMap(group -> group.fact(attribute).stream()).findFirst();
   }
 
   private <T> void state(Attribute<T> attribute, T value, Level level) {
-    SourceLocation at = first(level.names).or(() -> first(level.spread)).orElseThrow().at();
-    combined.add(ObservedValue.stated(attribute, value, at));
+    SourceLocation location =
+        firstFact(level.names).or(() -> firstFact(level.spread)).orElseThrow().at();
+    combinedFacts.add(ObservedValue.stated(attribute, value, location));
   }
 
-  private void unknown(Attribute<?> attribute, String cause, Level level) {
+  private void stateUnknown(Attribute<?> attribute, String cause, Level level) {
     state(attribute.unmodelled(), cause, level);
   }
 
-  private boolean isCounted() {
+  private boolean areAllSizesKnown() {
     return groups.stream().allMatch(group -> size(group) >= 0);
   }
 
-  private int total() {
-    return sum(groups.stream());
+  private int totalMembers() {
+    return sumOfSizes(groups.stream());
   }
 
-  private static int sum(Stream<Group> groups) {
+  private static int sumOfSizes(Stream<Group> groups) {
     return groups.mapToInt(group -> Math.max(0, size(group))).sum();
   }
 
@@ -355,7 +390,7 @@ public final class GroupPlacement {
     return group.value(Attributes.MEMBERS).orElse(-1);
   }
 
-  private static int ceil(int members, int places) {
+  private static int divideRoundingUp(int members, int places) {
     return (members + places - 1) / places;
   }
 }

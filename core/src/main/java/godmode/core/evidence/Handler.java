@@ -60,7 +60,8 @@ public record Handler(
     ROUTE,
     MESSAGE,
     SCHEDULE,
-    /** The program itself, or code whose caller was not found. It is no function. */
+
+    /** The program itself, or code whose caller was not found. It is not a function for users. */
     PROGRAM
   }
 
@@ -120,17 +121,17 @@ public record Handler(
     List<Effect> renamed =
         effects.stream()
             .map(
-                it ->
+                effect ->
                     new Effect(
-                        it.kind(),
-                        targets.apply(it.target()),
-                        it.route(),
-                        it.awaited(),
-                        it.onError(),
-                        it.library(),
-                        it.options(),
-                        it.function(),
-                        it.at()))
+                        effect.kind(),
+                        targets.apply(effect.target()),
+                        effect.route(),
+                        effect.awaited(),
+                        effect.onError(),
+                        effect.library(),
+                        effect.options(),
+                        effect.function(),
+                        effect.at()))
             .toList();
     return new Handler(newOwner, name, trigger, renamed, afterFailure);
   }

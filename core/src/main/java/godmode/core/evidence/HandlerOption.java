@@ -64,9 +64,10 @@ public enum HandlerOption {
   EXPECTS_REPLY,
   /** The table or entity that a write changes. */
   CHANGES,
+
   /**
-   * What the write {@link #CHANGES} that a send announces; {@code false} if it announces none, and
-   * {@code unknown} if code that was not followed may have written before it.
+   * The table or entity (see {@link #CHANGES}) whose write a send announces; {@code false} if it
+   * announces none, and {@code unknown} if code that was not followed may have written before it.
    */
   ANNOUNCES,
   /** Whether an error handler of the application decides what a thrown error does. */

@@ -25,6 +25,8 @@ public record HandlerOptions(List<Setting> settings) {
    */
   public record Setting(
       HandlerOption option, String value, boolean isDefault, String change, SourceLocation at) {
+
+    /** Matches a plain number such as {@code 30} or {@code 0.5}. */
     private static final Pattern NUMBER = Pattern.compile("\\d{1,12}(\\.\\d{1,12})?");
 
     /** Empty if the value is no number, such as {@code unlimited}. */
@@ -79,9 +81,10 @@ public record HandlerOptions(List<Setting> settings) {
 
   /** These options, with those of another source in place of defaults and gaps. */
   public HandlerOptions completedBy(HandlerOptions other) {
-    Stream<Setting> written = settings.stream().filter(it -> !it.isDefault());
+    Stream<Setting> explicitSettings = settings.stream().filter(it -> !it.isDefault());
+    // get() returns the first match, so this order is the order of precedence.
     return new HandlerOptions(
-        Stream.of(written, other.settings.stream(), settings.stream())
+        Stream.of(explicitSettings, other.settings.stream(), settings.stream())
             .flatMap(it -> it)
             .distinct()
             .toList());

@@ -14,18 +14,21 @@ import java.util.TreeSet;
  * one cluster instead of separate stores.
  */
 final class HostListGrouper {
+
+  /** Identifies one setting by its place, the client that has it, and its protocol. */
   private record Setting(
       Evidence.Source source, SourceLocation at, String client, String protocol) {}
 
-  private final Map<Setting, SortedSet<String>> hosts = new HashMap<>();
+  private final Map<Setting, SortedSet<String>> hostsBySetting = new HashMap<>();
 
   HostListGrouper(Collection<Evidence> evidence, TechnologyTypeLookup types) {
-    for (Evidence seen : evidence) {
-      if (seen.claim() instanceof Claim.ConnectionSeen claim
+    for (Evidence item : evidence) {
+      // Only stores form clusters, and a generated name such as "tech:redis" is not a host.
+      if (item.claim() instanceof Claim.ConnectionSeen claim
           && types.of(claim.protocol()).filter(ComponentType::keepsState).isPresent()
           && !ScopedComponentName.isMade(HostNameClassifier.withoutPort(claim.target()))) {
-        hosts
-            .computeIfAbsent(setting(seen, claim), unused -> new TreeSet<>())
+        hostsBySetting
+            .computeIfAbsent(setting(item, claim), unused -> new TreeSet<>())
             .add(HostNameClassifier.withoutPort(claim.target()));
       }
     }
@@ -38,7 +41,8 @@ final class HostListGrouper {
   /** All hosts of the setting that this evidence was read from, sorted. */
   List<String> of(Evidence evidence) {
     return evidence.claim() instanceof Claim.ConnectionSeen claim
-        ? List.copyOf(hosts.getOrDefault(setting(evidence, claim), Collections.emptySortedSet()))
+        ? List.copyOf(
+            hostsBySetting.getOrDefault(setting(evidence, claim), Collections.emptySortedSet()))
         : List.of();
   }
 }

@@ -7,25 +7,33 @@ import java.util.regex.Pattern;
 
 /** Classifies host names by their form. */
 final class HostNameClassifier {
-  private static final Pattern PORT = Pattern.compile(":\\d+$");
-  private static final Pattern NUMBERS = Pattern.compile("\\d+(\\.\\d+){3}|.*:.*:.*|\\[.*]");
-  private static final Pattern POD = Pattern.compile("(.+)-\\d+");
+  private static final Pattern PORT_SUFFIX = Pattern.compile(":\\d+$");
+
+  /** Matches IPv4 ({@code 10.0.0.1}), IPv6 ({@code fe80::1}) and bracketed IPv6 ({@code [::1]}). */
+  private static final Pattern IP_ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}|.*:.*:.*|\\[.*]");
+
+  /** Matches a pod such as {@code kafka-0}; group 1 is the name of its StatefulSet. */
+  private static final Pattern STATEFUL_SET_POD = Pattern.compile("(.+)-\\d+");
+
   private static final Set<String> LOOPBACK =
       Set.of("localhost", "127.0.0.1", "0.0.0.0", "::1", "[::1]", "host.docker.internal");
 
   /** Last labels by which {@code name.namespace} is more likely a name of the public internet. */
-  private static final Set<String> PUBLIC =
+  private static final Set<String> PUBLIC_TOP_LEVEL_DOMAINS =
       Set.of("com", "org", "net", "io", "eu", "de", "uk", "fr", "cn", "us", "edu", "gov");
 
   private HostNameClassifier() {}
 
   /** The name without its port. Generated names are unchanged. */
   static String withoutPort(String host) {
-    String bare = host.strip();
-    if (bare.startsWith("path:") || bare.startsWith("tech:")) {
-      return bare;
+    String trimmedHost = host.strip();
+    if (trimmedHost.startsWith("path:") || trimmedHost.startsWith("tech:")) {
+      return trimmedHost;
     }
-    return bare.indexOf(':') == bare.lastIndexOf(':') ? PORT.matcher(bare).replaceFirst("") : bare;
+    // Several colons mean an IPv6 address, whose last group is not a port.
+    return trimmedHost.indexOf(':') == trimmedHost.lastIndexOf(':')
+        ? PORT_SUFFIX.matcher(trimmedHost).replaceFirst("")
+        : trimmedHost;
   }
 
   /** Whether it stands for the caller's own machine. */
@@ -35,7 +43,7 @@ final class HostNameClassifier {
 
   /** Whether it is a numeric IP address. */
   static boolean isNumeric(String host) {
-    return NUMBERS.matcher(host).matches();
+    return IP_ADDRESS.matcher(host).matches();
   }
 
   /**
@@ -44,6 +52,7 @@ final class HostNameClassifier {
    */
   static boolean isInternal(String host) {
     String name = ScopedComponentName.fold(host);
+    // Docker adds host.docker.internal, and Swarm adds tasks.SERVICE for the tasks of a service.
     return name.indexOf('.') < 0
         || name.endsWith(".svc")
         || name.contains(".svc.")
@@ -55,6 +64,7 @@ final class HostNameClassifier {
 
   /** Whether it names a host of the outside world. */
   static boolean isExternal(String host) {
+    // A name with "$" or "{" has an unresolved placeholder and could be anything.
     return !ScopedComponentName.isMade(host)
         && !isInternal(host)
         && !isNumeric(host)
@@ -77,6 +87,8 @@ final class HostNameClassifier {
     List<String> labels = List.of(name.split("\\.", -1));
     if (labels.size() > 3) {
       // A managed store is known by its name and its service: ledger.rds.amazonaws.com.
+      // ElastiCache puts a role before the name, as in
+      // master.sessions.abc.use1.cache.amazonaws.com.
       String store = labels.get(labels.get(0).matches("master|replica|clustercfg") ? 1 : 0);
       candidates.add(
           "endpoint:"
@@ -84,35 +96,42 @@ final class HostNameClassifier {
               + "."
               + String.join(".", labels.subList(labels.size() - 3, labels.size())));
     }
+    // In Swarm, tasks.db resolves to the tasks of the service db.
     if (labels.get(0).equals("tasks")) {
       labels = labels.subList(1, labels.size());
     }
+    // Two labels may be a Service and its namespace, as in db.orders.
     boolean mayBeInternal =
-        isInternal(name) || (labels.size() == 2 && !PUBLIC.contains(labels.get(1)));
+        isInternal(name)
+            || (labels.size() == 2 && !PUBLIC_TOP_LEVEL_DOMAINS.contains(labels.get(1)));
     if (!mayBeInternal || labels.isEmpty()) {
       return candidates;
     }
     addNamespaced(candidates, labels, 0);
-    add(candidates, labels.get(0));
-    var pod = POD.matcher(labels.get(0));
+    addIfAbsent(candidates, labels.get(0));
+    var pod = STATEFUL_SET_POD.matcher(labels.get(0));
     if (pod.matches()) {
+      // The label after a pod's name is its headless Service.
       if (labels.size() > 1) {
         addNamespaced(candidates, labels, 1);
-        add(candidates, labels.get(1));
+        addIfAbsent(candidates, labels.get(1));
       }
-      add(candidates, pod.group(1));
+      addIfAbsent(candidates, pod.group(1));
     }
     return candidates;
   }
 
-  /** Namesakes in several namespaces are called {@code db.orders} and {@code db.payments}. */
-  private static void addNamespaced(List<String> candidates, List<String> labels, int at) {
-    if (labels.size() > at + 2) {
-      add(candidates, labels.get(at) + "." + labels.get(at + 1));
+  /**
+   * Adds {@code name.namespace} if further labels such as {@code svc} follow, because components
+   * with the same name in several namespaces are called {@code db.orders} and {@code db.payments}.
+   */
+  private static void addNamespaced(List<String> candidates, List<String> labels, int nameIndex) {
+    if (labels.size() > nameIndex + 2) {
+      addIfAbsent(candidates, labels.get(nameIndex) + "." + labels.get(nameIndex + 1));
     }
   }
 
-  private static void add(List<String> candidates, String name) {
+  private static void addIfAbsent(List<String> candidates, String name) {
     if (!candidates.contains(name)) {
       candidates.add(name);
     }

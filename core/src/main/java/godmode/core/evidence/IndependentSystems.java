@@ -15,102 +15,110 @@ import java.util.TreeSet;
 
 /**
  * Finds the independent systems of a repository, such as ten samples that each have their own
- * database.
+ * database. A system is a group of deployment units (Compose projects, folders of manifests) and is
+ * identified by a number.
  *
  * <p>Only names that several systems define are scoped. All other names are global, so a system may
  * span any number of files.
  */
 final class IndependentSystems {
-  private final Map<String, Integer> ofUnit = new HashMap<>();
-  private final SortedMap<String, NavigableSet<Integer>> ofModule = new TreeMap<>();
-  private final SortedMap<Integer, String> folders = new TreeMap<>();
-  private final SortedMap<Integer, List<String>> unitFolders = new TreeMap<>();
-  private final SortedMap<String, NavigableSet<Integer>> definedBy = new TreeMap<>();
+  private final Map<String, Integer> systemsByUnit = new HashMap<>();
+  private final SortedMap<String, NavigableSet<Integer>> systemsByModule = new TreeMap<>();
+  private final SortedMap<Integer, String> commonFolderBySystem = new TreeMap<>();
+  private final SortedMap<Integer, List<String>> unitFoldersBySystem = new TreeMap<>();
+  private final SortedMap<String, NavigableSet<Integer>> systemsByDefinedName = new TreeMap<>();
   private NamespacedNames namespaces = NamespacedNames.NONE;
 
   /** Finds the systems in sorted evidence. */
   static IndependentSystems of(Collection<Evidence> evidence, TechnologyTypeLookup types) {
     SortedMap<String, DeploymentUnit> units = new TreeMap<>();
-    for (Evidence seen : evidence) {
-      units.computeIfAbsent(seen.source().unit(), DeploymentUnit::new).add(seen, types);
+    for (Evidence item : evidence) {
+      units.computeIfAbsent(item.source().unit(), DeploymentUnit::new).add(item, types);
     }
     IndependentSystems systems = new IndependentSystems();
-    systems.number(
+    systems.numberSystems(
         units.values().stream()
             .filter(DeploymentUnit::isDeploying)
             .sorted(Comparator.comparing(DeploymentUnit::first).thenComparing(DeploymentUnit::name))
             .toList());
-    systems.define(evidence);
+    systems.collectDefinedNames(evidence);
     systems.namespaces = NamespacedNames.of(evidence);
     return systems;
   }
 
-  private void number(List<DeploymentUnit> units) {
-    int[] group = new int[units.size()];
-    for (int i = 0; i < group.length; i++) {
-      group[i] = i;
+  private void numberSystems(List<DeploymentUnit> units) {
+    // Each unit starts as its own group. Merged groups take the lowest index of their units.
+    int[] groupOfUnit = new int[units.size()];
+    for (int i = 0; i < groupOfUnit.length; i++) {
+      groupOfUnit[i] = i;
     }
-    for (int i = 0; i < group.length; i++) {
-      for (int j = i + 1; j < group.length; j++) {
-        if (group[i] != group[j] && units.get(i).sameSystem(units.get(j))) {
-          relabel(group, group[j], group[i]);
+    for (int i = 0; i < groupOfUnit.length; i++) {
+      for (int j = i + 1; j < groupOfUnit.length; j++) {
+        if (groupOfUnit[i] != groupOfUnit[j] && units.get(i).sameSystem(units.get(j))) {
+          mergeGroups(groupOfUnit, groupOfUnit[j], groupOfUnit[i]);
         }
       }
     }
-    for (int i = 0; i < group.length; i++) {
-      adopt(units, group, i);
+    for (int i = 0; i < groupOfUnit.length; i++) {
+      adopt(units, groupOfUnit, i);
     }
-    for (int i = 0; i < group.length; i++) {
-      int system = group[i] + 1;
+    for (int i = 0; i < groupOfUnit.length; i++) {
+      // Numbers start at 1, because 0 is ScopedComponentName.SHARED.
+      int system = groupOfUnit[i] + 1;
       DeploymentUnit unit = units.get(i);
-      ofUnit.put(unit.name(), system);
-      unitFolders.computeIfAbsent(system, unused -> new ArrayList<>()).add(unit.folder());
+      systemsByUnit.put(unit.name(), system);
+      unitFoldersBySystem.computeIfAbsent(system, unused -> new ArrayList<>()).add(unit.folder());
       unit.modules()
           .forEach(
-              module -> ofModule.computeIfAbsent(module, unused -> new TreeSet<>()).add(system));
+              module ->
+                  systemsByModule.computeIfAbsent(module, unused -> new TreeSet<>()).add(system));
     }
-    unitFolders.forEach((system, all) -> folders.put(system, FolderPaths.common(all)));
+    unitFoldersBySystem.forEach(
+        (system, systemFolders) ->
+            commonFolderBySystem.put(system, FolderPaths.common(systemFolders)));
   }
 
   /** Assigns an infrastructure-only group to the one system that it shares names with. */
-  private static void adopt(List<DeploymentUnit> units, int[] group, int orphan) {
-    NavigableSet<Integer> sharing = new TreeSet<>();
-    for (int i = 0; i < group.length; i++) {
-      if (group[i] == group[orphan] && !units.get(i).isInfrastructureOnly()) {
+  private static void adopt(List<DeploymentUnit> units, int[] groupOfUnit, int orphan) {
+    NavigableSet<Integer> groupsSharingName = new TreeSet<>();
+    for (int i = 0; i < groupOfUnit.length; i++) {
+      // A group with an application of its own is a system, and needs no adoption.
+      if (groupOfUnit[i] == groupOfUnit[orphan] && !units.get(i).isInfrastructureOnly()) {
         return;
       }
-      if (group[i] != group[orphan]
+      if (groupOfUnit[i] != groupOfUnit[orphan]
           && !units.get(i).isInfrastructureOnly()
           && units.get(i).sharesNameWith(units.get(orphan))) {
-        sharing.add(group[i]);
+        groupsSharingName.add(groupOfUnit[i]);
       }
     }
-    if (sharing.size() == 1) {
-      relabel(group, group[orphan], sharing.first());
+    if (groupsSharingName.size() == 1) {
+      mergeGroups(groupOfUnit, groupOfUnit[orphan], groupsSharingName.first());
     }
   }
 
-  private static void relabel(int[] group, int from, int to) {
-    int low = Math.min(from, to);
-    for (int i = 0; i < group.length; i++) {
-      if (group[i] == from || group[i] == to) {
-        group[i] = low;
+  private static void mergeGroups(int[] groupOfUnit, int firstGroup, int secondGroup) {
+    int mergedGroup = Math.min(firstGroup, secondGroup);
+    for (int i = 0; i < groupOfUnit.length; i++) {
+      if (groupOfUnit[i] == firstGroup || groupOfUnit[i] == secondGroup) {
+        groupOfUnit[i] = mergedGroup;
       }
     }
   }
 
-  private void define(Collection<Evidence> evidence) {
-    if (folders.size() < 2) {
+  private void collectDefinedNames(Collection<Evidence> evidence) {
+    // With a single system, no name can be ambiguous.
+    if (commonFolderBySystem.size() < 2) {
       return;
     }
-    for (Evidence seen : evidence) {
-      int system = of(seen);
+    for (Evidence item : evidence) {
+      int system = of(item);
       if (system == ScopedComponentName.SHARED) {
         continue;
       }
-      for (String name : defined(seen.claim())) {
+      for (String name : namesDefinedBy(item.claim())) {
         if (!ScopedComponentName.isMade(name)) {
-          definedBy
+          systemsByDefinedName
               .computeIfAbsent(ScopedComponentName.fold(name), unused -> new TreeSet<>())
               .add(system);
         }
@@ -118,14 +126,15 @@ final class IndependentSystems {
     }
   }
 
-  private static List<String> defined(Claim claim) {
+  private static List<String> namesDefinedBy(Claim claim) {
     if (claim instanceof Claim.SameAs sameAs) {
       return List.of(sameAs.name(), sameAs.other());
     }
-    if (claim instanceof Claim.ComponentSeen seen
-        && (seen.presence() == ExistenceEvidenceKind.DEPLOYED
-            || seen.presence() == ExistenceEvidenceKind.BUILT)) {
-      return List.of(seen.name());
+    // An address or a client library only refers to a component, and does not define it.
+    if (claim instanceof Claim.ComponentSeen component
+        && (component.presence() == ExistenceEvidenceKind.DEPLOYED
+            || component.presence() == ExistenceEvidenceKind.BUILT)) {
+      return List.of(component.name());
     }
     return List.of();
   }
@@ -135,51 +144,57 @@ final class IndependentSystems {
    * else the one with the closest files; {@link ScopedComponentName#SHARED} on a tie.
    */
   int of(Evidence evidence) {
-    Integer deploying = ofUnit.get(evidence.source().unit());
-    if (deploying != null) {
-      return deploying;
+    Integer deployingSystem = systemsByUnit.get(evidence.source().unit());
+    if (deployingSystem != null) {
+      return deployingSystem;
     }
-    if (folders.size() < 2) {
+    if (commonFolderBySystem.size() < 2) {
       return ScopedComponentName.SHARED;
     }
     String folder = FolderPaths.of(evidence.at().file());
-    for (String at = folder; !at.isEmpty(); at = FolderPaths.of(at)) {
-      Set<Integer> builders =
-          ofModule.getOrDefault(
-              ScopedComponentName.fold("path:" + at), Collections.emptyNavigableSet());
-      if (!builders.isEmpty()) {
-        return builders.size() == 1 ? builders.iterator().next() : ScopedComponentName.SHARED;
+    for (String ancestor = folder; !ancestor.isEmpty(); ancestor = FolderPaths.of(ancestor)) {
+      Set<Integer> buildingSystems =
+          systemsByModule.getOrDefault(
+              ScopedComponentName.fold("path:" + ancestor), Collections.emptyNavigableSet());
+      if (!buildingSystems.isEmpty()) {
+        return buildingSystems.size() == 1
+            ? buildingSystems.iterator().next()
+            : ScopedComponentName.SHARED;
       }
     }
-    return nearest(folder);
+    return nearestSystem(folder);
   }
 
-  private int nearest(String folder) {
-    int deepest = 0;
-    int found = ScopedComponentName.SHARED;
-    for (Map.Entry<Integer, List<String>> system : unitFolders.entrySet()) {
-      for (String place : system.getValue()) {
-        int depth = FolderPaths.shared(folder, place);
-        if (depth > deepest) {
-          deepest = depth;
-          found = system.getKey();
-        } else if (depth == deepest && found != system.getKey()) {
-          found = ScopedComponentName.SHARED;
+  private int nearestSystem(String folder) {
+    int bestDepth = 0;
+    int bestSystem = ScopedComponentName.SHARED;
+    for (Map.Entry<Integer, List<String>> system : unitFoldersBySystem.entrySet()) {
+      for (String unitFolder : system.getValue()) {
+        int depth = FolderPaths.shared(folder, unitFolder);
+        if (depth > bestDepth) {
+          bestDepth = depth;
+          bestSystem = system.getKey();
+        } else if (depth == bestDepth && bestSystem != system.getKey()) {
+          // Two systems are equally near, so the file belongs to neither.
+          bestSystem = ScopedComponentName.SHARED;
         }
       }
     }
-    return found;
+    return bestSystem;
   }
 
   /** The name as this evidence means it. */
   ScopedComponentName key(String name, Evidence evidence) {
-    ScopedComponentName shared =
+    ScopedComponentName globalName =
         ScopedComponentName.shared(
             namespaces.full(
                 ScopedComponentName.fold(HostNameClassifier.withoutPort(name)), evidence));
-    boolean apart =
-        definedBy.getOrDefault(shared.name(), Collections.emptyNavigableSet()).size() > 1;
-    return apart ? new ScopedComponentName(shared.name(), of(evidence)) : shared;
+    boolean isDefinedBySeveralSystems =
+        systemsByDefinedName.getOrDefault(globalName.name(), Collections.emptyNavigableSet()).size()
+            > 1;
+    return isDefinedBySeveralSystems
+        ? new ScopedComponentName(globalName.name(), of(evidence))
+        : globalName;
   }
 
   /** The namespace of everything that a unit deploys; empty if it names none, or several. */
@@ -189,25 +204,28 @@ final class IndependentSystems {
 
   /** Whether an address can lead to a component; it cannot if their namespaces differ. */
   boolean mayReach(Evidence evidence, ComponentDraft target) {
-    String meant =
+    String addressedNamespace =
         evidence.claim() instanceof Claim.ConnectionSeen connection
             ? namespaces.meant(connection.target(), evidence)
             : "";
-    return meant.isEmpty()
+    // Only two known and different namespaces rule the connection out.
+    return addressedNamespace.isEmpty()
         || !target.isDeployed()
         || target.seen(ExistenceEvidenceKind.DEPLOYED).stream()
-            .map(seen -> namespaces.of(seen.source()))
-            .anyMatch(there -> there.isEmpty() || there.equals(meant));
+            .map(deployment -> namespaces.of(deployment.source()))
+            .anyMatch(
+                targetNamespace ->
+                    targetNamespace.isEmpty() || targetNamespace.equals(addressedNamespace));
   }
 
   /** The folder that holds a system; the root as a dot. */
   String folder(int system) {
-    String folder = folders.getOrDefault(system, "");
+    String folder = commonFolderBySystem.getOrDefault(system, "");
     return folder.isEmpty() ? "." : folder;
   }
 
   /** A name for a system; empty where it lies at the root. */
   String title(int system, String except) {
-    return FolderPaths.title(folders.getOrDefault(system, ""), except);
+    return FolderPaths.title(commonFolderBySystem.getOrDefault(system, ""), except);
   }
 }

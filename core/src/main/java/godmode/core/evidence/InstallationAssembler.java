@@ -17,9 +17,9 @@ final class InstallationAssembler {
   private record Owner(Evidence.Source source, String name) {}
 
   static List<Installation> of(
-      List<Evidence> sorted, ComponentDraftIndex drafts, IndependentSystems systems) {
+      List<Evidence> sortedEvidence, ComponentDraftIndex drafts, IndependentSystems systems) {
     Map<Owner, List<Evidence>> byOwner = new LinkedHashMap<>();
-    for (Evidence evidence : sorted) {
+    for (Evidence evidence : sortedEvidence) {
       if (evidence.claim() instanceof Claim.AboutInstallation claim) {
         byOwner
             .computeIfAbsent(
@@ -30,8 +30,9 @@ final class InstallationAssembler {
     List<Installation> installations = new ArrayList<>();
     byOwner.forEach(
         (owner, claims) -> {
-          List<ComponentDraft> named = drafts.named(systems.key(owner.name(), claims.get(0)));
-          installations.add(installation(owner, claims, named.stream().findFirst()));
+          List<ComponentDraft> matchingDrafts =
+              drafts.named(systems.key(owner.name(), claims.get(0)));
+          installations.add(installation(owner, claims, matchingDrafts.stream().findFirst()));
         });
     return installations;
   }
@@ -66,6 +67,8 @@ final class InstallationAssembler {
         resources,
         edits,
         precautions,
+        // A precaution such as a backup job may lie in another file, so it gives the location only
+        // if nothing else does.
         claims.stream()
             .filter(it -> !(it.claim() instanceof Claim.PrecautionSeen))
             .findFirst()

@@ -10,34 +10,38 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Turns claims about locks, elections and schedules into guard sites. */
+/**
+ * Turns claims about locks, elections and schedules into {@link DetectedMutualExclusion}s. Each of
+ * these mechanisms is called a guard, because it lets only one instance act.
+ */
 final class MutualExclusionAssembler {
   private static final Comparator<GuardKey> ORDER =
       Comparator.comparing(GuardKey::owner)
           .thenComparing(GuardKey::guard)
           .thenComparing(GuardKey::kind);
 
-  private final SortedMap<GuardKey, NavigableSet<Environment>> environments = new TreeMap<>(ORDER);
-  private final SortedMap<GuardKey, List<Evidence>> evidence = new TreeMap<>(ORDER);
+  private final SortedMap<GuardKey, NavigableSet<Environment>> environmentsByGuard =
+      new TreeMap<>(ORDER);
+  private final SortedMap<GuardKey, List<Evidence>> evidenceByGuard = new TreeMap<>(ORDER);
   private final NavigableSet<UnreadInput> unread = new TreeSet<>();
 
   private record GuardKey(String owner, String guard, MutualExclusionKind kind) {}
 
-  static MutualExclusionAssembler of(Collection<Evidence> all, AddressResolver addresses) {
-    MutualExclusionAssembler guards = new MutualExclusionAssembler();
-    for (Evidence evidence : all) {
+  static MutualExclusionAssembler of(Collection<Evidence> allEvidence, AddressResolver addresses) {
+    MutualExclusionAssembler assembler = new MutualExclusionAssembler();
+    for (Evidence evidence : allEvidence) {
       if (evidence.claim() instanceof Claim.GuardSeen claim) {
-        guards.add(evidence, claim, addresses.owners(claim.owner(), evidence));
+        assembler.add(evidence, claim, addresses.owners(claim.owner(), evidence));
       }
     }
-    return guards;
+    return assembler;
   }
 
-  private void add(Evidence seen, Claim.GuardSeen claim, List<ComponentDraft> owners) {
+  private void add(Evidence evidence, Claim.GuardSeen claim, List<ComponentDraft> owners) {
     if (owners.isEmpty()) {
       unread.add(
           new UnreadInput(
-              seen.at(),
+              evidence.at(),
               String.format(
                   "the %s %s is in %s, and nothing runs that",
                   claim.kind().name().toLowerCase(Locale.ROOT),
@@ -46,11 +50,11 @@ final class MutualExclusionAssembler {
               true));
     }
     for (ComponentDraft owner : owners) {
-      GuardKey where = new GuardKey(owner.id(), claim.guard(), claim.kind());
-      environments
-          .computeIfAbsent(where, unused -> new TreeSet<>())
-          .addAll(ClaimEnvironments.of(seen, owner.environments()));
-      evidence.computeIfAbsent(where, unused -> new ArrayList<>()).add(seen);
+      GuardKey guardKey = new GuardKey(owner.id(), claim.guard(), claim.kind());
+      environmentsByGuard
+          .computeIfAbsent(guardKey, unused -> new TreeSet<>())
+          .addAll(ClaimEnvironments.of(evidence, owner.environments()));
+      evidenceByGuard.computeIfAbsent(guardKey, unused -> new ArrayList<>()).add(evidence);
     }
   }
 
@@ -59,24 +63,25 @@ final class MutualExclusionAssembler {
     return List.copyOf(unread);
   }
 
+  /** Returns the assembled guards, ordered by owner, name and kind. */
   List<DetectedMutualExclusion> made() {
     List<DetectedMutualExclusion> sites = new ArrayList<>();
-    evidence.forEach(
-        (where, seen) -> {
+    evidenceByGuard.forEach(
+        (guardKey, guardEvidence) -> {
           FactCollector collector = new FactCollector();
-          for (Evidence one : seen) {
-            ((Claim.GuardSeen) one.claim())
+          for (Evidence item : guardEvidence) {
+            ((Claim.GuardSeen) item.claim())
                 .properties()
-                .forEach(observed -> collector.add(where.guard(), one, observed));
+                .forEach(observed -> collector.add(guardKey.guard(), item, observed));
           }
           sites.add(
               new DetectedMutualExclusion(
-                  where.guard(),
-                  where.kind(),
-                  where.owner(),
-                  List.copyOf(environments.getOrDefault(where, new TreeSet<>())),
-                  collector.facts(where.guard()),
-                  EvidenceOrder.sightings(seen)));
+                  guardKey.guard(),
+                  guardKey.kind(),
+                  guardKey.owner(),
+                  List.copyOf(environmentsByGuard.getOrDefault(guardKey, new TreeSet<>())),
+                  collector.facts(guardKey.guard()),
+                  EvidenceOrder.sightings(guardEvidence)));
         });
     return sites;
   }
