@@ -11,7 +11,8 @@ import java.util.Optional;
  *
  * @param names all its names, including the id
  * @param technology its catalog entry, if there is one
- * @param onOneHost whether all its instances run on a single host
+ * @param onOneHost whether only Compose files deploy it, although the repository also has manifests
+ *     for a cluster
  */
 public record Service(
     String id,

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 final class NamespacedNames {
   static final NamespacedNames NONE = new NamespacedNames();
 
-  private final Map<Evidence.Source, String> ofUnit = new HashMap<>();
-  private final Map<Name, Set<String>> running = new HashMap<>();
-  private final Set<String> shared = new HashSet<>();
+  private final Map<Evidence.Source, String> namespacesByUnit = new HashMap<>();
+  private final Map<Name, Set<String>> namespacesByName = new HashMap<>();
+  private final Set<String> ambiguousNames = new HashSet<>();
 
-  private final Map<Address, String> ofAddress = new HashMap<>();
+  private final Map<Address, String> namespacesByAddress = new HashMap<>();
 
   private record Address(Evidence.Source source, SourceLocation at, String name) {
     static Address of(String name, Evidence evidence) {
@@ -33,26 +33,28 @@ final class NamespacedNames {
 
   private NamespacedNames() {}
 
-  static NamespacedNames of(Collection<Evidence> evidence) {
+  static NamespacedNames of(Collection<Evidence> allEvidence) {
     NamespacedNames namespaces = new NamespacedNames();
-    for (Evidence seen : evidence) {
-      if (seen.claim() instanceof Claim.NamespaceSeen all) {
-        namespaces.ofUnit.put(seen.source(), ScopedComponentName.fold(all.namespace()));
-      } else if (seen.claim() instanceof Claim.NamespaceAddressed address) {
-        namespaces.ofAddress.put(
-            Address.of(address.name(), seen), ScopedComponentName.fold(address.namespace()));
+    for (Evidence evidence : allEvidence) {
+      if (evidence.claim() instanceof Claim.NamespaceSeen unitNamespace) {
+        namespaces.namespacesByUnit.put(
+            evidence.source(), ScopedComponentName.fold(unitNamespace.namespace()));
+      } else if (evidence.claim() instanceof Claim.NamespaceAddressed address) {
+        namespaces.namespacesByAddress.put(
+            Address.of(address.name(), evidence), ScopedComponentName.fold(address.namespace()));
       }
     }
-    for (Evidence seen : evidence) {
-      String namespace = namespaces.ofUnit.get(seen.source());
-      for (String written : namespace == null ? List.<String>of() : defined(seen.claim())) {
-        String name = ScopedComponentName.fold(written);
-        Set<String> there =
-            namespaces.running.computeIfAbsent(
-                new Name(seen.source().environment(), name), unused -> new TreeSet<>());
-        there.add(namespace);
-        if (there.size() > 1) {
-          namespaces.shared.add(name);
+    for (Evidence evidence : allEvidence) {
+      String namespace = namespaces.namespacesByUnit.get(evidence.source());
+      for (String definedName :
+          namespace == null ? List.<String>of() : definedNames(evidence.claim())) {
+        String name = ScopedComponentName.fold(definedName);
+        Set<String> namespacesOfName =
+            namespaces.namespacesByName.computeIfAbsent(
+                new Name(evidence.source().environment(), name), unused -> new TreeSet<>());
+        namespacesOfName.add(namespace);
+        if (namespacesOfName.size() > 1) {
+          namespaces.ambiguousNames.add(name);
         }
       }
     }
@@ -60,7 +62,7 @@ final class NamespacedNames {
   }
 
   /** The names that a claim puts into its namespace: that of a workload, or of its Service. */
-  private static List<String> defined(Claim claim) {
+  private static List<String> definedNames(Claim claim) {
     if (claim instanceof Claim.SameAs sameAs) {
       return Stream.of(sameAs.name(), sameAs.other())
           .filter(name -> !ScopedComponentName.isMade(name))
@@ -74,23 +76,31 @@ final class NamespacedNames {
 
   /** The namespace of everything that a unit deploys; empty if it names none, or several. */
   String of(Evidence.Source unit) {
-    return ofUnit.getOrDefault(unit, "");
+    return namespacesByUnit.getOrDefault(unit, "");
   }
 
-  /** The namespace in which a speaker means a name: that of the address, or else its own. */
+  /**
+   * Returns the namespace that a name refers to where the evidence uses it: the one in the address,
+   * or else that of the evidence's unit.
+   */
   String meant(String name, Evidence evidence) {
-    return ofAddress.getOrDefault(Address.of(name, evidence), of(evidence.source()));
+    return namespacesByAddress.getOrDefault(Address.of(name, evidence), of(evidence.source()));
   }
 
   /** The name, qualified with its namespace if other namespaces use it too. */
   String full(String name, Evidence evidence) {
-    if (!shared.contains(name)) {
+    if (!ambiguousNames.contains(name)) {
       return name;
     }
     String namespace = meant(name, evidence);
-    boolean isThere =
+    // Workloads of the default environment can be addressed from the other environments too.
+    boolean runsInNamespace =
         Stream.of(evidence.source().environment(), Environment.DEFAULT)
-            .anyMatch(it -> running.getOrDefault(new Name(it, name), Set.of()).contains(namespace));
-    return isThere ? name + "." + namespace : name;
+            .anyMatch(
+                environment ->
+                    namespacesByName
+                        .getOrDefault(new Name(environment, name), Set.of())
+                        .contains(namespace));
+    return runsInNamespace ? name + "." + namespace : name;
   }
 }

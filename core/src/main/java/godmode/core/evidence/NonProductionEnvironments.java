@@ -12,67 +12,80 @@ import java.util.Optional;
  * not attributed to production.
  */
 final class NonProductionEnvironments {
-  private final Map<Evidence.Source, Environment> units = new HashMap<>();
-  private final Map<Owner, Environment> components = new HashMap<>();
+  private final Map<Evidence.Source, Environment> environmentsByUnit = new HashMap<>();
+  private final Map<Owner, Environment> environmentsByComponent = new HashMap<>();
 
   private record Owner(Evidence.Source source, String component) {}
 
   private NonProductionEnvironments() {}
 
-  /** The evidence, with the environments in which it holds. */
+  /**
+   * Returns the evidence, with that of development, test and demo setups moved to their own
+   * environments.
+   */
   static Collection<Evidence> apart(Collection<Evidence> evidence) {
     NonProductionEnvironments setups = new NonProductionEnvironments();
-    evidence.forEach(setups::note);
-    if (setups.units.isEmpty() && setups.components.isEmpty()) {
+    evidence.forEach(setups::recordSetup);
+    if (setups.environmentsByUnit.isEmpty() && setups.environmentsByComponent.isEmpty()) {
       return evidence;
     }
     List<Evidence> moved = new ArrayList<>(evidence.size());
-    evidence.forEach(one -> moved.add(setups.move(one)));
+    evidence.forEach(original -> moved.add(setups.move(original)));
     return moved;
   }
 
-  /** If two claims about one subject differ, the first by name wins, regardless of their order. */
-  private void note(Evidence evidence) {
+  /**
+   * Records a claim that a unit or component is not for production. If two claims about one subject
+   * differ, the environment that sorts first wins, so their order does not matter.
+   */
+  private void recordSetup(Evidence evidence) {
     if (evidence.claim() instanceof Claim.SetupSeen setup) {
       if (setup.component().isEmpty()) {
-        units.merge(evidence.source(), setup.environment(), NonProductionEnvironments::first);
+        environmentsByUnit.merge(
+            evidence.source(), setup.environment(), NonProductionEnvironments::earlier);
       } else {
         Owner owner =
             new Owner(evidence.source(), ScopedComponentName.fold(setup.component().get()));
-        components.merge(owner, setup.environment(), NonProductionEnvironments::first);
+        environmentsByComponent.merge(
+            owner, setup.environment(), NonProductionEnvironments::earlier);
       }
     }
   }
 
-  private static Environment first(Environment one, Environment other) {
-    return one.compareTo(other) <= 0 ? one : other;
+  private static Environment earlier(Environment left, Environment right) {
+    return left.compareTo(right) <= 0 ? left : right;
   }
 
   private Evidence move(Evidence evidence) {
     Evidence.Source source = evidence.source();
-    Environment setup = units.get(source);
-    if (setup == null) {
-      setup =
+    Environment setupEnvironment = environmentsByUnit.get(source);
+    if (setupEnvironment == null) {
+      setupEnvironment =
           subject(evidence.claim())
-              .map(name -> components.get(new Owner(source, ScopedComponentName.fold(name))))
+              .map(
+                  name ->
+                      environmentsByComponent.get(
+                          new Owner(source, ScopedComponentName.fold(name))))
               .orElse(null);
     }
-    return setup == null ? evidence : evidence.in(source.environment().within(setup));
+    return setupEnvironment == null
+        ? evidence
+        : evidence.in(source.environment().within(setupEnvironment));
   }
 
   /** The component that a claim is about; for a connection, its source. */
   private static Optional<String> subject(Claim claim) {
-    if (claim instanceof Claim.ComponentSeen seen) {
-      return Optional.of(seen.name());
+    if (claim instanceof Claim.ComponentSeen component) {
+      return Optional.of(component.name());
     }
-    if (claim instanceof Claim.AttributeSeen seen) {
-      return Optional.of(seen.component());
+    if (claim instanceof Claim.AttributeSeen attribute) {
+      return Optional.of(attribute.component());
     }
     if (claim instanceof Claim.PossibleConnection possible) {
       return subject(possible.connection());
     }
-    if (claim instanceof Claim.AboutInstallation about) {
-      return Optional.of(about.owner());
+    if (claim instanceof Claim.AboutInstallation installation) {
+      return Optional.of(installation.owner());
     }
     if (claim instanceof Claim.RoleSeen role) {
       return Optional.of(role.component());
@@ -80,8 +93,8 @@ final class NonProductionEnvironments {
     if (claim instanceof Claim.AttributeUnread unread) {
       return Optional.of(unread.component());
     }
-    return claim instanceof Claim.ConnectionSeen seen
-        ? Optional.of(seen.source())
+    return claim instanceof Claim.ConnectionSeen connection
+        ? Optional.of(connection.source())
         : Optional.empty();
   }
 }

@@ -7,6 +7,8 @@ import godmode.core.fact.SourceLocation;
 /**
  * One attribute with the value that a file gives it.
  *
+ * @param at where the value is written
+ * @param directness whether the value is stated, a default or inferred
  * @param key the setting as the file spells it; empty if unknown
  */
 public record ObservedValue<T>(
@@ -34,8 +36,8 @@ public record ObservedValue<T>(
   }
 
   /** The same value, written under this key. */
-  public ObservedValue<T> withKey(String written) {
-    return new ObservedValue<>(attribute, value, at, directness, written);
+  public ObservedValue<T> withKey(String settingKey) {
+    return new ObservedValue<>(attribute, value, at, directness, settingKey);
   }
 
   /** The same value, as the default of a chart or an operator. */

@@ -4,13 +4,14 @@ import godmode.core.fact.SourceLocation;
 import java.util.stream.Stream;
 
 /**
- * Something that belongs to a deployment, and whose components the review lacks. No rule reads it,
- * and it fails no check.
+ * A part of a deployment whose components are missing from the review, such as a chart that is not
+ * in the repository. No rule reads it, and it fails no check.
  *
  * @param name what the files call it
  */
 public record Omission(Kind kind, String name, SourceLocation at) {
-  /** What it is. */
+
+  /** The kind of part that is missing. */
   public enum Kind {
     /** A Terraform module that is not in the repository. */
     MODULE,
@@ -34,10 +35,10 @@ public record Omission(Kind kind, String name, SourceLocation at) {
     OBJECT_STORE_CLIENT
   }
 
-  /** The one that a piece of evidence states, if any. */
+  /** Returns the omission that a piece of evidence states, if any. */
   static Stream<Omission> in(Evidence evidence) {
-    return evidence.claim() instanceof Claim.Omitted it
-        ? Stream.of(new Omission(it.kind(), it.name(), evidence.at()))
+    return evidence.claim() instanceof Claim.Omitted omitted
+        ? Stream.of(new Omission(omitted.kind(), omitted.name(), evidence.at()))
         : Stream.empty();
   }
 }

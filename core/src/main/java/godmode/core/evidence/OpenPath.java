@@ -1,7 +1,7 @@
 package godmode.core.evidence;
 
 /**
- * A gateway that checks tokens passes some requests on without one.
+ * A path on which a gateway that checks tokens passes requests on without one.
  *
  * @param pattern such as {@code GET /public/**}
  */

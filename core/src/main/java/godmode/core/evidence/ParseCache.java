@@ -15,14 +15,17 @@ public final class ParseCache {
   /** Keeps nothing. */
   public static final ParseCache NONE = new ParseCache(0);
 
-  /** A syntax tree takes up to ten times the memory of its text. */
-  private static final long CHARACTERS_MAX =
+  /**
+   * Limits the cached text to a sixteenth of the heap, because a syntax tree takes up to ten times
+   * the memory of its text.
+   */
+  private static final long DEFAULT_MAX_CHARACTERS =
       Math.min(64L * 1024 * 1024, Runtime.getRuntime().maxMemory() / 16);
 
-  private final long charactersMax;
-  private final AtomicLong characters = new AtomicLong();
-  private volatile Map<Object, Object> current = new ConcurrentHashMap<>();
-  private volatile Map<Object, Object> previous = Map.of();
+  private final long maxCharacters;
+  private final AtomicLong cachedCharacters = new AtomicLong();
+  private volatile Map<Object, Object> currentResults = new ConcurrentHashMap<>();
+  private volatile Map<Object, Object> previousResults = Map.of();
 
   /** A review has few texts under one path, so hashing all of a text would be wasted. */
   private record FileText(String path, String text) {
@@ -39,18 +42,18 @@ public final class ParseCache {
 
   /** An empty cache. */
   public ParseCache() {
-    this(CHARACTERS_MAX);
+    this(DEFAULT_MAX_CHARACTERS);
   }
 
-  private ParseCache(long charactersMax) {
-    this.charactersMax = charactersMax;
+  private ParseCache(long maxCharacters) {
+    this.maxCharacters = maxCharacters;
   }
 
   /** Drops what the last review did not use, so that memory does not grow with each review. */
   public void startReview() {
-    previous = current;
-    current = new ConcurrentHashMap<>();
-    characters.set(0);
+    previousResults = currentResults;
+    currentResults = new ConcurrentHashMap<>();
+    cachedCharacters.set(0);
   }
 
   /** Applies a parser whose result depends only on the path and the text; one parser per type. */
@@ -64,8 +67,9 @@ public final class ParseCache {
   /** The result for an equal input. Call {@link #keep} to carry it over to the next review. */
   public <T> Optional<T> find(Class<T> type, Object input) {
     Object key = Map.entry(type, input);
-    Object found = current.get(key);
-    return Optional.ofNullable(type.cast(found == null ? previous.get(key) : found));
+    Object currentResult = currentResults.get(key);
+    return Optional.ofNullable(
+        type.cast(currentResult == null ? previousResults.get(key) : currentResult));
   }
 
   /**
@@ -74,9 +78,9 @@ public final class ParseCache {
    * @param size the characters of text that it was parsed from
    */
   public <T> void keep(Class<T> type, Object input, T result, long size) {
-    if (characters.get() + size < charactersMax
-        && current.put(Map.entry(type, input), result) == null) {
-      characters.addAndGet(size);
+    if (cachedCharacters.get() + size < maxCharacters
+        && currentResults.put(Map.entry(type, input), result) == null) {
+      cachedCharacters.addAndGet(size);
     }
   }
 }

@@ -11,7 +11,10 @@ public final class Persistence {
 
   private Persistence() {}
 
-  /** Empty for memory: a server that writes nothing to disk may still have a volume. */
+  /**
+   * Returns whether the storage outlives a restart. It is empty for memory, because a server that
+   * writes nothing to disk may still have a volume.
+   */
   public static Optional<Boolean> of(Storage storage) {
     return storage == Storage.MEMORY ? Optional.empty() : Optional.of(storage.survivesRestart());
   }
@@ -21,8 +24,10 @@ public final class Persistence {
     Attribute<?> attribute = statement.attribute();
     if (statement.value() instanceof Storage storage
         && (attribute.equals(Attributes.STORAGE) || attribute.equals(Attributes.UNUSED_STORAGE))) {
-      return of(storage).map(kept -> restated(statement, Attributes.PERSISTENT, kept));
+      return of(storage)
+          .map(isPersistent -> restated(statement, Attributes.PERSISTENT, isPersistent));
     }
+    // A setting that makes the storage unknown makes persistence unknown too.
     if (statement.value() instanceof String setting && attribute.equals(UNMODELLED_STORAGE)) {
       return Optional.of(restated(statement, Attributes.PERSISTENT.unmodelled(), setting));
     }

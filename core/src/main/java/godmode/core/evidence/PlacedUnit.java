@@ -8,21 +8,40 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A unit in one environment, with the components, or parts of clusters, that it deploys. */
+/**
+ * A unit in one environment, with the components, or parts of clusters, that it deploys. A unit is
+ * a set of files that are applied together, such as a Compose project or a Helm release.
+ */
 final class PlacedUnit {
   final Evidence.Source source;
+
+  /** The number of the independent system that it belongs to. */
   final int system;
+
+  /** The components that it deploys, with a cluster replaced by the deployed parts. */
   final Set<ComponentDraft> deploys = new LinkedHashSet<>();
+
+  /** The components whose addresses its files use. */
   final Set<ComponentDraft> addresses = new LinkedHashSet<>();
+
+  /** The components that it deploys in whole or in part. */
   final Set<ComponentDraft> components = new LinkedHashSet<>();
+
+  /** The names of the Kubernetes clusters that GitOps applies it to. */
   final Set<String> clusters = new TreeSet<>();
+
+  /** The environments under which earlier releases reported it. */
   final Set<Environment> formerEnvironments = new HashSet<>();
+
+  /** The normalized names under which it deploys components. */
   final Set<String> names = new HashSet<>();
 
   /** What it deploys, except jobs: unrelated applications often have the same one. */
   final Set<ComponentDraft> servers = new LinkedHashSet<>();
 
+  /** The folder of a Compose file, or the path of any other unit. */
   final String folder;
+
   boolean isInSeveralEnvironments;
   boolean hasStore;
 
@@ -56,8 +75,10 @@ final class PlacedUnit {
     return start.filter(Claim.ComposeStart::isFragment).isPresent();
   }
 
+  /** Whether it addresses a component that the other unit deploys and it does not. */
   boolean refersTo(PlacedUnit other) {
     return addresses.stream()
-        .anyMatch(it -> other.components.contains(it) && !components.contains(it));
+        .anyMatch(
+            component -> other.components.contains(component) && !components.contains(component));
   }
 }

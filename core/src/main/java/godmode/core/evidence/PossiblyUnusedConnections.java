@@ -15,23 +15,30 @@ final class PossiblyUnusedConnections {
 
   /** One for each pair of existing components that no proven connection joins; sorted. */
   static List<Connection> of(
-      Collection<Evidence> evidence, AddressResolver addresses, Collection<Connection> proven) {
-    Set<List<String>> connected = new HashSet<>();
-    proven.forEach(one -> connected.add(List.of(one.source(), one.target())));
+      Collection<Evidence> allEvidence,
+      AddressResolver addresses,
+      Collection<Connection> provenConnections) {
+    Set<List<String>> connectedPairs = new HashSet<>();
+    provenConnections.forEach(
+        connection -> connectedPairs.add(List.of(connection.source(), connection.target())));
     Map<Ends, ConnectionDraft> drafts = new LinkedHashMap<>();
-    for (Evidence seen : evidence) {
-      if (seen.claim() instanceof Claim.PossibleConnection possible) {
+    for (Evidence evidence : allEvidence) {
+      if (evidence.claim() instanceof Claim.PossibleConnection possible) {
         Claim.ConnectionSeen claim = possible.connection();
-        for (ComponentDraft source : addresses.owners(claim.source(), seen)) {
-          for (ComponentDraft target : addresses.owners(claim.target(), seen)) {
-            if (source != target && !connected.contains(List.of(source.id(), target.id()))) {
+        for (ComponentDraft source : addresses.owners(claim.source(), evidence)) {
+          for (ComponentDraft target : addresses.owners(claim.target(), evidence)) {
+            if (source != target && !connectedPairs.contains(List.of(source.id(), target.id()))) {
               drafts
                   .computeIfAbsent(
                       new Ends(source, target),
                       unused -> new ConnectionDraft(source, target, claim.kind(), claim.protocol()))
                   .add(
                       new Evidence(
-                          claim, seen.at(), seen.detector(), seen.directness(), seen.source()));
+                          claim,
+                          evidence.at(),
+                          evidence.detector(),
+                          evidence.directness(),
+                          evidence.source()));
             }
           }
         }

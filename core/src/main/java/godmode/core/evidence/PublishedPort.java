@@ -9,10 +9,10 @@ import java.util.Set;
  */
 public record PublishedPort(String owner, int number) implements Wiring {
   /** The ports of SMTP, POP3 and IMAP, with and without TLS. */
-  private static final Set<Integer> MAIL = Set.of(25, 465, 587, 110, 995, 143, 993);
+  private static final Set<Integer> MAIL_PORTS = Set.of(25, 465, 587, 110, 995, 143, 993);
 
   /** Whether its clients speak a protocol that does not pass a web proxy. */
   public boolean isForMail() {
-    return MAIL.contains(number);
+    return MAIL_PORTS.contains(number);
   }
 }

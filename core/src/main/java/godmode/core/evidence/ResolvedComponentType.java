@@ -24,7 +24,11 @@ record ResolvedComponentType(
     contradictions = List.copyOf(contradictions);
   }
 
-  /** One statement of the type or the technology. */
+  /**
+   * One statement of the type or the technology.
+   *
+   * @param isPlain whether it says only that the component is a service, or names its framework
+   */
   private record Vote<T>(T value, Evidence evidence, boolean isPlain) {
     boolean isAsStrongAs(Vote<T> other) {
       return ComponentDraft.presenceOf(evidence) == ComponentDraft.presenceOf(other.evidence)
@@ -34,24 +38,30 @@ record ResolvedComponentType(
   }
 
   static ResolvedComponentType of(ComponentDraft draft, TechnologyTypeLookup types) {
-    List<Vote<String>> technologies = new ArrayList<>();
-    List<Vote<ComponentType>> kinds = new ArrayList<>();
+    List<Vote<String>> technologyVotes = new ArrayList<>();
+    List<Vote<ComponentType>> typeVotes = new ArrayList<>();
     for (Evidence evidence : draft.seen()) {
-      Claim.ComponentSeen seen = (Claim.ComponentSeen) evidence.claim();
-      seen.technology()
-          .ifPresent(id -> technologies.add(new Vote<>(id, evidence, !types.isInfrastructure(id))));
-      seen.type()
-          .or(() -> seen.technology().flatMap(types::of))
-          .ifPresent(type -> kinds.add(new Vote<>(type, evidence, type == ComponentType.SERVICE)));
+      Claim.ComponentSeen claim = (Claim.ComponentSeen) evidence.claim();
+      claim
+          .technology()
+          .ifPresent(
+              id -> technologyVotes.add(new Vote<>(id, evidence, !types.isInfrastructure(id))));
+      claim
+          .type()
+          .or(() -> claim.technology().flatMap(types::of))
+          .ifPresent(
+              type -> typeVotes.add(new Vote<>(type, evidence, type == ComponentType.SERVICE)));
     }
     List<UnreadInput> contradictions = new ArrayList<>();
     ComponentType type =
-        strongest(kinds, draft.id(), ComponentType::word, contradictions)
-            .orElseGet(() -> outside(draft));
+        strongest(typeVotes, draft.id(), ComponentType::word, contradictions)
+            .orElseGet(() -> defaultType(draft));
     Optional<String> technology =
-        strongest(technologies, draft.id(), Function.identity(), contradictions);
+        strongest(technologyVotes, draft.id(), Function.identity(), contradictions);
+    // The technology counts as stated only if the strongest kind of evidence for the component
+    // names it.
     boolean isStated =
-        technologies.stream()
+        technologyVotes.stream()
             .filter(vote -> technology.filter(vote.value::equals).isPresent())
             .filter(vote -> ComponentDraft.presenceOf(vote.evidence) == draft.presence())
             .anyMatch(vote -> vote.evidence.directness() == InferenceLevel.STATED);
@@ -62,31 +72,37 @@ record ResolvedComponentType(
         contradictions);
   }
 
-  private static ComponentType outside(ComponentDraft draft) {
+  private static ComponentType defaultType(ComponentDraft draft) {
     return draft.isOwn() ? ComponentType.SERVICE : ComponentType.EXTERNAL_SERVICE;
   }
 
   private static <T> Optional<T> strongest(
-      List<Vote<T>> votes, String id, Function<T, String> word, List<UnreadInput> contradictions) {
-    List<Vote<T>> sorted =
+      List<Vote<T>> votes,
+      String id,
+      Function<T, String> displayName,
+      List<UnreadInput> contradictions) {
+    List<Vote<T>> strongestFirst =
         votes.stream()
             .sorted(
                 Comparator.comparing((Vote<T> vote) -> ComponentDraft.presenceOf(vote.evidence))
                     .thenComparing(vote -> vote.evidence.directness())
                     .thenComparing(Vote::isPlain))
             .toList();
-    if (sorted.isEmpty()) {
+    if (strongestFirst.isEmpty()) {
       return Optional.empty();
     }
-    Vote<T> best = sorted.get(0);
-    for (Vote<T> vote : sorted) {
+    Vote<T> best = strongestFirst.get(0);
+    for (Vote<T> vote : strongestFirst) {
       if (vote.isAsStrongAs(best) && !vote.value.equals(best.value)) {
         contradictions.add(
             new UnreadInput(
                 vote.evidence.at(),
                 String.format(
                     "%s is called %s here and %s at %s, which counts because it comes first",
-                    id, word.apply(vote.value), word.apply(best.value), best.evidence.at()),
+                    id,
+                    displayName.apply(vote.value),
+                    displayName.apply(best.value),
+                    best.evidence.at()),
                 true));
       }
     }

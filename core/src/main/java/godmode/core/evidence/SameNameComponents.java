@@ -17,11 +17,19 @@ import java.util.stream.Stream;
  * The same applies to {@code shop-web} and {@code shop-worker}, two processes of one application.
  */
 public final class SameNameComponents {
-  /** Background workers, which serve no requests. */
-  private static final Pattern BACKGROUND =
+
+  /**
+   * Matches the name of a background worker, such as {@code shop-worker}; group 1 is the
+   * application.
+   */
+  private static final Pattern WORKER_NAME =
       Pattern.compile("(.*?)[-_.]?(workers?|scheduler|beat|cron|celery|sidekiq|jobs|queue)");
 
-  private static final Pattern ANSWERING =
+  /**
+   * Matches the name of a process that serves requests, such as {@code shop-web}; group 1 is the
+   * application.
+   */
+  private static final Pattern SERVER_NAME =
       Pattern.compile("(.*?)[-_.]?(web|api|app|server|service|backend)");
 
   private SameNameComponents() {}
@@ -29,32 +37,32 @@ public final class SameNameComponents {
   /**
    * The components that are certainly different: of those that share a name, the first by id.
    *
-   * @param names every name of a component, by its id
+   * @param namesById every name of a component, by its id
    */
   public static List<String> distinct(
-      Collection<String> ids, Function<String, ? extends Collection<String>> names) {
-    List<String> kept = new ArrayList<>();
+      Collection<String> ids, Function<String, ? extends Collection<String>> namesById) {
+    List<String> distinctIds = new ArrayList<>();
     for (String id : new TreeSet<>(ids)) {
-      if (kept.stream()
+      if (distinctIds.stream()
           .allMatch(
-              other ->
-                  Collections.disjoint(names.apply(id), names.apply(other))
-                      && !isWorkerOf(id, other)
-                      && !isWorkerOf(other, id))) {
-        kept.add(id);
+              keptId ->
+                  Collections.disjoint(namesById.apply(id), namesById.apply(keptId))
+                      && !isWorkerOf(id, keptId)
+                      && !isWorkerOf(keptId, id))) {
+        distinctIds.add(id);
       }
     }
-    return kept;
+    return distinctIds;
   }
 
-  private static boolean isWorkerOf(String worker, String other) {
-    Matcher background = BACKGROUND.matcher(worker);
-    if (!background.matches()) {
+  private static boolean isWorkerOf(String worker, String otherName) {
+    Matcher workerMatcher = WORKER_NAME.matcher(worker);
+    if (!workerMatcher.matches()) {
       return false;
     }
-    return Stream.of(BACKGROUND, ANSWERING)
-        .map(role -> role.matcher(other))
-        .map(role -> role.matches() ? role.group(1) : other)
-        .anyMatch(background.group(1)::equals);
+    return Stream.of(WORKER_NAME, SERVER_NAME)
+        .map(pattern -> pattern.matcher(otherName))
+        .map(matcher -> matcher.matches() ? matcher.group(1) : otherName)
+        .anyMatch(workerMatcher.group(1)::equals);
   }
 }

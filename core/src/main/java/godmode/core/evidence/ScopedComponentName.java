@@ -24,7 +24,10 @@ record ScopedComponentName(String name, int system) implements Comparable<Scoped
     return name.strip().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether a detector generated the name. */
+  /**
+   * Whether a detector generated the name, such as {@code path:services/order}. Real names contain
+   * no colon.
+   */
   static boolean isMade(String name) {
     return name.indexOf(':') >= 0;
   }
@@ -34,8 +37,8 @@ record ScopedComponentName(String name, int system) implements Comparable<Scoped
     if (!isMade(name)) {
       return name;
     }
-    String made = name.substring(name.indexOf(':') + 1);
-    return made.substring(made.lastIndexOf('/') + 1);
+    String withoutPrefix = name.substring(name.indexOf(':') + 1);
+    return withoutPrefix.substring(withoutPrefix.lastIndexOf('/') + 1);
   }
 
   @Override

@@ -5,74 +5,96 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds the units of other environments that also run as a part of a deployment. */
+/**
+ * Finds the units of other environments that also run as a part of a deployment, such as a database
+ * release that names no environment and serves production. A unit is a set of files that are
+ * applied together.
+ */
 final class SharedUnits {
+
+  /**
+   * Matches a path through a folder such as {@code overlays/}, {@code env/} or {@code
+   * environments/}.
+   */
   private static final Pattern ENVIRONMENT_FOLDER =
       Pattern.compile("(^|/)(overlays?|env(ironment)?s?)/");
 
   private SharedUnits() {}
 
   /**
-   * The manifests, releases and Terraform roots of the default environment.
+   * Returns the manifests, releases and Terraform roots of the default environment that also belong
+   * to a deployment.
    *
-   * @param unnamed the deployments of the default environment
+   * @param ownUnits the units of the deployment itself
+   * @param defaultDeployments the deployments of the default environment
    */
   static List<PlacedUnit> ofDefault(
-      Environment environment, List<PlacedUnit> own, List<List<PlacedUnit>> unnamed) {
+      Environment environment,
+      List<PlacedUnit> ownUnits,
+      List<List<PlacedUnit>> defaultDeployments) {
     if (environment.base().equals(Environment.DEFAULT)) {
       return List.of();
     }
-    List<PlacedUnit> all = new ArrayList<>(own);
-    List<PlacedUnit> users = own.stream().filter(unit -> !unit.isCompose()).toList();
-    for (List<PlacedUnit> group : unnamed) {
+    List<PlacedUnit> allUnits = new ArrayList<>(ownUnits);
+    List<PlacedUnit> clusterUnits = ownUnits.stream().filter(unit -> !unit.isCompose()).toList();
+    for (List<PlacedUnit> group : defaultDeployments) {
       boolean isSameCluster =
-          group.stream().anyMatch(unit -> DeploymentSplitter.sharesCluster(unit, users));
+          group.stream().anyMatch(unit -> DeploymentSplitter.sharesCluster(unit, clusterUnits));
       for (PlacedUnit unit : group) {
+        // A unit that deploys the same component as one already taken is an alternative to it.
         if (!unit.isCompose()
-            && !all.contains(unit)
-            && isShared(unit, users, environment, isSameCluster)
-            && !DeploymentSplitter.overlaps(all, List.of(unit))) {
-          all.add(unit);
+            && !allUnits.contains(unit)
+            && isShared(unit, clusterUnits, environment, isSameCluster)
+            && !DeploymentSplitter.overlaps(allUnits, List.of(unit))) {
+          allUnits.add(unit);
         }
       }
     }
-    return all.subList(own.size(), all.size());
+    return allUnits.subList(ownUnits.size(), allUnits.size());
   }
 
   /**
+   * Whether a unit of the default environment also runs with a deployment.
+   *
+   * @param clusterUnits the units of the deployment, except Compose projects
    * @param isSameCluster whether something that the unit runs with is applied to their cluster
    */
   private static boolean isShared(
-      PlacedUnit unit, List<PlacedUnit> users, Environment environment, boolean isSameCluster) {
-    boolean isInCluster = unit.source.platform() == SourceFileKind.CLUSTER;
-    if (unit.isInSeveralEnvironments && unit.clusters.isEmpty() && isInCluster) {
+      PlacedUnit unit,
+      List<PlacedUnit> clusterUnits,
+      Environment environment,
+      boolean isSameCluster) {
+    boolean isKubernetes = unit.source.platform() == SourceFileKind.CLUSTER;
+    if (unit.isInSeveralEnvironments && unit.clusters.isEmpty() && isKubernetes) {
       return false; // It is released for each environment that wants it, as in a Helmfile.
     }
+    // An archived folder that GitOps does not apply is not deployed.
     if (unit.clusters.isEmpty() && Deployment.isArchived(unit.folder)) {
       return false;
     }
-    boolean sharesCluster = DeploymentSplitter.sharesCluster(unit, users);
+    boolean sharesCluster = DeploymentSplitter.sharesCluster(unit, clusterUnits);
     if (!unit.clusters.isEmpty()
-        && unit.clusters.stream().allMatch(it -> new Environment(it).isBeforeProduction())
-        && users.stream().anyMatch(it -> !it.clusters.isEmpty())) {
+        && unit.clusters.stream().allMatch(cluster -> new Environment(cluster).isBeforeProduction())
+        && clusterUnits.stream().anyMatch(it -> !it.clusters.isEmpty())) {
       return sharesCluster; // GitOps applies it to stages only, whoever else has its address.
     }
-    if (users.stream().anyMatch(it -> it.refersTo(unit))) {
+    if (clusterUnits.stream().anyMatch(it -> it.refersTo(unit))) {
       return true;
     }
     if (environment.isBeforeProduction()) {
       // In a cluster with several stages, what names none is production.
       return unit.clusters.size() > 1 && sharesCluster;
     }
-    boolean isWhole = users.stream().anyMatch(it -> isWholeEnvironment(it, environment));
+    boolean isFullEnvironment =
+        clusterUnits.stream().anyMatch(it -> isWholeEnvironment(it, environment));
     if (!unit.clusters.isEmpty()) {
-      return isWhole && sharesCluster;
+      return isFullEnvironment && sharesCluster;
     }
     // Where GitOps fills a cluster, manifests that it does not apply are not known to run there.
-    boolean mayBeApplied = !isInCluster || unit.folder.endsWith(".tf");
+    boolean mayBeApplied = !isKubernetes || unit.folder.endsWith(".tf");
     return !unit.deploys.isEmpty()
-        && ((isWhole && isSameCluster && mayBeApplied)
-            || users.stream().anyMatch(it -> it.folder.equals(unit.folder)));
+        && ((isFullEnvironment && isSameCluster && mayBeApplied)
+            || clusterUnits.stream().anyMatch(it -> it.folder.equals(unit.folder)));
   }
 
   /**
@@ -88,31 +110,35 @@ final class SharedUnits {
    * The Compose projects that a deployment extends: for a profile, the services that start anyway,
    * and for a file without stores, the one file that provides them.
    */
-  static List<PlacedUnit> composeBases(List<PlacedUnit> own, Collection<PlacedUnit> all) {
-    List<PlacedUnit> joined = new ArrayList<>(own);
+  static List<PlacedUnit> composeBases(List<PlacedUnit> ownUnits, Collection<PlacedUnit> allUnits) {
+    List<PlacedUnit> selectedUnits = new ArrayList<>(ownUnits);
     List<PlacedUnit> projects =
-        all.stream().filter(it -> it.start.isPresent() && !it.deploys.isEmpty()).toList();
-    for (PlacedUnit unit : own) {
+        allUnits.stream().filter(it -> it.start.isPresent() && !it.deploys.isEmpty()).toList();
+    for (PlacedUnit unit : ownUnits) {
+      // A project of its own needs no base once the deployment has a store; a profile always does.
       if (!unit.isCompose()
           || unit.deploys.isEmpty()
-          || (unit.start.isPresent() && joined.stream().anyMatch(it -> it.hasStore))) {
+          || (unit.start.isPresent() && selectedUnits.stream().anyMatch(it -> it.hasStore))) {
         continue;
       }
       List<PlacedUnit> bases =
           projects.stream()
-              .filter(it -> !joined.contains(it))
-              .filter(it -> isBase(it, unit, joined))
+              .filter(project -> !selectedUnits.contains(project))
+              .filter(project -> isBase(project, unit, selectedUnits))
               .toList();
-      List<PlacedUnit> commanded = bases.stream().filter(it -> isStartedWith(unit, it)).toList();
-      List<PlacedUnit> best = commanded.isEmpty() ? bases : commanded;
-      if (best.size() == 1) {
-        joined.addAll(best);
+      List<PlacedUnit> startedTogether =
+          bases.stream().filter(base -> isStartedWith(unit, base)).toList();
+      List<PlacedUnit> candidates = startedTogether.isEmpty() ? bases : startedTogether;
+      // With several candidates, the files do not show which one is meant.
+      if (candidates.size() == 1) {
+        selectedUnits.addAll(candidates);
       }
     }
-    return joined.subList(own.size(), joined.size());
+    return selectedUnits.subList(ownUnits.size(), selectedUnits.size());
   }
 
-  private static boolean isBase(PlacedUnit base, PlacedUnit unit, List<PlacedUnit> joined) {
+  private static boolean isBase(PlacedUnit base, PlacedUnit unit, List<PlacedUnit> selectedUnits) {
+    // The base of a profile is the rest of the same Compose project.
     if (unit.start.isEmpty()) {
       return base.source.unit().equals(unit.source.unit());
     }
@@ -123,12 +149,12 @@ final class SharedUnits {
             && !unit.source.environment().isNamedLikeProduction();
     return base.hasStore
         && (isAddressed || isStartedWith(unit, base))
-        && !DeploymentSplitter.overlaps(joined, List.of(base));
+        && !DeploymentSplitter.overlaps(selectedUnits, List.of(base));
   }
 
   private static boolean isStartedWith(PlacedUnit unit, PlacedUnit other) {
     return unit.start
-        .filter(it -> it.startedWith().contains(other.source.paths().get(0)))
+        .filter(composeStart -> composeStart.startedWith().contains(other.source.paths().get(0)))
         .isPresent();
   }
 }

@@ -7,31 +7,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What source code and application settings show. It belongs to each deployment that runs them. */
+/**
+ * Selects the evidence from source code and application settings for one deployment. Such evidence
+ * belongs to each deployment that runs the code.
+ */
 final class SourceCodeEvidence {
-  private static final String MODULE = "path:";
-  private static final Pattern CODE =
+  private static final String MODULE_PREFIX = "path:";
+
+  /** Matches the path of a source file, such as {@code api/server.ts}. */
+  private static final Pattern SOURCE_FILE =
       Pattern.compile(".*\\.(java|kt|scala|py|[cm]?[jt]sx?|go|cs|rb|php|rs|exs?)");
 
   /** A claim of an application, with the system that its file belongs to. */
   private record ApplicationClaim(Evidence evidence, int system) {}
 
   private final Assembly assembly;
-  private final List<ApplicationClaim> ofApplications = new ArrayList<>();
+  private final List<ApplicationClaim> applicationClaims = new ArrayList<>();
 
   /** Connections in code that is known only as the build context of a container. */
-  private final Map<ComponentDraft, List<Evidence>> ofContainers = new HashMap<>();
+  private final Map<ComponentDraft, List<Evidence>> connectionsByContainer = new HashMap<>();
 
   SourceCodeEvidence(Assembly assembly) {
     this.assembly = assembly;
     for (Evidence evidence : assembly.evidence()) {
       if (evidence.source().platform() == SourceFileKind.APPLICATION) {
-        ofApplications.add(new ApplicationClaim(evidence, assembly.systems().of(evidence)));
+        applicationClaims.add(new ApplicationClaim(evidence, assembly.systems().of(evidence)));
       } else if (evidence.claim() instanceof Claim.ConnectionSeen connection
-          && CODE.matcher(evidence.at().file()).matches()) {
+          && SOURCE_FILE.matcher(evidence.at().file()).matches()) {
         for (ComponentDraft program :
             assembly.drafts().addressed(connection.source(), evidence, assembly.systems())) {
-          ofContainers.computeIfAbsent(program, unused -> new ArrayList<>()).add(evidence);
+          connectionsByContainer
+              .computeIfAbsent(program, unused -> new ArrayList<>())
+              .add(evidence);
         }
       }
     }
@@ -39,26 +46,29 @@ final class SourceCodeEvidence {
 
   /** The claims of the modules that a deployment may run, and of other files of its systems. */
   List<Evidence> ofModulesIn(DeploymentSplitter.Group deployment) {
-    Map<String, List<ComponentDraft>> programs = new HashMap<>();
-    Map<String, Boolean> runsHere = new HashMap<>();
-    List<Evidence> found = new ArrayList<>();
-    for (ApplicationClaim claim : ofApplications) {
+    Map<String, List<ComponentDraft>> programsByUnit = new HashMap<>();
+    Map<String, Boolean> runsHereByUnit = new HashMap<>();
+    List<Evidence> selectedEvidence = new ArrayList<>();
+    for (ApplicationClaim claim : applicationClaims) {
       String unit = claim.evidence().source().unit();
-      List<ComponentDraft> built =
-          programs.computeIfAbsent(
-              unit, it -> assembly.drafts().named(ScopedComponentName.shared(it)));
+      List<ComponentDraft> programs =
+          programsByUnit.computeIfAbsent(
+              unit, moduleName -> assembly.drafts().named(ScopedComponentName.shared(moduleName)));
+      // A file that belongs to no program goes by its system, except that a component it names is
+      // always kept.
       boolean belongs =
-          built.isEmpty()
+          programs.isEmpty()
               ? claim.system() == ScopedComponentName.SHARED
                   || deployment.systems().contains(claim.system())
                   || claim.evidence().claim() instanceof Claim.ComponentSeen
-              : runsHere.computeIfAbsent(
-                  unit, unused -> built.stream().anyMatch(it -> mayRunIn(it, deployment)));
+              : runsHereByUnit.computeIfAbsent(
+                  unit,
+                  unused -> programs.stream().anyMatch(program -> mayRunIn(program, deployment)));
       if (belongs) {
-        found.add(claim.evidence());
+        selectedEvidence.add(claim.evidence());
       }
     }
-    return found;
+    return selectedEvidence;
   }
 
   /** A program that no file deploys can be started beside any deployment. */
@@ -72,44 +82,49 @@ final class SourceCodeEvidence {
    * The code that a workload runs, where only another deployment of the same system shows it: a
    * Compose file builds the image that a manifest pulls.
    *
-   * @param deployed the claim that deploys the workload under that name
+   * @param deployingEvidence the claim that deploys the workload under that name
    */
-  List<Evidence> shownElsewhere(ComponentDraft workload, String name, Evidence deployed) {
-    List<Evidence> found = new ArrayList<>();
+  List<Evidence> shownElsewhere(ComponentDraft workload, String name, Evidence deployingEvidence) {
+    List<Evidence> borrowedEvidence = new ArrayList<>();
     boolean namesItsModule =
         workload.evidence().stream()
-            .filter(it -> it.source().unit().equals(deployed.source().unit()))
+            .filter(evidence -> evidence.source().unit().equals(deployingEvidence.source().unit()))
             .anyMatch(
-                it ->
-                    it.claim() instanceof Claim.SameAs sameAs
-                        && (sameAs.name().startsWith(MODULE) || sameAs.other().startsWith(MODULE)));
+                evidence ->
+                    evidence.claim() instanceof Claim.SameAs sameAs
+                        && (sameAs.name().startsWith(MODULE_PREFIX)
+                            || sameAs.other().startsWith(MODULE_PREFIX)));
     for (ScopedComponentName key : workload.keys()) {
       if (!namesItsModule
-          && key.name().startsWith(MODULE)
-          && !wouldMerge(key, workload, deployed.source())) {
-        found.add(
+          && key.name().startsWith(MODULE_PREFIX)
+          && !wouldMerge(key, workload, deployingEvidence.source())) {
+        borrowedEvidence.add(
             new Evidence(
                 new Claim.SameAs(name, key.name()),
-                deployed.at(),
-                deployed.detector(),
+                deployingEvidence.at(),
+                deployingEvidence.detector(),
                 InferenceLevel.INFERRED,
-                deployed.source()));
+                deployingEvidence.source()));
       }
     }
-    for (Evidence evidence : ofContainers.getOrDefault(workload, List.of())) {
+    for (Evidence evidence : connectionsByContainer.getOrDefault(workload, List.of())) {
       Claim.ConnectionSeen connection = (Claim.ConnectionSeen) evidence.claim();
-      Claim here =
+      Claim connectionFromWorkload =
           new Claim.ConnectionSeen(
               name,
               connection.target(),
               connection.kind(),
               connection.protocol(),
               connection.properties());
-      found.add(
+      borrowedEvidence.add(
           new Evidence(
-              here, evidence.at(), evidence.detector(), evidence.directness(), deployed.source()));
+              connectionFromWorkload,
+              evidence.at(),
+              evidence.detector(),
+              evidence.directness(),
+              deployingEvidence.source()));
     }
-    return found;
+    return borrowedEvidence;
   }
 
   /**
@@ -124,8 +139,8 @@ final class SourceCodeEvidence {
             other ->
                 other.seen(ExistenceEvidenceKind.DEPLOYED).stream()
                     .map(Evidence::source)
-                    .filter(it -> it.platform() == source.platform())
-                    .filter(it -> it.environment().equals(source.environment()))
+                    .filter(otherSource -> otherSource.platform() == source.platform())
+                    .filter(otherSource -> otherSource.environment().equals(source.environment()))
                     .toList())
         .anyMatch(sources -> !sources.isEmpty() && !sources.contains(source));
   }

@@ -18,7 +18,9 @@ public interface SourceFile {
    */
   Optional<String> text();
 
-  /** The contents as they are; empty where they are too large, gone or nowhere but in memory. */
+  /**
+   * Returns the raw bytes; empty if the file is too large, was deleted or exists only in memory.
+   */
   default Optional<byte[]> bytes() {
     return Optional.empty();
   }

@@ -15,8 +15,9 @@ final class TopicAssembler {
   private static final Comparator<TopicKey> ORDER =
       Comparator.comparing(TopicKey::broker).thenComparing(TopicKey::channel);
 
-  private final SortedMap<TopicKey, NavigableSet<Environment>> environments = new TreeMap<>(ORDER);
-  private final SortedMap<TopicKey, List<Evidence>> evidence = new TreeMap<>(ORDER);
+  private final SortedMap<TopicKey, NavigableSet<Environment>> environmentsByTopic =
+      new TreeMap<>(ORDER);
+  private final SortedMap<TopicKey, List<Evidence>> evidenceByTopic = new TreeMap<>(ORDER);
 
   private record TopicKey(String broker, String channel) {}
 
@@ -24,21 +25,22 @@ final class TopicAssembler {
    * Assigns each channel to its broker. A broker named by technology stays unresolved if no
    * component or several run it.
    */
-  static List<TopicDefinition> of(Collection<Evidence> all, AddressResolver addresses) {
-    TopicAssembler topics = new TopicAssembler();
-    for (Evidence evidence : all) {
+  static List<TopicDefinition> of(Collection<Evidence> allEvidence, AddressResolver addresses) {
+    TopicAssembler assembler = new TopicAssembler();
+    for (Evidence evidence : allEvidence) {
       if (evidence.claim() instanceof Claim.ChannelSeen claim) {
-        topics.add(evidence, claim, addresses);
+        assembler.add(evidence, claim, addresses);
       }
     }
-    return topics.made();
+    return assembler.definitions();
   }
 
   private void add(Evidence evidence, Claim.ChannelSeen claim, AddressResolver addresses) {
     List<ComponentDraft> brokers = addresses.targets(claim.broker(), evidence, List.of(), "");
-    NavigableSet<Environment> own = new TreeSet<>(List.of(evidence.source().environment()));
+    NavigableSet<Environment> sourceEnvironment =
+        new TreeSet<>(List.of(evidence.source().environment()));
     if (brokers.isEmpty() && claim.broker().startsWith("tech:")) {
-      add(new TopicKey(claim.broker(), claim.channel()), evidence, own);
+      add(new TopicKey(claim.broker(), claim.channel()), evidence, sourceEnvironment);
     }
     for (ComponentDraft broker : brokers) {
       add(
@@ -48,28 +50,30 @@ final class TopicAssembler {
     }
   }
 
-  private void add(TopicKey where, Evidence seen, NavigableSet<Environment> in) {
-    environments.computeIfAbsent(where, unused -> new TreeSet<>()).addAll(in);
-    evidence.computeIfAbsent(where, unused -> new ArrayList<>()).add(seen);
+  private void add(TopicKey topic, Evidence evidence, NavigableSet<Environment> environments) {
+    environmentsByTopic.computeIfAbsent(topic, unused -> new TreeSet<>()).addAll(environments);
+    evidenceByTopic.computeIfAbsent(topic, unused -> new ArrayList<>()).add(evidence);
   }
 
-  private List<TopicDefinition> made() {
+  private List<TopicDefinition> definitions() {
     List<TopicDefinition> topics = new ArrayList<>();
-    evidence.forEach(
-        (where, seen) -> {
+    evidenceByTopic.forEach(
+        (topic, topicEvidence) -> {
           FactCollector collector = new FactCollector();
-          for (Evidence one : seen) {
-            ((Claim.ChannelSeen) one.claim())
+          for (Evidence evidence : topicEvidence) {
+            ((Claim.ChannelSeen) evidence.claim())
                 .properties()
-                .forEach(observed -> collector.add(where.channel(), one, observed));
+                .forEach(observed -> collector.add(topic.channel(), evidence, observed));
           }
           SortedMap<Environment, Facts> facts = new TreeMap<>();
-          environments
-              .getOrDefault(where, new TreeSet<>())
-              .forEach(e -> facts.put(e, collector.facts(where.channel(), e)));
+          environmentsByTopic
+              .getOrDefault(topic, new TreeSet<>())
+              .forEach(
+                  environment ->
+                      facts.put(environment, collector.facts(topic.channel(), environment)));
           topics.add(
               new TopicDefinition(
-                  where.channel(), where.broker(), facts, EvidenceOrder.sightings(seen)));
+                  topic.channel(), topic.broker(), facts, EvidenceOrder.sightings(topicEvidence)));
         });
     return topics;
   }

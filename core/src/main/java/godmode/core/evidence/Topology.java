@@ -110,7 +110,8 @@ public record Topology(
         .or(
             () ->
                 components.stream()
-                    .filter(c -> c.names().stream().anyMatch(name::equalsIgnoreCase))
+                    .filter(
+                        component -> component.names().stream().anyMatch(name::equalsIgnoreCase))
                     .findFirst());
   }
 
@@ -126,11 +127,12 @@ public record Topology(
 
   /** Whether a place is in the files of other deployments only. */
   public boolean isForeign(SourceLocation place, Environment name) {
-    Predicate<Deployment> holdsIt =
+    Predicate<Deployment> containsPlace =
         deployment ->
             deployment.files().stream()
-                .anyMatch(it -> place.file().equals(it) || place.file().startsWith(it + "/"));
-    return deployment(name).filter(holdsIt).isEmpty() && deployments.stream().anyMatch(holdsIt);
+                .anyMatch(path -> place.file().equals(path) || place.file().startsWith(path + "/"));
+    return deployment(name).filter(containsPlace).isEmpty()
+        && deployments.stream().anyMatch(containsPlace);
   }
 
   /** Whether nothing at all was found to analyse. */
@@ -139,13 +141,14 @@ public record Topology(
   }
 
   /** The same topology with other components and connections, classified again. */
-  public Topology rearranged(List<Component> others, List<Connection> links) {
+  public Topology rearranged(List<Component> newComponents, List<Connection> newConnections) {
     return new Topology(
+        // The folders of independent systems are not known here, so that classification is kept.
         classification.kind().equals("several-systems")
             ? classification
-            : ArchitectureStyleClassifier.classify(others, links, List.of()),
-        others.stream().sorted(Comparator.comparing(Component::id)).toList(),
-        links.stream().sorted().toList(),
+            : ArchitectureStyleClassifier.classify(newComponents, newConnections, List.of()),
+        newComponents.stream().sorted(Comparator.comparing(Component::id)).toList(),
+        newConnections.stream().sorted().toList(),
         topics,
         guards,
         flows,
@@ -159,7 +162,7 @@ public record Topology(
   }
 
   /** The same topology, divided into these deployments. */
-  public Topology with(List<Deployment> parts) {
+  public Topology with(List<Deployment> newDeployments) {
     return new Topology(
         classification,
         components,
@@ -171,7 +174,7 @@ public record Topology(
         unread,
         chartValueOrigins,
         possibleConnections,
-        parts,
+        newDeployments,
         installations,
         wiring);
   }

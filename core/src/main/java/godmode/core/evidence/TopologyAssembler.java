@@ -28,9 +28,7 @@ public final class TopologyAssembler {
   private final TechnologyTypeLookup types;
 
   /**
-   * An assembler.
-   *
-   * @param types what the catalog says a technology is
+   * Creates an assembler that looks up in {@code types} which type of component each technology is.
    */
   public TopologyAssembler(TechnologyTypeLookup types) {
     this.types = types;
@@ -48,75 +46,87 @@ public final class TopologyAssembler {
             EvidenceOrder.of(NonProductionEnvironments.apart(evidence)), draft -> Optional.empty());
     return assembly
         .topology()
-        .with(DeploymentIsolation.of(assembly, (own, ids) -> assemble(own, ids).topology(), cache));
+        .with(
+            DeploymentIsolation.of(
+                assembly,
+                (deploymentEvidence, preferredIds) ->
+                    assemble(deploymentEvidence, preferredIds).topology(),
+                cache));
   }
 
   private Assembly assemble(
-      List<Evidence> sorted, Function<ComponentDraft, Optional<String>> preferredIds) {
-    IndependentSystems systems = IndependentSystems.of(sorted, types);
-    ComponentAliasGroups groups = ComponentAliasGroups.of(sorted, systems);
+      List<Evidence> sortedEvidence, Function<ComponentDraft, Optional<String>> preferredIds) {
+    IndependentSystems systems = IndependentSystems.of(sortedEvidence, types);
+    ComponentAliasGroups groups = ComponentAliasGroups.of(sortedEvidence, systems);
     ComponentDraftIndex drafts =
-        ClusterMerger.join(ComponentDraftIndex.of(sorted, groups, systems), sorted, systems, types);
+        ClusterMerger.join(
+            ComponentDraftIndex.of(sortedEvidence, groups, systems),
+            sortedEvidence,
+            systems,
+            types);
     ComponentIdAssigner.give(drafts, systems, preferredIds);
     AddressResolver addresses =
-        new AddressResolver(drafts, systems, types, new HostListGrouper(sorted, types));
-    ConnectionAssembler connections = ConnectionAssembler.of(sorted, addresses, types);
-    List<TopicDefinition> topics = TopicAssembler.of(sorted, addresses);
-    MutualExclusionAssembler guards = MutualExclusionAssembler.of(sorted, addresses);
+        new AddressResolver(drafts, systems, types, new HostListGrouper(sortedEvidence, types));
+    ConnectionAssembler connections = ConnectionAssembler.of(sortedEvidence, addresses, types);
+    List<TopicDefinition> topics = TopicAssembler.of(sortedEvidence, addresses);
+    MutualExclusionAssembler guards = MutualExclusionAssembler.of(sortedEvidence, addresses);
     ExternalEntryPoints entryPoints =
-        ExternalEntryPoints.of(sorted, drafts, addresses, systems, types, connections.made());
+        ExternalEntryPoints.of(
+            sortedEvidence, drafts, addresses, systems, types, connections.made());
 
     List<Component> components = new ArrayList<>();
     NavigableSet<UnreadInput> unread = new TreeSet<>(addresses.unread());
     unread.addAll(guards.unread());
     for (ComponentDraft draft : drafts.all()) {
-      ResolvedComponentType kind = ResolvedComponentType.of(draft, types);
-      unread.addAll(kind.contradictions());
-      Component component = component(draft, kind);
-      unread.addAll(once(draft.unread(component.facts())));
+      ResolvedComponentType resolvedType = ResolvedComponentType.of(draft, types);
+      unread.addAll(resolvedType.contradictions());
+      Component component = component(draft, resolvedType);
+      unread.addAll(firstPerReason(draft.unread(component.facts())));
       components.add(component);
     }
     entryPoints.user().ifPresent(components::add);
     components.sort(Comparator.comparing(Component::id));
-    List<Connection> connected = new ArrayList<>(connections.made());
-    connected.addAll(entryPoints.connections());
-    connected.sort(Comparator.naturalOrder());
-    for (Evidence evidence : sorted) {
+    List<Connection> allConnections = new ArrayList<>(connections.made());
+    allConnections.addAll(entryPoints.connections());
+    allConnections.sort(Comparator.naturalOrder());
+    for (Evidence evidence : sortedEvidence) {
       if (evidence.claim() instanceof Claim.Unreadable unreadable) {
         unread.add(
             new UnreadInput(
                 evidence.at(), unreadable.why(), unreadable.isDetail(), unreadable.isAdvisory()));
-      } else if (evidence.claim() instanceof Claim.WiringSeen stated
-          && stated.wiring() instanceof Limit limit
+      } else if (evidence.claim() instanceof Claim.WiringSeen wiringClaim
+          && wiringClaim.wiring() instanceof Limit limit
           && !limit.value().isKnown()) {
         String why =
             "the value of %s of %s cannot be read, so this limit is not compared; check it yourself"
                 .formatted(limit.setting().name(), limit.product());
-        UnreadInput unknown =
+        UnreadInput unreadLimit =
             new UnreadInput(
                 limit.setting().at(), why, /* isDetail= */ true, /* isAdvisory= */ true);
-        if (!unread.contains(unknown)) {
-          unread.add(unknown);
+        if (!unread.contains(unreadLimit)) {
+          unread.add(unreadLimit);
         }
       }
     }
     Topology topology =
         new Topology(
             ArchitectureStyleClassifier.classify(
-                components, connected, independent(drafts, systems, connected)),
+                components,
+                allConnections,
+                independentSystemFolders(drafts, systems, allConnections)),
             components,
-            connected,
+            allConnections,
             topics,
             guards.made(),
-            CodeFlowAssembler.of(sorted, addresses),
+            CodeFlowAssembler.of(sortedEvidence, addresses),
             environments(components),
             List.copyOf(unread),
-            ChartValueOrigins.of(sorted),
-            PossiblyUnusedConnections.of(sorted, addresses, connected),
+            ChartValueOrigins.of(sortedEvidence),
+            PossiblyUnusedConnections.of(sortedEvidence, addresses, allConnections),
             List.of(),
-            InstallationAssembler.of(sorted, drafts, systems),
-            WiringAssembler.of(sorted, addresses));
-    return new Assembly(sorted, systems, drafts, topology);
+            InstallationAssembler.of(sortedEvidence, drafts, systems),
+            WiringAssembler.of(sortedEvidence, addresses));
+    return new Assembly(sortedEvidence, systems, drafts, topology);
   }
 
   /**
@@ -124,48 +134,53 @@ public final class TopologyAssembler {
    * whole, and none connected to another. Supporting folders of one system do not form a
    * collection.
    */
-  private static List<String> independent(
+  private static List<String> independentSystemFolders(
       ComponentDraftIndex drafts, IndependentSystems systems, Collection<Connection> connections) {
-    SortedMap<Integer, Integer> sizes = new TreeMap<>();
-    SortedMap<String, Integer> systemOf = new TreeMap<>();
+    SortedMap<Integer, Integer> sizesBySystem = new TreeMap<>();
+    SortedMap<String, Integer> systemsByComponent = new TreeMap<>();
     for (ComponentDraft draft : drafts.all()) {
       int system = draft.system(systems);
       if (draft.isDeployed() && system != ScopedComponentName.SHARED) {
-        sizes.merge(system, 1, Integer::sum);
-        systemOf.put(draft.id(), system);
+        sizesBySystem.merge(system, 1, Integer::sum);
+        systemsByComponent.put(draft.id(), system);
       }
     }
-    int all = sizes.values().stream().mapToInt(Integer::intValue).sum();
-    boolean apart =
+    int deployedCount = sizesBySystem.values().stream().mapToInt(Integer::intValue).sum();
+    boolean areUnconnected =
         connections.stream()
-            .filter(one -> systemOf.containsKey(one.source()))
-            .filter(one -> systemOf.containsKey(one.target()))
+            .filter(connection -> systemsByComponent.containsKey(connection.source()))
+            .filter(connection -> systemsByComponent.containsKey(connection.target()))
             .allMatch(
-                one -> Objects.equals(systemOf.get(one.source()), systemOf.get(one.target())));
-    return apart && sizes.size() > 2 && sizes.values().stream().allMatch(size -> 2 * size <= all)
-        ? sizes.keySet().stream().map(systems::folder).sorted().distinct().toList()
+                connection ->
+                    Objects.equals(
+                        systemsByComponent.get(connection.source()),
+                        systemsByComponent.get(connection.target())));
+    return areUnconnected
+            && sizesBySystem.size() > 2
+            && sizesBySystem.values().stream().allMatch(size -> 2 * size <= deployedCount)
+        ? sizesBySystem.keySet().stream().map(systems::folder).sorted().distinct().toList()
         : List.of();
   }
 
   /** Keeps the first of identical entries from several files. */
-  private static Collection<UnreadInput> once(Collection<UnreadInput> gaps) {
+  private static Collection<UnreadInput> firstPerReason(Collection<UnreadInput> gaps) {
     SortedMap<String, UnreadInput> byCause = new TreeMap<>();
     gaps.stream().sorted().forEach(gap -> byCause.putIfAbsent(gap.why(), gap));
     return byCause.values();
   }
 
-  private static Component component(ComponentDraft draft, ResolvedComponentType kind) {
+  private static Component component(ComponentDraft draft, ResolvedComponentType resolvedType) {
     return new Component(
         draft.id(),
         ComponentIdAssigner.names(draft),
-        kind.type(),
-        kind.technology(),
+        resolvedType.type(),
+        resolvedType.technology(),
         draft.presence(),
         draft.members().stream().map(ComponentDraft::id).sorted().toList(),
         draft.facts(),
         draft.platforms(),
         EvidenceOrder.sightings(draft.seen()),
-        kind.recognized());
+        resolvedType.recognized());
   }
 
   private static List<Environment> environments(Collection<Component> components) {

@@ -8,35 +8,49 @@ final class UnappliedUnits {
   private UnappliedUnits() {}
 
   /**
-   * Those that are archived, or that GitOps passes over although it applies most of their
-   * neighbors. What an applied unit addresses may have been installed by hand, and is not among
-   * them.
+   * Returns the units that are archived, or that GitOps passes over although it applies most of
+   * their neighbors. A unit that an applied one addresses may have been installed manually, and is
+   * not among them.
    */
   static List<PlacedUnit> among(List<PlacedUnit> units) {
-    List<PlacedUnit> applied = units.stream().filter(it -> !it.clusters.isEmpty()).toList();
-    List<PlacedUnit> others =
+    List<PlacedUnit> appliedUnits = units.stream().filter(it -> !it.clusters.isEmpty()).toList();
+    List<PlacedUnit> candidates =
         units.stream()
             .filter(it -> it.clusters.isEmpty() && it.source.platform() == SourceFileKind.CLUSTER)
             .toList();
-    return others.stream()
+    // "Most" means more than two thirds of the neighboring folders, including the candidate's own.
+    return candidates.stream()
         .filter(
-            it ->
-                (!applied.isEmpty() && Deployment.isArchived(it.folder))
-                    || (neighbors(it, applied) > 2 * (1 + neighbors(it, others))
-                        && applied.stream().noneMatch(one -> one.refersTo(it))))
+            candidate ->
+                (!appliedUnits.isEmpty() && Deployment.isArchived(candidate.folder))
+                    || (countNeighbors(candidate, appliedUnits)
+                            > 2 * (1 + countNeighbors(candidate, candidates))
+                        && appliedUnits.stream()
+                            .noneMatch(appliedUnit -> appliedUnit.refersTo(candidate))))
         .toList();
   }
 
-  /** How many of the units have a folder that differs from this one's in exactly one name. */
-  private static long neighbors(PlacedUnit unit, List<PlacedUnit> units) {
-    String[] own = unit.folder.split("/", -1);
+  /**
+   * Counts the folders of the units that differ from this unit's in exactly one name below the top
+   * folder, as {@code apps/a/prod} differs from {@code apps/b/prod}.
+   */
+  private static long countNeighbors(PlacedUnit unit, List<PlacedUnit> units) {
+    String[] ownSegments = unit.folder.split("/", -1);
     return units.stream()
         .map(it -> it.folder)
         .distinct()
-        .map(it -> it.split("/", -1))
-        .filter(it -> it.length == own.length && own.length > 1 && it[0].equals(own[0]))
+        .map(folder -> folder.split("/", -1))
         .filter(
-            it -> IntStream.range(0, own.length).filter(i -> !it[i].equals(own[i])).count() == 1)
+            segments ->
+                segments.length == ownSegments.length
+                    && ownSegments.length > 1
+                    && segments[0].equals(ownSegments[0]))
+        .filter(
+            segments ->
+                IntStream.range(0, ownSegments.length)
+                        .filter(i -> !segments[i].equals(ownSegments[i]))
+                        .count()
+                    == 1)
         .count();
   }
 }

@@ -36,7 +36,7 @@ public sealed interface Wiring
     }
   }
 
-  /** What the type of an edge rests on. */
+  /** The evidence from which the type of an edge is derived. */
   enum Basis {
     /** Only the kind of the connection. */
     CONNECTION,
@@ -50,6 +50,8 @@ public sealed interface Wiring
     TOKENS,
     /** A gateway lets the request pass without a token; see {@link OpenPath}. */
     OPEN,
+
+    /** A readiness probe of the source asks the target. */
     PROBE,
     /** The design record, which overrides all others. */
     DECLARED

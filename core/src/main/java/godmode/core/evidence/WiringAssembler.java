@@ -11,19 +11,19 @@ import java.util.stream.Stream;
 /** Replaces the names in claims about wiring by the ids of their components. */
 final class WiringAssembler {
   private final AddressResolver addresses;
-  private final Set<String> parts = new HashSet<>();
+  private final Set<String> partNames = new HashSet<>();
 
   private WiringAssembler(AddressResolver addresses) {
     this.addresses = addresses;
   }
 
-  static List<DetectedWiring> of(List<Evidence> sorted, AddressResolver addresses) {
+  static List<DetectedWiring> of(List<Evidence> sortedEvidence, AddressResolver addresses) {
     WiringAssembler assembler = new WiringAssembler(addresses);
     List<Evidence> claims =
-        sorted.stream().filter(it -> it.claim() instanceof Claim.WiringSeen).toList();
+        sortedEvidence.stream().filter(it -> it.claim() instanceof Claim.WiringSeen).toList();
     for (Evidence evidence : claims) {
       if (wiring(evidence) instanceof Wiring.Part part) {
-        assembler.parts.add(part.name());
+        assembler.partNames.add(part.name());
       }
     }
     WiringOverrides overrides = new WiringOverrides();
@@ -41,16 +41,17 @@ final class WiringAssembler {
 
   private Stream<DetectedWiring> resolve(Evidence evidence) {
     if (wiring(evidence) instanceof Wiring.Entry entry) {
-      List<String> through = entry.through().stream().map(name -> id(name, evidence)).toList();
+      List<String> through =
+          entry.through().stream().map(name -> resolveId(name, evidence)).toList();
       List<String> gatekeepers =
-          entry.gatekeepers().stream().map(name -> id(name, evidence)).toList();
+          entry.gatekeepers().stream().map(name -> resolveId(name, evidence)).toList();
       return perOwner(
           entry.handler(),
           evidence,
           id -> new Wiring.Entry(entry.function(), entry.kind(), id, through, gatekeepers));
     }
     if (wiring(evidence) instanceof Wiring.Need need) {
-      String target = id(need.target(), evidence);
+      String target = resolveId(need.target(), evidence);
       return perOwner(
           need.source(),
           evidence,
@@ -67,43 +68,50 @@ final class WiringAssembler {
     }
     if (wiring(evidence) instanceof Handler handler) {
       return perOwner(
-          handler.owner(), evidence, id -> handler.renamed(id, name -> id(name, evidence)));
+          handler.owner(), evidence, id -> handler.renamed(id, name -> resolveId(name, evidence)));
     }
     if (wiring(evidence) instanceof Limit limit) {
-      String target = id(limit.scope().target(), evidence);
+      String target = resolveId(limit.scope().target(), evidence);
       return perOwner(limit.owner(), evidence, id -> limit.renamed(id, target));
     }
     if (wiring(evidence) instanceof PublishedPort port) {
       return perOwner(port.owner(), evidence, id -> new PublishedPort(id, port.number()));
     }
-    if (wiring(evidence) instanceof OpenPath open) {
-      return perOwner(open.gateway(), evidence, id -> new OpenPath(id, open.pattern()));
+    if (wiring(evidence) instanceof OpenPath openPath) {
+      return perOwner(openPath.gateway(), evidence, id -> new OpenPath(id, openPath.pattern()));
     }
+    // What remains is a shared part, which has no owner and names no component.
     return perOwner("", evidence, unused -> wiring(evidence));
   }
 
-  /** Several components can run the same code. */
+  /**
+   * Returns the statement once for each component with that name, because several can run the same
+   * code. An unresolved name is kept as it is.
+   */
   private Stream<DetectedWiring> perOwner(
-      String name, Evidence evidence, Function<String, Wiring> resolved) {
+      String name, Evidence evidence, Function<String, Wiring> wiringForOwner) {
     List<ComponentDraft> owners = components(name, evidence);
-    Optional<SourceLocation> at = Optional.of(evidence.at());
+    Optional<SourceLocation> location = Optional.of(evidence.at());
     return owners.isEmpty()
         ? Stream.of(
-            new DetectedWiring(resolved.apply(name), List.of(evidence.source().environment()), at))
+            new DetectedWiring(
+                wiringForOwner.apply(name), List.of(evidence.source().environment()), location))
         : owners.stream()
             .map(
                 owner ->
                     new DetectedWiring(
-                        resolved.apply(owner.id()),
+                        wiringForOwner.apply(owner.id()),
                         List.copyOf(ClaimEnvironments.of(evidence, owner.environments())),
-                        at));
+                        location));
   }
 
-  private String id(String name, Evidence evidence) {
+  private String resolveId(String name, Evidence evidence) {
     return components(name, evidence).stream().map(ComponentDraft::id).findFirst().orElse(name);
   }
 
   private List<ComponentDraft> components(String name, Evidence evidence) {
-    return name.isEmpty() || parts.contains(name) ? List.of() : addresses.owners(name, evidence);
+    return name.isEmpty() || partNames.contains(name)
+        ? List.of()
+        : addresses.owners(name, evidence);
   }
 }

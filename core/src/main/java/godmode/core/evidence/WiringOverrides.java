@@ -24,17 +24,21 @@ final class WiringOverrides {
   /** One call has another target where a deployment gives it another address. */
   private record CallKey(String source, String route, Optional<SourceLocation> at) implements Key {}
 
-  private final Set<DetectedWiring> general = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Map<Key, Set<Environment>> overridden = new HashMap<>();
+  /** The statements from application settings without a profile, compared by identity. */
+  private final Set<DetectedWiring> generalStatements =
+      Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final Map<Key, Set<Environment>> overridingEnvironments = new HashMap<>();
 
   /** Remembers where a statement comes from, and returns it. */
   DetectedWiring note(DetectedWiring detected, Evidence evidence) {
     Optional<Key> key = key(detected);
     if (key.isPresent() && ClaimEnvironments.isGeneral(evidence)) {
-      general.add(detected);
+      generalStatements.add(detected);
     } else if (key.isPresent()) {
-      overridden
+      overridingEnvironments
           .computeIfAbsent(key.get(), unused -> new HashSet<>())
+          // An address applies only in the environment whose file gives it.
           .addAll(
               key.get() instanceof CallKey
                   ? List.of(evidence.source().environment())
@@ -44,6 +48,7 @@ final class WiringOverrides {
   }
 
   private static Optional<Key> key(DetectedWiring detected) {
+    // A product's default was not configured, so it replaces nothing.
     if (detected.wiring() instanceof Limit limit
         && limit.value().origin() != Limit.Origin.DEFAULT) {
       return Optional.of(new LimitKey(limit.owner(), limit.product(), limit.scope(), limit.kind()));
@@ -54,16 +59,16 @@ final class WiringOverrides {
   }
 
   /** The statements, with general ones only in the environments that have none of their own. */
-  List<DetectedWiring> applyTo(List<DetectedWiring> all) {
-    return all.stream()
-        .map(detected -> general.contains(detected) ? narrowed(detected) : detected)
+  List<DetectedWiring> applyTo(List<DetectedWiring> statements) {
+    return statements.stream()
+        .map(detected -> generalStatements.contains(detected) ? narrowed(detected) : detected)
         .toList();
   }
 
   private DetectedWiring narrowed(DetectedWiring detected) {
-    Set<Environment> others = key(detected).map(overridden::get).orElse(Set.of());
-    List<Environment> kept =
-        detected.environments().stream().filter(it -> !others.contains(it)).toList();
-    return new DetectedWiring(detected.wiring(), kept, detected.at());
+    Set<Environment> overriddenIn = key(detected).map(overridingEnvironments::get).orElse(Set.of());
+    List<Environment> remainingEnvironments =
+        detected.environments().stream().filter(it -> !overriddenIn.contains(it)).toList();
+    return new DetectedWiring(detected.wiring(), remainingEnvironments, detected.at());
   }
 }

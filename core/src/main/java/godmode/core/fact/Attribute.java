@@ -25,12 +25,18 @@ public record Attribute<T>(String name, Class<T> type, Kind kind, String record,
     DECISION
   }
 
-  private static final String SETTING = ":";
+  /** Separates the technology from the key in the name of a setting. */
+  private static final String SETTING_SEPARATOR = ":";
 
+  /** Nine digits always fit into an {@code int}. */
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
   private static final Pattern SECONDS = Pattern.compile("\\d{1,9}s");
 
+  /** The prefix of the names that {@link #ofVoters} creates. */
   static final String VOTERS = "voters-";
+
+  /** The prefix of the names that {@link #unmodelled} creates. */
   static final String UNMODELLED = "unmodelled-";
 
   public Attribute {
@@ -59,7 +65,7 @@ public record Attribute<T>(String name, Class<T> type, Kind kind, String record,
    * @param key as the catalog has it
    */
   public static Attribute<String> setting(String technology, String key) {
-    return observable(technology + SETTING + key, String.class);
+    return observable(technology + SETTING_SEPARATOR + key, String.class);
   }
 
   /**
@@ -108,12 +114,12 @@ public record Attribute<T>(String name, Class<T> type, Kind kind, String record,
 
   /** Whether it is a setting of a product, and not of our vocabulary. */
   public boolean isSetting() {
-    return name.contains(SETTING);
+    return name.contains(SETTING_SEPARATOR);
   }
 
   /** Its display name; for a setting, its key. */
   public String label() {
-    return name.substring(name.indexOf(SETTING) + 1);
+    return name.substring(name.indexOf(SETTING_SEPARATOR) + 1);
   }
 
   /** Whether only a person can give it. */

@@ -16,12 +16,12 @@ public enum Confidence {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** A chain is as strong as its weakest link; no link at all is certain. */
-  public static Confidence weakest(Collection<Confidence> links) {
+  /** Returns the lowest of the confidences, or {@link #CERTAIN} if there are none. */
+  public static Confidence weakest(Collection<Confidence> confidences) {
     Confidence weakest = CERTAIN;
-    for (Confidence link : links) {
-      if (link.compareTo(weakest) > 0) {
-        weakest = link;
+    for (Confidence confidence : confidences) {
+      if (confidence.compareTo(weakest) > 0) {
+        weakest = confidence;
       }
     }
     return weakest;

@@ -21,7 +21,9 @@ public sealed interface Fact<T> {
   /** The known value, if any. Use it to print or list facts, not to evaluate rules. */
   default Optional<T> value() {
     return match(
-        known -> Optional.of(known.known()), disputed -> Optional.empty(), u -> Optional.empty());
+        known -> Optional.of(known.known()),
+        disputed -> Optional.empty(),
+        unknown -> Optional.empty());
   }
 
   /** Whether no file mentions it. An unknown fact that is not absent is set, but unreadable. */
@@ -53,6 +55,7 @@ public sealed interface Fact<T> {
   /**
    * One value, with every reason for it.
    *
+   * @param known the value
    * @param reasons at least one
    */
   record Known<T>(Attribute<T> attribute, T known, List<FactOrigin> reasons) implements Fact<T> {
