@@ -41,7 +41,7 @@ public final class Facts {
     return owner;
   }
 
-  /** Every fact of our vocabulary, in the order in which it was first met. */
+  /** Every fact except the raw settings of products, in the order in which it was first met. */
   public List<Fact<?>> all() {
     return byName.values().stream().filter(fact -> !fact.attribute().isSetting()).toList();
   }
@@ -55,8 +55,8 @@ public final class Facts {
   public Facts over(Facts weaker) {
     Map<String, Fact<?>> merged = new LinkedHashMap<>(byName);
     for (Map.Entry<String, Fact<?>> entry : weaker.byName.entrySet()) {
-      Fact<?> mine = merged.get(entry.getKey());
-      if (mine == null || mine instanceof Fact.Unknown) {
+      Fact<?> ownFact = merged.get(entry.getKey());
+      if (ownFact == null || ownFact instanceof Fact.Unknown) {
         merged.put(entry.getKey(), entry.getValue());
       }
     }
@@ -80,19 +80,23 @@ public final class Facts {
     Map<String, Fact<?>> result = new LinkedHashMap<>(byName);
     byName.forEach(
         (name, settings) -> {
+          // Such a fact is stored under the prefix plus the name of the attribute that it can
+          // change, and its value names the settings.
           if (name.startsWith(Attribute.UNMODELLED) && !settings.origins().isEmpty()) {
-            Attribute<?> changed =
+            Attribute<?> affectedAttribute =
                 Attributes.named(name.substring(Attribute.UNMODELLED.length())).orElseThrow();
             String why = "godmode does not model " + namesIn(settings);
-            result.put(changed.name(), new Fact.Unknown<>(changed, owner, why, settings.origins()));
+            result.put(
+                affectedAttribute.name(),
+                new Fact.Unknown<>(affectedAttribute, owner, why, settings.origins()));
           }
         });
     return new Facts(owner, Collections.unmodifiableMap(result));
   }
 
   private static String namesIn(Fact<?> settings) {
-    return settings instanceof Fact.Disputed<?> several
-        ? several.sides().stream().map(Facts::namesIn).collect(Collectors.joining(" or "))
+    return settings instanceof Fact.Disputed<?> disputed
+        ? disputed.sides().stream().map(Facts::namesIn).collect(Collectors.joining(" or "))
         : settings.value().orElseThrow().toString();
   }
 
@@ -125,9 +129,11 @@ public final class Facts {
 
     /** Adds one statement. */
     public <T> Collector add(Attribute<T> attribute, T value, FactOrigin origin) {
-      Fact<T> given = new Fact.Known<>(attribute, value, List.of(origin));
+      Fact<T> statement = new Fact.Known<>(attribute, value, List.of(origin));
       byName.merge(
-          attribute.name(), given, (before, now) -> join(owner, attribute, before, value, origin));
+          attribute.name(),
+          statement,
+          (existing, unused) -> join(owner, attribute, existing, value, origin));
       return this;
     }
 
@@ -142,11 +148,16 @@ public final class Facts {
       return new Facts(owner, Collections.unmodifiableMap(new LinkedHashMap<>(byName)));
     }
 
+    /**
+     * Merges one more statement into a fact. Each distinct value is one side, and more than one
+     * side makes a dispute.
+     */
     @SuppressWarnings("unchecked") // stored under the name of its own attribute only
     private static <T> Fact<T> join(
-        String owner, Attribute<T> attribute, Fact<?> before, T value, FactOrigin origin) {
+        String owner, Attribute<T> attribute, Fact<?> existing, T value, FactOrigin origin) {
       List<Fact.Known<T>> sides = new ArrayList<>();
-      ((Fact<T>) before)
+      ((Fact<T>) existing)
+          // An unknown fact contributes no side, so the statement replaces it.
           .match(sides::add, disputed -> sides.addAll(disputed.sides()), unknown -> false);
       boolean agrees = false;
       for (int i = 0; i < sides.size(); i++) {

@@ -40,8 +40,8 @@ public record SourceLocation(String file, int line, int column, ValueOrigins ori
   }
 
   /** This location in a template, with the origins of what it prints. */
-  public SourceLocation with(ValueOrigins printed) {
-    return new SourceLocation(file, line, column, printed);
+  public SourceLocation with(ValueOrigins valueOrigins) {
+    return new SourceLocation(file, line, column, valueOrigins);
   }
 
   /** This location, whatever is printed there. */
@@ -50,13 +50,14 @@ public record SourceLocation(String file, int line, int column, ValueOrigins ori
   }
 
   /**
-   * The location of a value within the text that begins here.
+   * Returns the location of a value within the text that begins here.
    *
-   * @param lines how many lines of the text precede it
+   * @param linesBefore how many lines of the text precede the value
    * @param start the offset of its first character in the text
+   * @param end the offset after its last character
    */
-  public SourceLocation ofPart(String text, int lines, int start, int end) {
-    return new SourceLocation(file, line + lines, column, origins.within(text, start, end));
+  public SourceLocation ofPart(String text, int linesBefore, int start, int end) {
+    return new SourceLocation(file, line + linesBefore, column, origins.within(text, start, end));
   }
 
   /** The start of a file, for evidence about the file as a whole. */
@@ -71,11 +72,11 @@ public record SourceLocation(String file, int line, int column, ValueOrigins ori
   @Override
   public boolean equals(Object other) {
     return this == other
-        || (other instanceof SourceLocation place
-            && line == place.line
-            && column == place.column
-            && file.equals(place.file)
-            && origins.equals(place.origins));
+        || (other instanceof SourceLocation location
+            && line == location.line
+            && column == location.column
+            && file.equals(location.file)
+            && origins.equals(location.origins));
   }
 
   @Override

@@ -27,17 +27,21 @@ public record ValueOrigins(int length, boolean isOneValue, List<Part> parts) {
     return new ValueOrigins(1, true, List.of(new Part(0, 1, origin)));
   }
 
-  /** Those of a single value within the text. Offsets do not hold for a text that was rewritten. */
+  /**
+   * Returns the origins of the single value between two offsets of the text. If the text has
+   * another length than the rendered one, it was rewritten, and the offsets do not hold.
+   */
   ValueOrigins within(String text, int start, int end) {
     if (text.length() != length) {
       return isCopied() ? this : NONE;
     }
-    List<Part> inside = overlapping(parts, start, end);
-    return inside.isEmpty() ? NONE : new ValueOrigins(end - start, true, inside);
+    List<Part> partsInRange = overlapping(parts, start, end);
+    return partsInRange.isEmpty() ? NONE : new ValueOrigins(end - start, true, partsInRange);
   }
 
   /** The parts in a range of their text, cut to it and counted from its start. */
   public static List<Part> overlapping(List<Part> parts, int start, int end) {
+    // A binary search finds the first part that ends after the start of the range.
     int first = 0;
     for (int last = parts.size(); first < last; ) {
       int middle = (first + last) >>> 1;
@@ -50,16 +54,16 @@ public record ValueOrigins(int length, boolean isOneValue, List<Part> parts) {
     if (first == parts.size() || parts.get(first).start() >= end) {
       return List.of();
     }
-    List<Part> inside = new ArrayList<>();
+    List<Part> partsInRange = new ArrayList<>();
     for (int i = first; i < parts.size() && parts.get(i).start() < end; i++) {
       Part part = parts.get(i);
-      inside.add(
+      partsInRange.add(
           new Part(
               Math.max(part.start(), start) - start,
               Math.min(part.end(), end) - start,
               part.origin()));
     }
-    return inside;
+    return partsInRange;
   }
 
   /** The only value that contributes to it, such as the number in {@code 512Mi}. */
@@ -75,13 +79,13 @@ public record ValueOrigins(int length, boolean isOneValue, List<Part> parts) {
   }
 
   /** Orders texts that one template line prints by where they are written. */
-  static int compare(ValueOrigins one, ValueOrigins other) {
-    for (int i = 0; i < Math.min(one.parts.size(), other.parts.size()); i++) {
-      int order = one.parts.get(i).origin().compareTo(other.parts.get(i).origin());
+  static int compare(ValueOrigins left, ValueOrigins right) {
+    for (int i = 0; i < Math.min(left.parts.size(), right.parts.size()); i++) {
+      int order = left.parts.get(i).origin().compareTo(right.parts.get(i).origin());
       if (order != 0) {
         return order;
       }
     }
-    return Integer.compare(one.parts.size(), other.parts.size());
+    return Integer.compare(left.parts.size(), right.parts.size());
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Computes whether a store accepts writes and reads while the worst-case members and voters are
- * down.
+ * down. Members hold the data, and voters elect the leader; one process may be both.
  */
 final class AvailabilityCalculator {
   private final EffectiveFacts facts;
@@ -25,19 +25,25 @@ final class AvailabilityCalculator {
     this.replication = replication;
   }
 
-  /** The number of members must be known. */
-  PartialOutcome without(int members, int voters) {
+  /**
+   * Returns the outcome if so many members and voters are down. The size of the store must be
+   * known.
+   */
+  PartialOutcome without(int lostMembers, int lostVoters) {
     PartialOutcome outcome = new PartialOutcome();
-    int n = replication.members().get();
-    if (members >= n) {
-      nothingRemains(outcome, n);
+    int memberCount = replication.members().get();
+    if (lostMembers >= memberCount) {
+      nothingRemains(outcome, memberCount);
     }
-    if (members > 0 && n > 1) {
-      copies(outcome, members);
+    if (lostMembers > 0 && memberCount > 1) {
+      checkCopies(outcome, lostMembers);
     }
-    boolean elects = voters(outcome, members, voters);
-    if (members > 0 && members < n && replication.copies().matches(copies -> copies > members)) {
-      failover(outcome, elects);
+    boolean canElect = checkVoters(outcome, lostMembers, lostVoters);
+    // A failover needs a surviving copy that can take over.
+    if (lostMembers > 0
+        && lostMembers < memberCount
+        && replication.copies().matches(copies -> copies > lostMembers)) {
+      checkFailover(outcome, canElect);
     }
     return outcome.consider(
         replication.members(),
@@ -46,15 +52,16 @@ final class AvailabilityCalculator {
         replication.voters());
   }
 
-  private void nothingRemains(PartialOutcome outcome, int n) {
+  private void nothingRemains(PartialOutcome outcome, int memberCount) {
     outcome.stops(
-        n == 1 ? Cause.SINGLE_MEMBER : Cause.SHARED_PLACEMENT,
-        n == 1 ? FailureOutcome.ONE_MEMBER : "",
+        memberCount == 1 ? Cause.SINGLE_MEMBER : Cause.SHARED_PLACEMENT,
+        memberCount == 1 ? FailureOutcome.ONE_MEMBER : "",
         replication.members());
     outcome.reads(Reads.STOP);
   }
 
-  private void copies(PartialOutcome outcome, int lost) {
+  /** Checks whether enough copies of each item remain for writes and reads. */
+  private void checkCopies(PartialOutcome outcome, int lostMembers) {
     DerivedValue<Integer> copies = replication.copies();
     DerivedValue<Integer> needed = replication.copiesNeeded();
     if (!copies.isKnown() || !needed.isKnown()) {
@@ -62,42 +69,59 @@ final class AvailabilityCalculator {
       outcome.reads(Reads.UNKNOWN);
       return;
     }
-    int all = copies.get();
-    DerivedValue<Boolean> unreadable = replication.isUnreadableWithout(lost);
+    int copyCount = copies.get();
+    DerivedValue<Boolean> unreadable = replication.isUnreadableWithout(lostMembers);
     if (!unreadable.is(false)) {
       outcome.reads(unreadable.isKnown() ? Reads.STOP : Reads.UNKNOWN);
     }
-    int left =
-        Math.max(0, (facts.has(Trait.REPLACES_COPIES) ? replication.members().get() : all) - lost);
-    if (facts.has(Trait.ERASURE_CODED) && all > 1) {
-      erasureSet(outcome, left, all, needed);
-    } else if (left >= needed.get()) {
+    // A store that sends a write to other members when the usual ones are down can use all that
+    // remain.
+    int remainingCount =
+        Math.max(
+            0,
+            (facts.has(Trait.REPLACES_COPIES) ? replication.members().get() : copyCount)
+                - lostMembers);
+    if (facts.has(Trait.ERASURE_CODED) && copyCount > 1) {
+      checkErasureSet(outcome, remainingCount, copyCount, needed);
+    } else if (remainingCount >= needed.get()) {
       outcome.continues(
-          left
+          remainingCount
               + " of "
-              + Math.max(all, left + lost)
+              + Math.max(copyCount, remainingCount + lostMembers)
               + " copies "
-              + remain(left)
+              + remain(remainingCount)
               + ", and a write needs "
               + needed.get());
-    } else if (all == 1) {
-      outcome.stops(Cause.SINGLE_COPY, singleCopy(), copies);
+    } else if (copyCount == 1) {
+      outcome.stops(Cause.SINGLE_COPY, singleCopyReason(), copies);
+      // With arbiters, the copies are not all the voters, so too few copies do not mean a lost
+      // quorum.
     } else if (replication.family().is(CONSENSUS) && !facts.states(Attributes.ARBITERS)) {
-      outcome.stops(Cause.NO_MAJORITY, noQuorum(left, all, "copies", needed.get()), copies);
+      outcome.stops(
+          Cause.NO_MAJORITY, noQuorum(remainingCount, copyCount, "copies", needed.get()), copies);
       outcome.reads(readsWithoutQuorum());
-    } else if (left == 0) {
+    } else if (remainingCount == 0) {
       outcome.stops(Cause.SHARED_PLACEMENT, "no copy of some data remains", copies);
     } else {
-      String many = needed.get() == all ? "all " + all : needed.get() + " of " + all;
+      String neededOfAll =
+          needed.get() == copyCount ? "all " + copyCount : needed.get() + " of " + copyCount;
       outcome.stops(
-          Cause.TOO_FEW_COPIES, requirement() + " needs " + many + " replicas", needed, copies);
+          Cause.TOO_FEW_COPIES,
+          writeRequirement() + " needs " + neededOfAll + " replicas",
+          needed,
+          copies);
     }
   }
 
-  private static void erasureSet(
-      PartialOutcome outcome, int left, int all, DerivedValue<Integer> needed) {
-    String remaining = left + " of the " + all + " members of an erasure set " + remain(left);
-    if (left >= needed.get()) {
+  private static void checkErasureSet(
+      PartialOutcome outcome, int remainingCount, int setSize, DerivedValue<Integer> needed) {
+    String remaining =
+        remainingCount
+            + " of the "
+            + setSize
+            + " members of an erasure set "
+            + remain(remainingCount);
+    if (remainingCount >= needed.get()) {
       outcome.continues(remaining + ", and its parity needs " + needed.get());
     } else {
       outcome.stops(
@@ -105,19 +129,20 @@ final class AvailabilityCalculator {
     }
   }
 
-  private String singleCopy() {
-    int n = replication.members().get();
+  private String singleCopyReason() {
+    int memberCount = replication.members().get();
     if (replication.family().is(SINGLE_NODE)) {
-      return "its " + n + " instances do not replicate";
+      return "its " + memberCount + " instances do not replicate";
     }
+    // The replication factor is only blamed in a product that has a setting for it.
     return replication.family().is(SHARDS)
             || facts.settingOf(Attributes.REPLICATION_FACTOR).isEmpty()
-        ? "each item is on one of its " + n + " members"
+        ? "each item is on one of its " + memberCount + " members"
         : "the replication factor is 1, so each item is on one member";
   }
 
   /** The setting that makes a write wait: {@code min.insync.replicas=3}. */
-  private String requirement() {
+  private String writeRequirement() {
     return Stream.<Attribute<Integer>>of(
             Attributes.MIN_INSYNC_REPLICAS,
             Attributes.MIN_REPLICAS_TO_WRITE,
@@ -129,12 +154,14 @@ final class AvailabilityCalculator {
   }
 
   /** Checks the quorum, and returns whether the voters can still elect a leader. */
-  private boolean voters(PartialOutcome outcome, int lostMembers, int lostVoters) {
+  private boolean checkVoters(PartialOutcome outcome, int lostMembers, int lostVoters) {
     DerivedValue<Integer> voters = replication.voters();
-    boolean sentinels = facts.states(Attributes.SENTINELS);
+    boolean hasSentinels = facts.states(Attributes.SENTINELS);
+    // Sentinels only vote on a failover, so they do not matter while no member is lost, or if there
+    // is no replica to promote.
     if (voters.is(0)
-        || (sentinels && lostMembers == 0)
-        || (sentinels && replication.members().is(1))) {
+        || (hasSentinels && lostMembers == 0)
+        || (hasSentinels && replication.members().is(1))) {
       return true;
     }
     DerivedValue<Integer> needed = replication.votesNeeded();
@@ -142,43 +169,60 @@ final class AvailabilityCalculator {
       outcome.writesUnknown(needed);
       return true;
     }
-    int left = Math.max(0, voters.get() - lostVoters);
-    String noun = sentinels ? "Sentinels" : "voters";
-    if (left >= needed.get()) {
+    int remainingCount = Math.max(0, voters.get() - lostVoters);
+    String noun = hasSentinels ? "Sentinels" : "voters";
+    if (remainingCount >= needed.get()) {
       if (replication.family().is(CONSENSUS) && lostVoters > 0) {
         outcome.continues(
-            left
+            remainingCount
                 + " of "
                 + voters.get()
                 + " voters "
-                + remain(left)
+                + remain(remainingCount)
                 + ", and a quorum is "
                 + needed.get());
       }
       return true;
     }
+    // The only member is also the only voter, and its loss has been reported already.
     if (replication.members().is(1) && !replication.dedicatedVoters()) {
       return false;
     }
     outcome.stops(
-        Cause.NO_MAJORITY, noQuorum(left, voters.get(), noun, needed.get()), voters, needed);
+        Cause.NO_MAJORITY,
+        noQuorum(remainingCount, voters.get(), noun, needed.get()),
+        voters,
+        needed);
     outcome.reads(readsWithoutQuorum());
     return false;
   }
 
+  /**
+   * A consensus store confirms reads with a quorum; the replicas of other stores answer from their
+   * own data.
+   */
   private Reads readsWithoutQuorum() {
     return replication.family().is(CONSENSUS) ? Reads.STOP : Reads.STALE;
   }
 
-  private static String noQuorum(int left, int all, String noun, int needed) {
-    return left + " of " + all + " " + noun + " " + remain(left) + ", but a quorum is " + needed;
+  private static String noQuorum(int remainingCount, int total, String noun, int needed) {
+    return remainingCount
+        + " of "
+        + total
+        + " "
+        + noun
+        + " "
+        + remain(remainingCount)
+        + ", but a quorum is "
+        + needed;
   }
 
   private static String remain(int count) {
     return count == 1 ? "remains" : "remain";
   }
 
-  private void failover(PartialOutcome outcome, boolean elects) {
+  private void checkFailover(PartialOutcome outcome, boolean canElect) {
+    // A leaderless store has no primary to replace.
     if (replication.family().is(LEADERLESS)) {
       return;
     }
@@ -194,17 +238,17 @@ final class AvailabilityCalculator {
       outcome.reads(Reads.UNKNOWN);
       return;
     }
-    outcome.failedOver = elects;
+    outcome.failedOver = canElect;
     outcome.consider(automatic, replication.clientsFollow());
     if (replication.family().is(PRIMARY_REPLICA)) {
       outcome.continues("a replica takes over automatically");
     }
-    if (elects && replication.clientsFollow().is(false)) {
+    if (canElect && replication.clientsFollow().is(false)) {
       outcome.stops(
           Cause.CLIENT_DOES_NOT_FOLLOW,
           "a replica takes over, but not every client follows the new primary",
           replication.clientsFollow());
-    } else if (elects && !replication.clientsFollow().isKnown()) {
+    } else if (canElect && !replication.clientsFollow().isKnown()) {
       outcome.writesUnknown(replication.clientsFollow());
     }
   }
@@ -216,13 +260,18 @@ final class AvailabilityCalculator {
     }
     DerivedValue<Integer> spare =
         facts.has(Trait.REPLACES_COPIES)
-            ? replication.copiesNeeded().with(replication.members(), (needed, n) -> n - needed)
+            ? replication
+                .copiesNeeded()
+                .with(replication.members(), (needed, memberCount) -> memberCount - needed)
             : replication.spareCopies();
-    PartialOutcome one = afterFailures(1);
-    if (one.writes != Writes.CONTINUE) {
+    PartialOutcome afterOneFailure = afterFailures(1);
+    if (afterOneFailure.writes != Writes.CONTINUE) {
       return new DerivedValue<>(
-          one.writes == Writes.STOP ? Optional.of(0) : Optional.empty(), one.facts());
+          afterOneFailure.writes == Writes.STOP ? Optional.of(0) : Optional.empty(),
+          afterOneFailure.facts());
     }
+    // Sentinels on their own machines fail independently of the members, and writes do not wait for
+    // them.
     if (replication.voters().is(0)
         || (facts.states(Attributes.SENTINELS) && replication.dedicatedVoters())) {
       return spare;
@@ -235,8 +284,11 @@ final class AvailabilityCalculator {
     if (!replication.dedicatedVoters()) {
       return without(count, count);
     }
-    PartialOutcome members = without(count, 0);
-    PartialOutcome voters = without(0, count);
-    return voters.writes.compareTo(members.writes) > 0 ? voters : members;
+    PartialOutcome withoutMembers = without(count, 0);
+    PartialOutcome withoutVoters = without(0, count);
+    // Writes is ordered from the best to the worst.
+    return withoutVoters.writes.compareTo(withoutMembers.writes) > 0
+        ? withoutVoters
+        : withoutMembers;
   }
 }

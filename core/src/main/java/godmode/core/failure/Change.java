@@ -48,13 +48,13 @@ public record Change(
   }
 
   /** The same change, where unread input leaves open whether it is for the worse. */
-  public Change undecided(String other) {
+  public Change undecided(String newMessage) {
     return new Change(
         component,
         environment,
         ChangeDirection.NEUTRAL,
         topic,
-        other,
+        newMessage,
         evidence,
         false,
         false,

@@ -11,9 +11,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The facts behind one difference that a file sets in either revision, and that differ. */
+/**
+ * Explains one difference in the failure behavior of a store by the facts that changed between two
+ * revisions, such as a replication factor that went from 3 to 2. Only facts that a file sets in
+ * either revision count.
+ */
 final class ChangedFacts {
-  private static final int NAMED_MAX = 2;
+
+  /** A message names only so many facts, to stay short. */
+  private static final int MAX_NAMED_FACTS = 2;
 
   /** Nouns for the attributes whose names cannot be the subject of a sentence. */
   private static final Map<Attribute<?>, String> NOUNS =
@@ -29,13 +35,19 @@ final class ChangedFacts {
           Attributes.ZONE_AWARE, "zone awareness",
           Attributes.SURVIVES_DOMAIN, "the required failure domain");
 
-  private record ChangedFact(Attribute<?> attribute, DerivedValue<?> was, DerivedValue<?> now) {
+  /**
+   * The value of one attribute in the earlier revision ({@code was}) and in the later one ({@code
+   * now}).
+   */
+  private record ChangedFact(
+      Attribute<?> attribute, DerivedValue<?> oldValue, DerivedValue<?> newValue) {
     boolean differs() {
-      return !was.value().equals(now.value()) || was.isAbsent() != now.isAbsent();
+      return !oldValue.value().equals(newValue.value())
+          || oldValue.isAbsent() != newValue.isAbsent();
     }
 
     boolean isUnreadable() {
-      return was.isUnreadable() || now.isUnreadable();
+      return oldValue.isUnreadable() || newValue.isUnreadable();
     }
   }
 
@@ -52,29 +64,29 @@ final class ChangedFacts {
             .<Attribute<?>>map(Fact::attribute)
             .distinct()
             .map(
-                it ->
+                attribute ->
                     new ChangedFact(
-                        it,
-                        find(it, difference.before(), store.before()),
-                        find(it, difference.after(), store.after())))
+                        attribute,
+                        valueOf(attribute, difference.before(), store.before()),
+                        valueOf(attribute, difference.after(), store.after())))
             .filter(ChangedFact::differs)
             .toList();
   }
 
-  private static DerivedValue<?> find(
-      Attribute<?> attribute, List<Fact<?>> used, StoreAnalysis store) {
+  private static DerivedValue<?> valueOf(
+      Attribute<?> attribute, List<Fact<?>> usedFacts, StoreAnalysis store) {
     if (attribute.equals(Attributes.MAX_UNAVAILABLE)) {
       return store.placement().drainTakes(); // A budget can also give it as a minimum.
     }
     // Some facts, such as the acknowledgment level, belong to the connection of a client.
-    Stream<DerivedValue<?>> ofClients =
+    Stream<DerivedValue<?>> clientValues =
         store.design().linksTo(store.component()).stream()
             .map(link -> DerivedValue.of(link.fact(attribute)));
-    return used.stream()
+    return usedFacts.stream()
         .filter(fact -> fact.attribute().equals(attribute))
         .findFirst()
         .<DerivedValue<?>>map(DerivedValue::of)
-        .or(() -> ofClients.filter(it -> !it.isAbsent()).findFirst())
+        .or(() -> clientValues.filter(it -> !it.isAbsent()).findFirst())
         .orElseGet(() -> store.facts().get(attribute));
   }
 
@@ -82,17 +94,18 @@ final class ChangedFacts {
   boolean areOnlyUnreadable() {
     // An outcome does not name every fact that it depends on, so the others count if none differs.
     return changed.isEmpty()
-        ? !unreadable(store.before()).equals(unreadable(store.after()))
+        ? !unreadableAttributes(store.before()).equals(unreadableAttributes(store.after()))
         : changed.stream().allMatch(ChangedFact::isUnreadable);
   }
 
-  private static Set<Attribute<?>> unreadable(StoreAnalysis store) {
+  private static Set<Attribute<?>> unreadableAttributes(StoreAnalysis store) {
     return Stream.concat(
             store.subject().facts().all().stream(),
             store.design().linksTo(store.component()).stream()
                 .flatMap(link -> link.facts().all().stream()))
         .filter(fact -> fact instanceof Fact.Unknown && !fact.isAbsent())
         .map(Fact::attribute)
+        // Free text, such as a raw setting, is left out; the model computes with typed values.
         .filter(attribute -> attribute.type() != String.class)
         .collect(Collectors.toSet());
   }
@@ -105,7 +118,7 @@ final class ChangedFacts {
             // Without a budget, the limit of a drain is the number of members.
             .filter(it -> !isResized || !it.attribute.equals(Attributes.MAX_UNAVAILABLE))
             .filter(it -> !it.attribute.isSetting()) // A raw setting may hold a secret.
-            .limit(NAMED_MAX)
+            .limit(MAX_NAMED_FACTS)
             .map(this::inWords)
             .collect(Collectors.joining(", "));
     return causes.isEmpty() ? "" : " (" + causes + ")";
@@ -114,25 +127,28 @@ final class ChangedFacts {
   /** An arrow joins two values. Where one is missing, a sentence says why. */
   private String inWords(ChangedFact fact) {
     String name = name(fact.attribute);
-    Optional<String> was = fact.was.value().map(Object::toString);
-    Optional<String> now = fact.now.value().map(Object::toString);
-    if (was.isPresent() && now.isPresent()) {
-      return name.replaceFirst("^the ", "") + " " + was.get() + " → " + now.get();
+    Optional<String> oldValue = fact.oldValue.value().map(Object::toString);
+    Optional<String> newValue = fact.newValue.value().map(Object::toString);
+    if (oldValue.isPresent() && newValue.isPresent()) {
+      return name.replaceFirst("^the ", "") + " " + oldValue.get() + " → " + newValue.get();
     }
     // A plural such as "members" needs a singular subject.
     boolean isCount = fact.attribute.type() == Integer.class;
+    // The pattern matches lowercase words that end in a single "s": "members", but not "readiness".
     String subject =
         name.matches("[a-z ]+[^s]s")
             ? (isCount ? "the number of " : "the setting for ") + name
             : name;
-    if (fact.was.isAbsent() && now.isPresent()) {
-      return subject + " is now set to " + now.get();
+    if (fact.oldValue.isAbsent() && newValue.isPresent()) {
+      return subject + " is now set to " + newValue.get();
     }
     return subject
         + " was "
-        + was.orElse(fact.was.isAbsent() ? "not set" : "unknown")
+        + oldValue.orElse(fact.oldValue.isAbsent() ? "not set" : "unknown")
         + " and is "
-        + now.map(it -> "now " + it).orElse(fact.now.isAbsent() ? "no longer set" : "now unknown");
+        + newValue
+            .map(it -> "now " + it)
+            .orElse(fact.newValue.isAbsent() ? "no longer set" : "now unknown");
   }
 
   private String name(Attribute<?> attribute) {
@@ -142,7 +158,7 @@ final class ChangedFacts {
   /** The places of the facts that differ, then those of the others, then the store's own. */
   List<SourceLocation> evidence() {
     return Stream.of(
-            changed.stream().flatMap(it -> it.now.evidence().stream()),
+            changed.stream().flatMap(it -> it.newValue.evidence().stream()),
             DerivedValue.places(difference.after()).stream(),
             store.after().definition().stream())
         .flatMap(places -> places)

@@ -19,6 +19,11 @@ final class Coordinators {
         .toList();
   }
 
+  /**
+   * Returns the target of a link if it coordinates the store: a discovery service that keeps data,
+   * a coordinator such as ZooKeeper, or a cluster of the same product that only this store uses,
+   * such as Kafka's controllers.
+   */
   private static Optional<? extends RuleSubject> coordinator(
       Design design, DependencyLink link, RuleSubject store) {
     Optional<? extends RuleSubject> discovery =
@@ -28,9 +33,9 @@ final class Coordinators {
         : design
             .cluster(link.target())
             .filter(
-                it ->
-                    it.type() == ComponentType.COORDINATION
-                        || (it.technology().equals(EffectiveFacts.productOf(store))
-                            && design.ownersOf(it).contains(store.id())));
+                target ->
+                    target.type() == ComponentType.COORDINATION
+                        || (target.technology().equals(EffectiveFacts.productOf(store))
+                            && design.ownersOf(target).contains(store.id())));
   }
 }

@@ -10,24 +10,32 @@ import godmode.core.vocabulary.FlushPolicy;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.Storage;
 
-/** Which acknowledged writes a store loses when members stop, or lose their disks. */
+/**
+ * Computes which acknowledged writes a store loses when members stop, or lose their disks. Each
+ * method adds the loss of one kind of fault to an outcome.
+ */
 final class DataLossCalculator {
 
   private final EffectiveFacts facts;
   private final Replication replication;
   private final DerivedValue<Storage> storage;
 
-  DataLossCalculator(EffectiveFacts facts, Replication replication, DerivedValue<Storage> weakest) {
+  DataLossCalculator(
+      EffectiveFacts facts, Replication replication, DerivedValue<Storage> weakestStorage) {
     this.facts = facts;
     this.replication = replication;
     // Replicas copy their primary, so its storage counts. Files define the primary first.
     this.storage =
         replication.family().is(PRIMARY_REPLICA)
-                && facts.store().fact(Attributes.STORAGE) instanceof Fact.Disputed<Storage> mixed
-            ? DerivedValue.of(mixed.sides().get(0))
-            : weakest;
+                && facts.store().fact(Attributes.STORAGE) instanceof Fact.Disputed<Storage> disputed
+            ? DerivedValue.of(disputed.sides().get(0))
+            : weakestStorage;
   }
 
+  /**
+   * Returns the weakest flush policy of the store. A managed service is taken to flush each write
+   * unless the files say otherwise.
+   */
   static DerivedValue<FlushPolicy> flush(EffectiveFacts facts) {
     DerivedValue<FlushPolicy> flush = facts.least(Attributes.FLUSH);
     return facts.orchestrator().is(Orchestrator.MANAGED)
@@ -36,27 +44,27 @@ final class DataLossCalculator {
   }
 
   /** Whether so many members may hold every copy of some item. */
-  private DerivedValue<Boolean> holdAllCopies(int members) {
-    return replication.members().matches(n -> members >= n)
+  private DerivedValue<Boolean> holdAllCopies(int lostMembers) {
+    return replication.members().matches(memberCount -> lostMembers >= memberCount)
         ? DerivedValue.constant(true)
-        : replication.isUnreadableWithout(members);
+        : replication.isUnreadableWithout(lostMembers);
   }
 
   /** Whether so many members may be the only ones that have an acknowledged write. */
-  private DerivedValue<Boolean> holdLatestWrite(int members) {
+  private DerivedValue<Boolean> holdLatestWrite(int lostMembers) {
     // While no replica lags, a write is on all in-sync replicas, however few are required.
     return replication.family().is(IN_SYNC_REPLICAS) && replication.synchronous().is(true)
-        ? holdAllCopies(members).given(replication.synchronous())
-        : replication.acknowledgments().map(copies -> members >= copies);
+        ? holdAllCopies(lostMembers).given(replication.synchronous())
+        : replication.acknowledgments().map(copies -> lostMembers >= copies);
   }
 
   /** The processes stop, and their disks and page caches stay intact. */
-  void processesStop(PartialOutcome outcome, int members) {
-    if (storage.is(Storage.MEMORY) && holdAllCopies(members).is(true)) {
+  void processesStop(PartialOutcome outcome, int lostMembers) {
+    if (storage.is(Storage.MEMORY) && holdAllCopies(lostMembers).is(true)) {
       outcome.loses(Loss.ALL, Cause.VOLATILE_STORAGE, describe(Storage.MEMORY), storage);
     } else if (facts.has(Trait.SNAPSHOTS)
         && !facts.states(Attributes.FLUSH)
-        && holdAllCopies(members).is(true)) {
+        && holdAllCopies(lostMembers).is(true)) {
       DerivedValue<FlushPolicy> flush = flush(facts);
       if (flush.isKnown()) {
         String reason = "writes since the last snapshot are only in memory";
@@ -65,26 +73,28 @@ final class DataLossCalculator {
         outcome.lossUnknown(flush, "");
       }
     }
+    // A setting that is not modeled, or an unreadable one of a managed service, may turn
+    // persistence off.
     boolean mayBeInMemory =
         storage.isUnmodelled()
             || (storage.isUnreadable() && facts.orchestrator().is(Orchestrator.MANAGED));
-    if (mayBeInMemory && !holdAllCopies(members).is(false)) {
+    if (mayBeInMemory && !holdAllCopies(lostMembers).is(false)) {
       outcome.lossUnknown(storage, "");
     }
     // Kubernetes replaces a crashed container, while Docker starts the same one again.
     if (storage.is(Storage.CONTAINER)
         && facts.orchestrator().is(Orchestrator.KUBERNETES)
-        && holdAllCopies(members).is(true)) {
+        && holdAllCopies(lostMembers).is(true)) {
       outcome.loses(Loss.ALL, Cause.VOLATILE_STORAGE, describe(Storage.CONTAINER), storage);
     }
-    failover(outcome, members);
+    failover(outcome, lostMembers);
   }
 
   /** Commits that wait in the memory of the primary have reached neither a disk nor a replica. */
-  private void bufferedCommits(PartialOutcome outcome, int members) {
+  private void bufferedCommits(PartialOutcome outcome, int lostMembers) {
     DerivedValue<Boolean> buffered = facts.most(Attributes.BUFFERED_COMMITS).orElse(false);
     if (buffered.is(false)
-        || !(replication.family().is(PRIMARY_REPLICA) || holdLatestWrite(members).is(true))) {
+        || !(replication.family().is(PRIMARY_REPLICA) || holdLatestWrite(lostMembers).is(true))) {
       return;
     }
     if (buffered.isKnown()) {
@@ -96,60 +106,75 @@ final class DataLossCalculator {
   }
 
   /** The members are gone without warning, and others may have taken over. */
-  void failover(PartialOutcome outcome, int members) {
-    bufferedCommits(outcome, members);
+  void failover(PartialOutcome outcome, int lostMembers) {
+    bufferedCommits(outcome, lostMembers);
     if (storage.is(Storage.REGIONAL) && replication.synchronous().is(true)) {
       outcome.consider(storage, replication.synchronous());
       return; // The storage has every write, however many members are gone.
     }
     if (!outcome.failedOver) {
-      if (outcome.writes == Writes.UNKNOWN && !holdLatestWrite(members).is(false)) {
+      // If it is unknown whether a replica takes over, it is also unknown whether writes are lost.
+      if (outcome.writes == Writes.UNKNOWN && !holdLatestWrite(lostMembers).is(false)) {
         outcome.lossUnknown(replication.automaticFailover(), "");
       }
       return;
     }
-    DerivedValue<Boolean> behind = holdLatestWrite(members);
-    DerivedValue<Boolean> unclean = facts.most(Attributes.UNCLEAN_LEADER_ELECTION);
-    outcome.consider(behind);
-    if (behind.is(true)) {
+    DerivedValue<Boolean> survivorsMayLag = holdLatestWrite(lostMembers);
+    DerivedValue<Boolean> uncleanElection = facts.most(Attributes.UNCLEAN_LEADER_ELECTION);
+    outcome.consider(survivorsMayLag);
+    if (survivorsMayLag.is(true)) {
       String reason =
           replication.synchronous().is(true)
               ? "the remaining copies may lack the latest writes"
               : "replication is asynchronous, so the new primary may lack the latest writes";
-      outcome.loses(Loss.RECENT, Cause.ASYNCHRONOUS, reason, behind);
-    } else if (unclean.is(true) && !replication.spareCopies().matches(spare -> spare <= 0)) {
+      outcome.loses(Loss.RECENT, Cause.ASYNCHRONOUS, reason, survivorsMayLag);
+      // In this branch an unclean election needs a replica that may lag, and none may if every
+      // write waits for all copies.
+    } else if (uncleanElection.is(true)
+        && !replication.spareCopies().matches(spare -> spare <= 0)) {
+      // While writes continue, the loss only happens if a replica lags at that moment.
       outcome.certain &= outcome.writes != Writes.CONTINUE;
       outcome.loses(
-          Loss.RECENT, Cause.ASYNCHRONOUS, "a replica that lags may become leader", unclean);
-    } else if (!behind.isKnown()) {
-      outcome.lossUnknown(behind, "");
-    } else if (unclean.isUnreadable() && !replication.spareCopies().matches(spare -> spare <= 0)) {
-      outcome.lossUnknown(unclean, "");
+          Loss.RECENT,
+          Cause.ASYNCHRONOUS,
+          "a replica that lags may become leader",
+          uncleanElection);
+    } else if (!survivorsMayLag.isKnown()) {
+      outcome.lossUnknown(survivorsMayLag, "");
+    } else if (uncleanElection.isUnreadable()
+        && !replication.spareCopies().matches(spare -> spare <= 0)) {
+      outcome.lossUnknown(uncleanElection, "");
     }
   }
 
   /** The machines are lost, with their page caches and local disks. */
-  void machinesAreLost(PartialOutcome outcome, int members) {
-    failover(outcome, members);
-    DerivedValue<Boolean> all = holdAllCopies(members);
-    DerivedValue<Boolean> latest =
-        all.is(true) || all.isUnmodelled() ? all : holdLatestWrite(members);
+  void machinesAreLost(PartialOutcome outcome, int lostMembers) {
+    failover(outcome, lostMembers);
+    DerivedValue<Boolean> losesAllCopies = holdAllCopies(lostMembers);
+    DerivedValue<Boolean> losesLatestWrite =
+        losesAllCopies.is(true) || losesAllCopies.isUnmodelled()
+            ? losesAllCopies
+            : holdLatestWrite(lostMembers);
     outcome.consider(storage);
-    if (latest.is(false)) {
+    if (losesLatestWrite.is(false)) {
       return;
     }
-    if (!storage.isKnown() || !latest.isKnown()) {
-      outcome.lossUnknown(storage.isKnown() ? latest : storage, "");
+    if (!storage.isKnown() || !losesLatestWrite.isKnown()) {
+      outcome.lossUnknown(storage.isKnown() ? losesLatestWrite : storage, "");
     } else if (storage.is(Storage.CLAIM)) {
       outcome.lossUnknown(storage, "add its StorageClass to show whether the volumes survive");
     } else if (storage.get().compareTo(Storage.NODE) > 0) {
+      // Storage beyond NODE outlives the machine, so only the page cache is lost.
       unflushed(outcome);
-    } else if (all.is(true)) {
+    } else if (losesAllCopies.is(true)) {
       Cause cause = storage.is(Storage.NODE) ? Cause.LOCAL_STORAGE : Cause.VOLATILE_STORAGE;
-      outcome.loses(Loss.ALL, cause, describe(storage.get()), storage, all);
+      outcome.loses(Loss.ALL, cause, describe(storage.get()), storage, losesAllCopies);
     } else {
       outcome.loses(
-          Loss.RECENT, Cause.ASYNCHRONOUS, "the latest writes may be on no other member", latest);
+          Loss.RECENT,
+          Cause.ASYNCHRONOUS,
+          "the latest writes may be on no other member",
+          losesLatestWrite);
     }
   }
 
@@ -166,15 +191,16 @@ final class DataLossCalculator {
 
   /** All containers are deleted and created again. */
   void restart(PartialOutcome outcome) {
-    DerivedValue<Integer> emptied = facts.most(Attributes.VOLATILE_MEMBERS);
-    outcome.consider(storage, emptied);
-    if (emptied.matches(n -> n > 0 && holdAllCopies(n).is(true))) {
+    DerivedValue<Integer> volatileMembers = facts.most(Attributes.VOLATILE_MEMBERS);
+    outcome.consider(storage, volatileMembers);
+    if (volatileMembers.matches(count -> count > 0 && holdAllCopies(count).is(true))) {
       String reason =
-          emptied.get()
+          volatileMembers.get()
               + " of its members "
-              + (emptied.is(1) ? "has" : "have")
+              + (volatileMembers.is(1) ? "has" : "have")
               + " no persistent volume";
-      outcome.loses(Loss.ALL, Cause.VOLATILE_STORAGE, reason, emptied, replication.copies());
+      outcome.loses(
+          Loss.ALL, Cause.VOLATILE_STORAGE, reason, volatileMembers, replication.copies());
     } else if (!storage.isKnown()) {
       outcome.lossUnknown(storage, "");
     } else if (storage.get().survivesRestart()) {
@@ -185,22 +211,22 @@ final class DataLossCalculator {
   }
 
   /** Some containers are shut down in order and created again. */
-  void containersAreReplaced(PartialOutcome outcome, int members) {
+  void containersAreReplaced(PartialOutcome outcome, int lostMembers) {
     outcome.consider(storage);
     // A primary that nothing replaces comes back empty, and its replicas copy that.
     boolean emptiesReplicas =
-        members > 0
+        lostMembers > 0
             && replication.family().is(PRIMARY_REPLICA)
             && replication.automaticFailover().is(false);
-    DerivedValue<Boolean> all =
-        emptiesReplicas ? DerivedValue.constant(true) : holdAllCopies(members);
-    if (all.is(false) || storage.matches(Storage::survivesRestart)) {
+    DerivedValue<Boolean> losesAllCopies =
+        emptiesReplicas ? DerivedValue.constant(true) : holdAllCopies(lostMembers);
+    if (losesAllCopies.is(false) || storage.matches(Storage::survivesRestart)) {
       return;
     }
-    if (storage.isKnown() && all.isKnown()) {
+    if (storage.isKnown() && losesAllCopies.isKnown()) {
       outcome.loses(Loss.ALL, Cause.VOLATILE_STORAGE, describe(storage.get()), storage);
     } else {
-      outcome.lossUnknown(storage.isKnown() ? all : storage, "");
+      outcome.lossUnknown(storage.isKnown() ? losesAllCopies : storage, "");
     }
   }
 

@@ -73,8 +73,11 @@ public record DerivedValue<T>(Optional<T> value, List<Fact<?>> facts) {
     return value.map(it -> function.apply(it).given(this)).orElseGet(this::withoutValue);
   }
 
+  /** Combines two values. The result is known only if both are, and rests on the facts of both. */
   <U, R> DerivedValue<R> with(DerivedValue<U> other, BiFunction<T, U, R> function) {
-    Optional<R> result = value.flatMap(a -> other.value.map(b -> function.apply(a, b)));
+    Optional<R> result =
+        value.flatMap(
+            ownValue -> other.value.map(otherValue -> function.apply(ownValue, otherValue)));
     return new DerivedValue<>(result, facts).given(other);
   }
 
@@ -93,13 +96,16 @@ public record DerivedValue<T>(Optional<T> value, List<Fact<?>> facts) {
     return !isKnown() && facts.stream().anyMatch(Fact::isUnmodelled);
   }
 
-  /** The alternative if this is absent. If both are, this names what is missing. */
+  /**
+   * Returns the alternative if this value is absent. If both are absent, this one is kept, because
+   * its facts name what is missing.
+   */
   DerivedValue<T> or(Supplier<DerivedValue<T>> alternative) {
     if (!isAbsent()) {
       return this;
     }
-    DerivedValue<T> other = alternative.get();
-    return other.isAbsent() && !facts.isEmpty() ? this : other;
+    DerivedValue<T> fallback = alternative.get();
+    return fallback.isAbsent() && !facts.isEmpty() ? this : fallback;
   }
 
   DerivedValue<T> orElse(T fallback) {
@@ -116,9 +122,9 @@ public record DerivedValue<T>(Optional<T> value, List<Fact<?>> facts) {
     if (other.facts.isEmpty()) {
       return this;
     }
-    List<Fact<?>> all = new ArrayList<>(facts);
-    other.facts.stream().filter(fact -> !facts.contains(fact)).forEach(all::add);
-    return new DerivedValue<>(value, all);
+    List<Fact<?>> combinedFacts = new ArrayList<>(facts);
+    other.facts.stream().filter(fact -> !facts.contains(fact)).forEach(combinedFacts::add);
+    return new DerivedValue<>(value, combinedFacts);
   }
 
   <R> DerivedValue<R> withoutValue() {

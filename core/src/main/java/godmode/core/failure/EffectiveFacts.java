@@ -21,7 +21,10 @@ import java.util.Optional;
 final class EffectiveFacts {
   private final RuleSubject store;
   private final Optional<Technology> product;
+
+  /** The product's own setting for each attribute, by the name of the attribute. */
   private final Map<String, Setting> settings;
+
   private final Optional<ProductDefaults> defaults;
 
   EffectiveFacts(RuleSubject store) {
@@ -83,6 +86,8 @@ final class EffectiveFacts {
   DerivedValue<Orchestrator> orchestrator() {
     Fact<Orchestrator> stated = store.fact(Attributes.ORCHESTRATOR);
     Fact<String> platform = store.fact(Attributes.PLATFORM);
+    // A component that only Compose deploys has a platform, even if no detector named its
+    // orchestrator.
     return stated.isAbsent() && platform.value().filter("compose"::equals).isPresent()
         ? DerivedValue.constant(Orchestrator.COMPOSE)
         : DerivedValue.of(stated);
@@ -91,8 +96,10 @@ final class EffectiveFacts {
   /** What users call an attribute: the product's setting, else our name in words. */
   String nameOf(Attribute<?> attribute) {
     Setting setting = settings.get(attribute.name());
-    boolean isPlainName = attribute.equals(Attributes.REPLICATION_FACTOR);
-    if (setting != null && attribute.type() == Integer.class && !isPlainName) {
+    boolean hasProductNeutralName = attribute.equals(Attributes.REPLICATION_FACTOR);
+    // Only a number is read from the setting directly, so only then do both names mean the same
+    // value.
+    if (setting != null && attribute.type() == Integer.class && !hasProductNeutralName) {
       return setting.key();
     }
     return attribute.isSetting() ? attribute.label() : attribute.name().replace('-', ' ');
@@ -103,7 +110,7 @@ final class EffectiveFacts {
     return Optional.ofNullable(settings.get(attribute.name())).map(Setting::key);
   }
 
-  private Attribute<String> setting(String key) {
+  private Attribute<String> settingAttribute(String key) {
     return Attribute.setting(product.map(Technology::id).orElse(""), key);
   }
 
@@ -111,20 +118,24 @@ final class EffectiveFacts {
   private <T> DerivedValue<T> bySetting(Attribute<T> attribute) {
     Setting setting = settings.get(attribute.name());
     if (setting != null && attribute.equals(Attributes.ZONE_AWARE)) {
-      return racksDiffer(store.fact(setting(setting.key()))).map(attribute.type()::cast);
+      return racksDiffer(store.fact(settingAttribute(setting.key()))).map(attribute.type()::cast);
     }
+    // The setting says nothing about a deployment that replicates in another way than the catalog
+    // documents.
     if (setting == null
         || attribute.type() != Integer.class
         || !defaults.orElseThrow().replicatesAsDocumented()) {
       return DerivedValue.unknown();
     }
-    Fact<String> written = store.fact(setting(setting.key()));
-    return written
+    Fact<String> settingText = store.fact(settingAttribute(setting.key()));
+    return settingText
         .value()
-        .flatMap(EffectiveFacts::number)
-        .map(n -> attribute.type().cast(n + setting.offset()))
-        .map(n -> DerivedValue.of(new Fact.Known<>(attribute, n, written.origins())))
-        .orElseGet(() -> DerivedValue.of(written).withoutValue());
+        .flatMap(EffectiveFacts::parseCount)
+        // The offset converts between ways of counting, as for a setting that counts replicas
+        // without the primary.
+        .map(settingValue -> attribute.type().cast(settingValue + setting.offset()))
+        .map(value -> DerivedValue.of(new Fact.Known<>(attribute, value, settingText.origins())))
+        .orElseGet(() -> DerivedValue.of(settingText).withoutValue());
   }
 
   /** Members name their rack one by one, or with a placeholder. One name for all is one rack. */
@@ -132,23 +143,23 @@ final class EffectiveFacts {
     if (rack.isAbsent()) {
       return DerivedValue.unknown();
     }
-    boolean differ = rack.value().isEmpty();
+    boolean hasSeveralRacks = rack.value().isEmpty();
     return rack.origins().isEmpty()
-        ? DerivedValue.constant(differ)
-        : DerivedValue.of(new Fact.Known<>(Attributes.ZONE_AWARE, differ, rack.origins()));
+        ? DerivedValue.constant(hasSeveralRacks)
+        : DerivedValue.of(new Fact.Known<>(Attributes.ZONE_AWARE, hasSeveralRacks, rack.origins()));
   }
 
   private <T> DerivedValue<T> byDefault(Attribute<T> attribute) {
     return defaults
         .flatMap(it -> it.of(attribute))
         .map(
-            it ->
-                DerivedValue.of(it.fact())
-                    .given(new DerivedValue<>(Optional.empty(), it.conditions())))
+            productDefault ->
+                DerivedValue.of(productDefault.fact())
+                    .given(new DerivedValue<>(Optional.empty(), productDefault.conditions())))
         .orElseGet(DerivedValue::unknown);
   }
 
-  private static Optional<Integer> number(String text) {
+  private static Optional<Integer> parseCount(String text) {
     return Attributes.MEMBERS.parse(text.strip());
   }
 }

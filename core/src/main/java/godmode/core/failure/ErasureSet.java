@@ -14,51 +14,59 @@ import java.util.stream.IntStream;
  * @param neededToWrite how many must be available to change it
  */
 record ErasureSet(int members, int neededToRead, int neededToWrite) {
-  private static final int MOST_DRIVES = 16;
-  private static final int MOST_DEFAULT_PARITY = 4;
+  private static final int MAX_DRIVES = 16;
 
-  /** One number of the set. Without the drives, it is known if their number makes no difference. */
+  /** MinIO's default parity is 4 blocks, or fewer in a small set. */
+  private static final int MAX_DEFAULT_PARITY = 4;
+
+  /**
+   * Returns one number of the set, such as {@code neededToRead}. If the number of drives is
+   * unknown, the result is still known if it is the same for every possible number.
+   */
   static DerivedValue<Integer> number(
-      EffectiveFacts facts, DerivedValue<Integer> members, ToIntFunction<ErasureSet> number) {
+      EffectiveFacts facts, DerivedValue<Integer> members, ToIntFunction<ErasureSet> property) {
     DerivedValue<Integer> drives = facts.least(Attributes.DRIVES_PER_MEMBER);
     DerivedValue<Integer> parity = facts.least(Attributes.PARITY);
     if (!members.isKnown() || parity.isUnreadable()) {
       return (members.isKnown() ? parity : members).withoutValue();
     }
-    int[] possible =
+    int[] possibleResults =
         drives
             .value()
             .map(IntStream::of)
-            .orElse(IntStream.rangeClosed(1, MOST_DRIVES))
-            .mapToObj(each -> of(Math.max(1, members.get()), Math.max(1, each), parity.value()))
-            .mapToInt(number)
+            .orElse(IntStream.rangeClosed(1, MAX_DRIVES))
+            .mapToObj(
+                drivesEach ->
+                    of(Math.max(1, members.get()), Math.max(1, drivesEach), parity.value()))
+            .mapToInt(property)
             .distinct()
             .toArray();
-    if (possible.length > 1) {
+    if (possibleResults.length > 1) {
       return drives.withoutValue();
     }
-    DerivedValue<Integer> result = DerivedValue.constant(possible[0]);
+    DerivedValue<Integer> result = DerivedValue.constant(possibleResults[0]);
     result = parity.isKnown() ? result.given(parity) : result;
     return (drives.isKnown() ? result.given(drives) : result).given(members);
   }
 
-  private static ErasureSet of(int servers, int drivesEach, Optional<Integer> writtenParity) {
+  private static ErasureSet of(int servers, int drivesEach, Optional<Integer> configuredParity) {
     int drives = drivesInSet(servers, drivesEach);
-    int parity = Math.min(drives / 2, writtenParity.orElse(MOST_DEFAULT_PARITY));
+    // MinIO uses at most half of the drives of a set for parity.
+    int parity = Math.min(drives / 2, configuredParity.orElse(MAX_DEFAULT_PARITY));
     // With as many parity blocks as data blocks, a write needs one more, or both halves could
     // write.
     int spareForWrites = 2 * parity == drives ? parity - 1 : parity;
     int members = Math.min(servers, drives);
-    int onOneMember = (drives + members - 1) / members;
+    int drivesPerMember = (drives + members - 1) / members;
     return new ErasureSet(
-        members, members - parity / onOneMember, members - spareForWrites / onOneMember);
+        members, members - parity / drivesPerMember, members - spareForWrites / drivesPerMember);
   }
 
   /** The largest set that divides all drives, and that the servers share evenly. */
   private static int drivesInSet(int servers, int drivesEach) {
-    long all = (long) servers * drivesEach;
-    return IntStream.rangeClosed(1, MOST_DRIVES)
-        .filter(size -> all % size == 0 && (servers % size == 0 || size % servers == 0))
+    long totalDrives = (long) servers * drivesEach;
+    return IntStream.rangeClosed(1, MAX_DRIVES)
+        .filter(size -> totalDrives % size == 0 && (servers % size == 0 || size % servers == 0))
         .max()
         .orElseThrow();
   }

@@ -21,25 +21,33 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Maps each fault to the members that it affects, and computes the outcome for one store. */
+/**
+ * Maps each fault to the members that it affects, and computes the outcome for one store. A {@link
+ * Share} says how many members a fault takes with the best and with the worst placement that the
+ * files allow.
+ */
 final class FaultEffects {
   /** No store keeps more copies, so larger numbers of lost members give no other outcome. */
-  private static final int MOST_CASES = 16;
+  private static final int MAX_CASES = 16;
 
   private final EffectiveFacts facts;
   private final Replication replication;
-  private final Placement members;
-  private final Placement voters;
+  private final Placement memberPlacement;
+  private final Placement voterPlacement;
   private final AvailabilityCalculator availability;
   private final DataLossCalculator durability;
 
-  FaultEffects(EffectiveFacts facts, Replication replication, Placement members, Placement voters) {
+  FaultEffects(
+      EffectiveFacts facts,
+      Replication replication,
+      Placement memberPlacement,
+      Placement voterPlacement) {
     this.facts = facts;
     this.replication = replication;
-    this.members = members;
-    this.voters = voters;
+    this.memberPlacement = memberPlacement;
+    this.voterPlacement = voterPlacement;
     this.availability = new AvailabilityCalculator(facts, replication);
-    this.durability = new DataLossCalculator(facts, replication, members.storage());
+    this.durability = new DataLossCalculator(facts, replication, memberPlacement.storage());
   }
 
   Optional<PartialOutcome> of(Fault fault) {
@@ -49,8 +57,9 @@ final class FaultEffects {
     if (replication.family().is(SERVERLESS)) {
       return Optional.of(serverless(fault));
     }
+    // A restart takes all members, so its loss follows from the storage without their number.
     if (!replication.members().isKnown()
-        && (fault != Fault.RESTART || !members.storage().isKnown())) {
+        && (fault != Fault.RESTART || !memberPlacement.storage().isKnown())) {
       return Optional.of(unknown(replication.members()));
     }
     return Optional.of(
@@ -65,17 +74,23 @@ final class FaultEffects {
   }
 
   private boolean applies(Fault fault) {
-    DerivedValue<Orchestrator> on = facts.orchestrator();
-    boolean serverless = replication.family().is(SERVERLESS);
+    DerivedValue<Orchestrator> orchestrator = facts.orchestrator();
+    boolean isServerless = replication.family().is(SERVERLESS);
+    // A store that is scaled to zero has nothing to lose, and a provider restarts and updates a
+    // managed store itself.
     return !replication.members().is(0)
         && switch (fault) {
           case MEMBER, NODE -> true;
-          case ZONE -> serverless || members.mentionsZones();
+          case ZONE -> isServerless || memberPlacement.mentionsZones();
           case PARTITION ->
-              !serverless && !replication.members().is(1) && !replication.family().is(SINGLE_NODE);
-          case RESTART -> !serverless && !on.is(Orchestrator.MANAGED);
+              !isServerless
+                  && !replication.members().is(1)
+                  && !replication.family().is(SINGLE_NODE);
+          case RESTART -> !isServerless && !orchestrator.is(Orchestrator.MANAGED);
           case MAINTENANCE ->
-              !serverless && (on.is(Orchestrator.KUBERNETES) || on.is(Orchestrator.SWARM));
+              !isServerless
+                  && (orchestrator.is(Orchestrator.KUBERNETES)
+                      || orchestrator.is(Orchestrator.SWARM));
         };
   }
 
@@ -123,54 +138,75 @@ final class FaultEffects {
   }
 
   /**
-   * A fault that takes as many members and voters as their placement allows.
+   * Computes the outcome of a fault that takes as many members and voters as their placement
+   * allows.
    *
+   * @param shareTaken how many of a group the fault takes
    * @param inAnyZone how many members it may take that are not in one zone
+   * @param addLoss adds the data loss for a number of lost members to an outcome
    */
   private PartialOutcome placed(
-      Function<Placement, Share> fault, int inAnyZone, BiConsumer<PartialOutcome, Integer> loss) {
-    Share taken = fault.apply(members);
-    Share data = members.copiesAmong(taken, inAnyZone);
-    boolean managed = facts.orchestrator().is(Orchestrator.MANAGED);
-    boolean apart = (replication.dedicatedVoters() || managed) && voters.size().matches(n -> n > 0);
-    Share votes =
-        apart
-            ? fault.apply(voters)
-            : voters.isPlacedOnItsOwn() ? taken.ofPart(fault.apply(voters)) : taken;
-    int arbiters =
-        apart || facts.orchestrator().is(Orchestrator.COMPOSE) ? 0 : voters.looseArbiters();
-    PartialOutcome best = availability.without(data.best(), votes.best());
-    PartialOutcome worst = availability.without(data.worst(), votes.worst() + arbiters);
-    loss.accept(best, data.best());
-    loss.accept(worst, data.worst());
-    if (!data.reason().isKnown()) {
+      Function<Placement, Share> shareTaken,
+      int inAnyZone,
+      BiConsumer<PartialOutcome, Integer> addLoss) {
+    Share lostMembers = shareTaken.apply(memberPlacement);
+    Share lostCopies = memberPlacement.copiesAmong(lostMembers, inAnyZone);
+    boolean isManaged = facts.orchestrator().is(Orchestrator.MANAGED);
+    boolean areVotersApart =
+        (replication.dedicatedVoters() || isManaged) && voterPlacement.size().matches(n -> n > 0);
+    Share lostVotes =
+        areVotersApart
+            ? shareTaken.apply(voterPlacement)
+            : voterPlacement.isPlacedOnItsOwn()
+                ? lostMembers.ofPart(shareTaken.apply(voterPlacement))
+                : lostMembers;
+    // An arbiter that nothing keeps away from the members may fail with them. Under Compose, the
+    // share of the only host includes it already.
+    int extraArbiters =
+        areVotersApart || facts.orchestrator().is(Orchestrator.COMPOSE)
+            ? 0
+            : voterPlacement.looseArbiters();
+    PartialOutcome best = availability.without(lostCopies.best(), lostVotes.best());
+    PartialOutcome worst =
+        availability.without(lostCopies.worst(), lostVotes.worst() + extraArbiters);
+    addLoss.accept(best, lostCopies.best());
+    addLoss.accept(worst, lostCopies.worst());
+    // The placement is unknown, so only what holds for every possible placement is reported.
+    if (!lostCopies.reason().isKnown()) {
       // The worst loss can lie in between: a failover loses writes, and a full stop does not.
-      for (int lost = data.best() + 1;
-          lost < Math.min(data.worst(), data.best() + MOST_CASES);
+      for (int lost = lostCopies.best() + 1;
+          lost < Math.min(lostCopies.worst(), lostCopies.best() + MAX_CASES);
           lost++) {
-        PartialOutcome some =
-            availability.without(lost, apart ? votes.best() : Math.min(lost, votes.worst()));
-        loss.accept(some, lost);
-        best.orUnknown(some, data.reason());
+        PartialOutcome intermediate =
+            availability.without(
+                lost, areVotersApart ? lostVotes.best() : Math.min(lost, lostVotes.worst()));
+        addLoss.accept(intermediate, lost);
+        best.orUnknown(intermediate, lostCopies.reason());
       }
-      return best.orUnknown(worst, data.reason());
+      return best.orUnknown(worst, lostCopies.reason());
     }
-    PartialOutcome ofMembers = availability.without(data.worst(), votes.best());
-    loss.accept(ofMembers, data.worst());
+    PartialOutcome withLuckyVoters = availability.without(lostCopies.worst(), lostVotes.best());
+    addLoss.accept(withLuckyVoters, lostCopies.worst());
     PartialOutcome outcome =
-        votes.reason().isKnown() ? worst : ofMembers.orUnknown(worst, votes.reason());
+        lostVotes.reason().isKnown() ? worst : withLuckyVoters.orUnknown(worst, lostVotes.reason());
+    // The message cites the placement of the voters if their loss decides the outcome, else that of
+    // the copies.
     boolean votersDecide =
-        (apart && ofMembers.writes != outcome.writes)
-            || ((!apart || !data.equals(taken)) && outcome.causes.contains(Cause.NO_MAJORITY));
-    outcome.consider(data.reason(), votes.reason()).within((votersDecide ? votes : data).reason());
+        (areVotersApart && withLuckyVoters.writes != outcome.writes)
+            || ((!areVotersApart || !lostCopies.equals(lostMembers))
+                && outcome.causes.contains(Cause.NO_MAJORITY));
+    outcome
+        .consider(lostCopies.reason(), lostVotes.reason())
+        .within((votersDecide ? lostVotes : lostCopies).reason());
     // Certain is what also happens with the luckiest placement.
     if (outcome.writes != best.writes
         || (outcome.loss != best.loss && outcome.loss != Loss.UNKNOWN)) {
       outcome.certain = false;
       outcome.causes.add(Cause.SHARED_PLACEMENT);
-    } else if (Math.max(data.worst(), votes.worst()) > 1
+    } else if (Math.max(lostCopies.worst(), lostVotes.worst()) > 1
         && outcome.writes == Writes.STOP
         && availability.afterFailures(1).writes == Writes.CONTINUE) {
+      // The store survives one failure, so it stops only because several members fail together.
       outcome.causes.add(Cause.SHARED_PLACEMENT);
     }
     return outcome;
@@ -178,39 +214,50 @@ final class FaultEffects {
 
   private PartialOutcome partition() {
     DerivedValue<Boolean> fenced = replication.fenced();
+    // Shards that clients address one by one, as with Memcached, have no traffic that a partition
+    // could cut.
     if (replication.family().is(SHARDS) && fenced.isAbsent()) {
       PartialOutcome outcome = new PartialOutcome().consider(replication.family());
       outcome.continues("its members do not talk to each other");
       return outcome;
     }
-    PartialOutcome others = availability.without(1, replication.dedicatedVoters() ? 0 : 1);
-    boolean othersWrite =
-        others.failedOver || replication.family().is(LEADERLESS) || replication.family().is(SHARDS);
-    if (replication.family().is(PRIMARY_REPLICA) && !othersWrite && others.writes == Writes.STOP) {
+    PartialOutcome majoritySide = availability.without(1, replication.dedicatedVoters() ? 0 : 1);
+    boolean majoritySideWrites =
+        majoritySide.failedOver
+            || replication.family().is(LEADERLESS)
+            || replication.family().is(SHARDS);
+    if (replication.family().is(PRIMARY_REPLICA)
+        && !majoritySideWrites
+        && majoritySide.writes == Writes.STOP) {
       return isolatedPrimaryStays();
     }
-    durability.failover(others, 1);
-    others.consider(fenced);
-    DerivedValue<Boolean> readable = facts.most(Attributes.READABLE_REPLICAS).orElse(true);
+    durability.failover(majoritySide, 1);
+    majoritySide.consider(fenced);
+    DerivedValue<Boolean> areReplicasReadable =
+        facts.most(Attributes.READABLE_REPLICAS).orElse(true);
     boolean readsLocally = replication.family().is(PRIMARY_REPLICA) || facts.has(Trait.LOCAL_READS);
-    if (readable.is(false) && !fenced.is(false)) {
-      others.reads(fenced.isKnown() ? Reads.CONTINUE : Reads.UNKNOWN);
+    // Reads stay fresh only if they all go to one leader. An isolated member that is not fenced, or
+    // that answers from its own data, serves stale ones.
+    if (areReplicasReadable.is(false) && !fenced.is(false)) {
+      majoritySide.reads(fenced.isKnown() ? Reads.CONTINUE : Reads.UNKNOWN);
     } else if (!fenced.is(true) || readsLocally) {
-      others.reads(others.writes == Writes.UNKNOWN ? Reads.UNKNOWN : Reads.STALE);
+      majoritySide.reads(majoritySide.writes == Writes.UNKNOWN ? Reads.UNKNOWN : Reads.STALE);
     }
-    if (othersWrite && others.writes != Writes.UNKNOWN && fenced.is(false)) {
+    if (majoritySideWrites && majoritySide.writes != Writes.UNKNOWN && fenced.is(false)) {
       String reason = "the isolated member keeps accepting writes, and so do the others";
-      others.writes(Writes.SPLIT, Cause.UNFENCED, reason, fenced);
+      majoritySide.writes(Writes.SPLIT, Cause.UNFENCED, reason, fenced);
+      // A leaderless store merges the writes of both sides when the partition heals.
       if (!replication.family().is(LEADERLESS)) {
-        others.loses(Loss.RECENT, Cause.UNFENCED, "the writes of one side are discarded", fenced);
+        majoritySide.loses(
+            Loss.RECENT, Cause.UNFENCED, "the writes of one side are discarded", fenced);
       }
-    } else if (othersWrite && !fenced.isKnown()) {
-      others.writesUnknown(fenced);
+    } else if (majoritySideWrites && !fenced.isKnown()) {
+      majoritySide.writesUnknown(fenced);
       if (!replication.family().is(LEADERLESS)) {
-        others.lossUnknown(fenced, "");
+        majoritySide.lossUnknown(fenced, "");
       }
     }
-    return others;
+    return majoritySide;
   }
 
   /** Nobody replaces the primary, so writes continue unless it needs the others. */
@@ -219,7 +266,7 @@ final class FaultEffects {
         new PartialOutcome().consider(replication.automaticFailover(), replication.copiesNeeded());
     outcome.reads(Reads.STALE);
     outcome.continues("the primary keeps accepting writes, and its replicas fall behind");
-    if (replication.copiesNeeded().matches(n -> n > 1)) {
+    if (replication.copiesNeeded().matches(copies -> copies > 1)) {
       String reason = "the isolated primary waits for a replica, and nothing replaces it";
       outcome.stops(Cause.TOO_FEW_COPIES, reason, replication.copiesNeeded());
     } else if (replication.automaticFailover().is(true) && replication.fenced().is(true)) {
@@ -234,61 +281,72 @@ final class FaultEffects {
   private PartialOutcome restart() {
     PartialOutcome outcome = new PartialOutcome();
     durability.restart(outcome);
-    DerivedValue<Storage> ofVoters = voters.storage();
+    DerivedValue<Storage> voterStorage = voterPlacement.storage();
     if (outcome.loss != Loss.ALL
         && facts.has(Trait.METADATA_IN_VOTERS)
-        && ofVoters.matches(it -> !it.survivesRestart())) {
+        && voterStorage.matches(it -> !it.survivesRestart())) {
       outcome.stops(
-          Cause.VOLATILE_STORAGE, "its voters come back without the cluster's metadata", ofVoters);
-    } else if (facts.has(Trait.METADATA_IN_VOTERS) && ofVoters.isUnreadable()) {
-      outcome.writesUnknown(ofVoters);
+          Cause.VOLATILE_STORAGE,
+          "its voters come back without the cluster's metadata",
+          voterStorage);
+    } else if (facts.has(Trait.METADATA_IN_VOTERS) && voterStorage.isUnreadable()) {
+      outcome.writesUnknown(voterStorage);
     }
-    startsAgain(outcome);
+    checkColdStart(outcome);
     if (outcome.writes != Writes.CONTINUE) {
       outcome.reads(outcome.writes == Writes.STOP ? Reads.STOP : Reads.UNKNOWN);
     }
-    return outcome.consider(ofVoters, replication.members());
+    return outcome.consider(voterStorage, replication.members());
   }
 
-  private void startsAgain(PartialOutcome outcome) {
-    DerivedValue<Boolean> unaided = facts.least(Attributes.RESTARTS_UNAIDED).orElse(true);
-    if (unaided.is(false) && replication.members().matches(n -> n > 1)) {
-      outcome.stops(Cause.START_DEADLOCK, "after a full stop, a person must bootstrap it", unaided);
+  /** Checks whether the members form a cluster again after all of them have stopped. */
+  private void checkColdStart(PartialOutcome outcome) {
+    DerivedValue<Boolean> restartsUnaided = facts.least(Attributes.RESTARTS_UNAIDED).orElse(true);
+    if (restartsUnaided.is(false)
+        && replication.members().matches(memberCount -> memberCount > 1)) {
+      outcome.stops(
+          Cause.START_DEADLOCK, "after a full stop, a person must bootstrap it", restartsUnaided);
+      // If the data survives, the members may still recover, depending on how they stopped.
       outcome.certain = outcome.loss != Loss.NONE;
-    } else if (!unaided.isKnown()) {
-      outcome.writesUnknown(unaided);
-    } else if (unaided.is(false) && !replication.members().isKnown()) {
+    } else if (!restartsUnaided.isKnown()) {
+      outcome.writesUnknown(restartsUnaided);
+    } else if (restartsUnaided.is(false) && !replication.members().isKnown()) {
       outcome.writesUnknown(replication.members());
     }
-    if (!replication.members().matches(n -> n > 1)) {
+    if (!replication.members().matches(memberCount -> memberCount > 1)) {
       return;
     }
-    DerivedValue<ReadinessDependency> needs = facts.get(Attributes.READINESS_NEEDS);
-    DerivedValue<StartOrder> order = facts.get(Attributes.START_ORDER);
-    DerivedValue<Boolean> addresses = facts.least(Attributes.UNREADY_ADDRESSES);
-    outcome.consider(order, addresses);
-    if (needs.is(ReadinessDependency.MAJORITY) && order.is(StartOrder.ONE_BY_ONE)) {
+    DerivedValue<ReadinessDependency> readinessDependency = facts.get(Attributes.READINESS_NEEDS);
+    DerivedValue<StartOrder> startOrder = facts.get(Attributes.START_ORDER);
+    DerivedValue<Boolean> publishesUnreadyAddresses = facts.least(Attributes.UNREADY_ADDRESSES);
+    outcome.consider(startOrder, publishesUnreadyAddresses);
+    if (readinessDependency.is(ReadinessDependency.MAJORITY)
+        && startOrder.is(StartOrder.ONE_BY_ONE)) {
       String reason = "pods start one by one, and the first is ready only with a majority";
-      outcome.stops(Cause.START_DEADLOCK, reason, order, needs);
-    } else if (needs.is(ReadinessDependency.MAJORITY) && addresses.is(false)) {
+      outcome.stops(Cause.START_DEADLOCK, reason, startOrder, readinessDependency);
+    } else if (readinessDependency.is(ReadinessDependency.MAJORITY)
+        && publishesUnreadyAddresses.is(false)) {
       String reason = "members find each other only when ready, and are ready only with a majority";
-      outcome.stops(Cause.START_DEADLOCK, reason, addresses, needs);
+      outcome.stops(Cause.START_DEADLOCK, reason, publishesUnreadyAddresses, readinessDependency);
     }
   }
 
   private PartialOutcome maintenance() {
-    FaultEffects orderly =
+    // Members that leave the group when they shut down do not count toward its quorum any more.
+    FaultEffects orderlyEffects =
         facts.has(Trait.LEAVES_IN_ORDER) && replication.family().is(CONSENSUS)
-            ? new FaultEffects(facts, replication.withoutQuorum(), members, voters)
+            ? new FaultEffects(facts, replication.withoutQuorum(), memberPlacement, voterPlacement)
             : this;
-    int updated = members.updateTakes().value().orElse(replication.members().get());
+    int stoppedByUpdate = memberPlacement.updateTakes().value().orElse(replication.members().get());
     PartialOutcome outcome =
-        orderly.placed(Placement::inMaintenance, updated, durability::containersAreReplaced);
+        orderlyEffects.placed(
+            Placement::inMaintenance, stoppedByUpdate, durability::containersAreReplaced);
     if (outcome.causes.contains(Cause.SHARED_PLACEMENT)) {
-      boolean byUpdate =
-          members.updateTakes().is(members.inMaintenance().worst())
-              && members.updateTakes().get() > 1;
-      outcome.causes.add(byUpdate ? Cause.UPDATE : Cause.DRAIN);
+      // The update is to blame if it stops several members and a drain takes no more than that.
+      boolean isCausedByUpdate =
+          memberPlacement.updateTakes().is(memberPlacement.inMaintenance().worst())
+              && memberPlacement.updateTakes().get() > 1;
+      outcome.causes.add(isCausedByUpdate ? Cause.UPDATE : Cause.DRAIN);
     }
     DerivedValue<Boolean> overlap = updateOverlaps(facts);
     if (overlap.is(true)) {
@@ -301,6 +359,8 @@ final class FaultEffects {
   static DerivedValue<Boolean> updateOverlaps(EffectiveFacts facts) {
     DerivedValue<String> claim = facts.least(Attributes.SHARED_CLAIM);
     boolean isStore = facts.store() instanceof Cluster;
+    // Instances of a service may share a volume that every node can mount; those of a store may
+    // not.
     if (claim.isAbsent()
         || (!isStore && facts.get(Attributes.CLAIM_ACCESS).is(VolumeAccess.ANY_NODE))) {
       return DerivedValue.constant(false);

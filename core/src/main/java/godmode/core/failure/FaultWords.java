@@ -57,25 +57,27 @@ public record FaultWords(
 
   /** What completes "if" in a sentence about one store, in the terms of its platform. */
   public String condition(StoreAnalysis store) {
-    boolean single = store.members().is(1);
+    boolean hasOneMember = store.members().is(1);
     return switch (fault) {
-      case MEMBER -> single ? "it fails" : title();
+      case MEMBER -> hasOneMember ? "it fails" : title();
       case NODE ->
-          store.isOnOneHost() ? "the host is lost" : single ? "its node is lost" : "a node is lost";
-      case ZONE -> single ? "its zone is lost" : "a zone is lost";
+          store.isOnOneHost()
+              ? "the host is lost"
+              : hasOneMember ? "its node is lost" : "a node is lost";
+      case ZONE -> hasOneMember ? "its zone is lost" : "a zone is lost";
       case PARTITION -> title();
-      case RESTART -> recreation(store, single);
+      case RESTART -> recreation(store, hasOneMember);
       case MAINTENANCE ->
           store.isOnKubernetes() ? "it is updated or evicted by a node drain" : "it is updated";
     };
   }
 
-  private static String recreation(StoreAnalysis store, boolean single) {
+  private static String recreation(StoreAnalysis store, boolean hasOneMember) {
     if (store.isOnKubernetes()) {
-      return single ? "its pod is recreated" : "all pods are recreated";
+      return hasOneMember ? "its pod is recreated" : "all pods are recreated";
     }
     // "docker compose up" alone keeps anonymous volumes when it recreates a container.
-    return single
+    return hasOneMember
         ? "its container is removed and recreated"
         : "all containers are removed and recreated";
   }
@@ -86,20 +88,23 @@ public record FaultWords(
    * @param member what a member of the store is called
    */
   static String nouns(List<Fault> faults, String member) {
-    List<String> lost = new ArrayList<>();
+    List<String> lostParts = new ArrayList<>();
     List<String> events = new ArrayList<>();
     for (Fault fault : faults) {
       switch (fault) {
-        case MEMBER -> lost.add("a " + member);
-        case NODE, ZONE -> lost.add(of(fault).subject);
+        case MEMBER -> lostParts.add("a " + member);
+        case NODE, ZONE -> lostParts.add(of(fault).subject);
         case PARTITION -> events.add("a network partition");
         case RESTART -> events.add("a full restart");
         case MAINTENANCE -> events.add("an update or node drain");
       }
     }
-    if (!lost.isEmpty()) {
-      events.add(0, "the loss of " + SharedPhrases.joined(lost, " or "));
+    if (!lostParts.isEmpty()) {
+      events.add(0, "the loss of " + SharedPhrases.joined(lostParts, " or "));
     }
-    return SharedPhrases.joined(events, events.size() > 2 || lost.size() > 1 ? ", or " : " or ");
+    // A comma separates the events if one of them contains "or" itself, or if there are more than
+    // two.
+    return SharedPhrases.joined(
+        events, events.size() > 2 || lostParts.size() > 1 ? ", or " : " or ");
   }
 }

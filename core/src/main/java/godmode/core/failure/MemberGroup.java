@@ -20,19 +20,20 @@ public record MemberGroup(
     DerivedValue<Storage> storage) {
 
   /** This group with the placement of another description of it, as far as that is known. */
-  MemberGroup placedAs(MemberGroup own) {
+  MemberGroup placedAs(MemberGroup preferred) {
     return new MemberGroup(
         size,
-        known(own.onOneNode, onOneNode),
-        known(own.inOneZone, inOneZone),
-        known(own.zones, zones),
-        known(own.nodeSpread, nodeSpread),
-        known(own.zoneSpread, zoneSpread),
+        ifKnownOrElse(preferred.onOneNode, onOneNode),
+        ifKnownOrElse(preferred.inOneZone, inOneZone),
+        ifKnownOrElse(preferred.zones, zones),
+        ifKnownOrElse(preferred.nodeSpread, nodeSpread),
+        ifKnownOrElse(preferred.zoneSpread, zoneSpread),
         drainTakes,
         storage);
   }
 
-  private static <T> DerivedValue<T> known(DerivedValue<T> preferred, DerivedValue<T> other) {
-    return preferred.isKnown() ? preferred : other;
+  private static <T> DerivedValue<T> ifKnownOrElse(
+      DerivedValue<T> preferred, DerivedValue<T> fallback) {
+    return preferred.isKnown() ? preferred : fallback;
   }
 }

@@ -8,9 +8,15 @@ import java.util.Optional;
 
 /** Says which fact an unknown outcome lacks, and how to supply it. */
 final class MissingFactHints {
+
+  /** The words for one missing fact: what is unknown, and what the user can do about it. */
   private record Hint(String subject, String remedy) {}
 
-  private static final String RECORD = "";
+  /**
+   * Stands for the general remedy: to declare the value in the design record, or else to set it in
+   * the repository.
+   */
+  private static final String DEFAULT_REMEDY = "";
 
   private static final Map<Attribute<?>, Hint> HINTS =
       Map.ofEntries(
@@ -18,9 +24,9 @@ final class MissingFactHints {
               Attributes.MAX_UNAVAILABLE,
               "how many members a drain may take",
               "add a disruption budget"),
-          hint(Attributes.MEMBERS, "the number of members", RECORD),
-          hint(Attributes.REPLICATION_FACTOR, "the number of copies", RECORD),
-          hint(Attributes.REPLICATION_FAMILY, "how the members replicate", RECORD),
+          hint(Attributes.MEMBERS, "the number of members", DEFAULT_REMEDY),
+          hint(Attributes.REPLICATION_FACTOR, "the number of copies", DEFAULT_REMEDY),
+          hint(Attributes.REPLICATION_FAMILY, "how the members replicate", DEFAULT_REMEDY),
           hint(
               Attributes.JOINED,
               "whether the members form one cluster",
@@ -30,7 +36,7 @@ final class MissingFactHints {
               "the number of drives of each member",
               "list them in the server's command"),
           hint(Attributes.ZONE_AWARE, "whether its racks are zones", "name the attribute zone"),
-          hint(Attributes.ZONES, "the number of zones", RECORD),
+          hint(Attributes.ZONES, "the number of zones", DEFAULT_REMEDY),
           hint(Attributes.STORAGE, "where it keeps its data", "add its volumes to the repository"),
           hint(
               Attributes.PERSISTENT,
@@ -62,7 +68,7 @@ final class MissingFactHints {
 
   static String describe(Fact<?> fact, EffectiveFacts facts) {
     Attribute<?> attribute = fact.attribute();
-    Hint hint = HINTS.getOrDefault(attribute, new Hint(facts.nameOf(attribute), RECORD));
+    Hint hint = HINTS.getOrDefault(attribute, new Hint(facts.nameOf(attribute), DEFAULT_REMEDY));
     if (fact instanceof Fact.Unknown<?> unknown && fact.isUnmodelled()) {
       // Writing further settings would not help; only the design record can give the value.
       return hint.subject()
@@ -74,16 +80,18 @@ final class MissingFactHints {
         fact instanceof Fact.Unknown<?> unknown
             ? fact.isAbsent() ? "" : " (" + unknown.why() + ")"
             : " (the files disagree)";
-    String remedy = hint.remedy().equals(RECORD) ? remedy(attribute, facts) : hint.remedy();
+    String remedy =
+        hint.remedy().equals(DEFAULT_REMEDY) ? defaultRemedy(attribute, facts) : hint.remedy();
     return hint.subject() + " is unknown" + why + ": " + remedy;
   }
 
-  private static String remedy(Attribute<?> attribute, EffectiveFacts facts) {
+  private static String defaultRemedy(Attribute<?> attribute, EffectiveFacts facts) {
     return declaration(attribute, facts)
         .orElseGet(() -> "set " + facts.settingOf(attribute).orElse("it") + " in the repository");
   }
 
   private static Optional<String> declaration(Attribute<?> attribute, EffectiveFacts facts) {
+    // The design record has no field for the family, which follows from the style.
     Attribute<?> declared =
         attribute.equals(Attributes.REPLICATION_FAMILY) ? Attributes.REPLICATION_STYLE : attribute;
     return Optional.of(declared.record())

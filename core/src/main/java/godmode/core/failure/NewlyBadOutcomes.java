@@ -11,58 +11,68 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds outcomes that are now certainly bad, although the earlier revision has no better outcome to
- * compare them with: the fault had no row, or its outcome depended on the scheduler.
+ * Finds outcomes that a change makes certainly bad, although the earlier revision has no better
+ * outcome to compare them with: the fault did not apply to the store, or its outcome depended on
+ * the scheduler.
  */
 final class NewlyBadOutcomes {
   private NewlyBadOutcomes() {}
 
   static List<StoreDifference> of(StoreBeforeAndAfter store) {
-    List<StoreDifference> found = new ArrayList<>();
+    List<StoreDifference> differences = new ArrayList<>();
     for (FailureOutcome after : store.after().outcomes()) {
       if (after.certain()) {
         Optional<FailureOutcome> before = store.before().outcome(after.fault());
-        (before.isEmpty() ? withoutRow(store, after) : noLongerByChance(store, before.get(), after))
-            .ifPresent(found::add);
+        (before.isEmpty()
+                ? ofNewlyApplicableFault(store, after)
+                : noLongerByChance(store, before.get(), after))
+            .ifPresent(differences::add);
       }
     }
-    return found;
+    return differences;
   }
 
-  private static Optional<StoreDifference> withoutRow(
+  private static Optional<StoreDifference> ofNewlyApplicableFault(
       StoreBeforeAndAfter store, FailureOutcome after) {
-    boolean losesAll = after.loss() == Loss.ALL && !store.isCache();
-    if (!losesAll && after.writes().compareTo(Writes.STOP) < 0) {
+    boolean losesAllData = after.loss() == Loss.ALL && !store.isCache();
+    // Writes is ordered from the best to the worst, so this leaves only a stop or a split.
+    if (!losesAllData && after.writes().compareTo(Writes.STOP) < 0) {
       return Optional.empty();
     }
     String effect =
-        losesAll
+        losesAllData
             ? "loses all data after "
             : after.writes() == Writes.SPLIT
                 ? "accepts conflicting writes on both sides of "
                 : "stops writing after ";
     String clause = effect + inProse(after.fault(), store);
-    List<Fact<?>> before =
+    List<Fact<?>> earlierFacts =
         store.before().outcome(Fault.MEMBER).map(FailureOutcome::facts).orElse(List.of());
-    Optional<Fault> smaller =
+    Optional<Fault> equallyBadSmallerFault =
         containedIn(after.fault())
             .flatMap(fault -> store.before().outcome(fault).stream())
             .filter(it -> it.certain() && it.writes() == after.writes())
-            .filter(it -> !losesAll || it.loss() == Loss.ALL)
+            .filter(it -> !losesAllData || it.loss() == Loss.ALL)
             .map(FailureOutcome::fault)
             .findFirst();
-    if (smaller.isPresent()) {
-      clause += ", as it already did after " + inProse(smaller.get(), store);
+    if (equallyBadSmallerFault.isPresent()) {
+      clause += ", as it already did after " + inProse(equallyBadSmallerFault.get(), store);
       return Optional.of(
           new StoreDifference(
-              after.fault().toString(), NEUTRAL, Stake.MARGIN, clause, before, after.facts()));
+              after.fault().toString(),
+              NEUTRAL,
+              Stake.MARGIN,
+              clause,
+              earlierFacts,
+              after.facts()));
     }
-    // A restart has no row only where a provider keeps the data. For other faults, nothing showed
+    // A restart does not apply only where a provider keeps the data. For other faults, nothing
+    // showed
     // that the store survived them, so the change is no finding.
-    Stake stake = losesAll && after.fault() == Fault.RESTART ? Stake.DATA : Stake.MARGIN;
-    String topic = after.fault() + (losesAll ? "-loss" : "");
+    Stake stake = losesAllData && after.fault() == Fault.RESTART ? Stake.DATA : Stake.MARGIN;
+    String topic = after.fault() + (losesAllData ? "-loss" : "");
     return Optional.of(
-        new StoreDifference(topic, WORSE, stake, "now " + clause, before, after.facts()));
+        new StoreDifference(topic, WORSE, stake, "now " + clause, earlierFacts, after.facts()));
   }
 
   /** The smaller faults that are a part of this one, so that it is at least as bad as they are. */

@@ -21,10 +21,11 @@ public final class OrdinaryLosses {
   public static Optional<FailureOutcome> inFailover(StoreAnalysis store) {
     return Stream.of(Fault.MEMBER, Fault.PARTITION)
         .flatMap(fault -> store.outcome(fault).stream())
+        // A failover has happened only if some member still accepts writes.
         .filter(
-            it ->
-                it.loss() == Loss.RECENT
-                    && (it.writes() == Writes.SPLIT || it.writes() == Writes.CONTINUE))
+            outcome ->
+                outcome.loss() == Loss.RECENT
+                    && (outcome.writes() == Writes.SPLIT || outcome.writes() == Writes.CONTINUE))
         .filter(it -> !acceptsLoss(store))
         .findFirst();
   }
@@ -39,6 +40,7 @@ public final class OrdinaryLosses {
                     .filter(it -> it.loss() == Loss.RECENT && !acceptsLoss(store)));
   }
 
+  /** An RPO above zero in the design record accepts the loss of the latest writes. */
   private static boolean acceptsLoss(StoreAnalysis store) {
     return store.subject().fact(Attributes.RPO).value().filter(rpo -> !rpo.isZero()).isPresent();
   }
