@@ -8,9 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Compares the outcomes of a store. Faults whose outcomes change alike share one sentence. */
+/**
+ * Describes how the outcomes of faults for a store differ between two revisions. Faults whose
+ * outcomes change in the same way share one sentence.
+ */
 final class OutcomeDifferences {
-  /** The outcome of one fault before and after, and what a member of the store is called. */
+
+  /**
+   * The outcome of one fault before and after a change.
+   *
+   * @param member the product's noun for a member of the store, such as "broker"
+   */
   record Shift(FailureOutcome before, FailureOutcome after, String member) {
     Fault fault() {
       return after.fault();
@@ -27,32 +35,32 @@ final class OutcomeDifferences {
 
   private OutcomeDifferences() {}
 
-  /** The faults that apply in both revisions. */
+  /** One shift for each fault that applies in both revisions. */
   static List<Shift> shifts(StoreBeforeAndAfter store) {
-    String member = store.memberNoun();
+    String memberNoun = store.memberNoun();
     List<Shift> shifts = new ArrayList<>();
     for (FailureOutcome after : store.after().outcomes()) {
       store
           .before()
           .outcome(after.fault())
-          .ifPresent(it -> shifts.add(new Shift(it, after, member)));
+          .ifPresent(before -> shifts.add(new Shift(before, after, memberNoun)));
     }
     return shifts;
   }
 
   static List<StoreDifference> ofWrites(List<Shift> shifts) {
-    return alike(
-            shifts.stream().filter(it -> it.before.writes() != it.after.writes()).toList(),
-            it -> List.of(it.before.writes(), it.after.writes(), it.after.certain()))
+    return groupBy(
+            shifts.stream().filter(shift -> shift.before.writes() != shift.after.writes()).toList(),
+            shift -> List.of(shift.before.writes(), shift.after.writes(), shift.after.certain()))
         .stream()
         .map(OutcomeDifferences::writes)
         .toList();
   }
 
   static List<StoreDifference> ofLoss(List<Shift> shifts) {
-    return alike(
-            shifts.stream().filter(it -> it.before.loss() != it.after.loss()).toList(),
-            it -> List.of(it.before.loss(), it.after.loss(), it.after.certain()))
+    return groupBy(
+            shifts.stream().filter(shift -> shift.before.loss() != shift.after.loss()).toList(),
+            shift -> List.of(shift.before.loss(), shift.after.loss(), shift.after.certain()))
         .stream()
         .map(OutcomeDifferences::loss)
         .toList();
@@ -60,61 +68,74 @@ final class OutcomeDifferences {
 
   /** Reads usually follow writes, so only those that change alone get a sentence. */
   static List<StoreDifference> ofReads(List<Shift> shifts) {
-    return alike(
+    return groupBy(
             shifts.stream()
-                .filter(it -> it.before.reads() != it.after.reads())
-                .filter(it -> it.before.writes() == it.after.writes())
+                .filter(shift -> shift.before.reads() != shift.after.reads())
+                .filter(shift -> shift.before.writes() == shift.after.writes())
                 .toList(),
-            it -> List.of(it.before.reads(), it.after.reads()))
+            shift -> List.of(shift.before.reads(), shift.after.reads()))
         .stream()
         .map(OutcomeDifferences::reads)
         .toList();
   }
 
-  private static List<List<Shift>> alike(List<Shift> shifts, Function<Shift, List<?>> key) {
+  private static List<List<Shift>> groupBy(List<Shift> shifts, Function<Shift, List<?>> key) {
     Map<List<?>, List<Shift>> groups = new LinkedHashMap<>();
-    shifts.forEach(it -> groups.computeIfAbsent(key.apply(it), k -> new ArrayList<>()).add(it));
+    shifts.forEach(
+        shift -> groups.computeIfAbsent(key.apply(shift), unused -> new ArrayList<>()).add(shift));
     return List.copyOf(groups.values());
   }
 
   private static StoreDifference writes(List<Shift> group) {
+    // All shifts of a group change in the same way, so the first stands for all.
     Writes before = group.get(0).before.writes();
     Writes after = group.get(0).after.writes();
-    boolean certain = group.get(0).after.certain();
+    boolean isCertain = group.get(0).after.certain();
     String faults = faults(group);
     String clause =
         switch (after) {
-          case UNKNOWN -> "has an unknown outcome for writes after " + faults + "; " + were(before);
+          case UNKNOWN ->
+              "has an unknown outcome for writes after "
+                  + faults
+                  + "; "
+                  + describeEarlierWrites(before);
           case SPLIT -> "now accepts conflicting writes on both sides of " + faults;
           case STOP -> {
             if (before == Writes.CONTINUE) {
-              yield (certain ? "no longer survives " : "may no longer survive ") + faults;
+              yield (isCertain ? "no longer survives " : "may no longer survive ") + faults;
             }
-            yield "stops writing after " + faults + "; " + were(before);
+            yield "stops writing after " + faults + "; " + describeEarlierWrites(before);
           }
           case CONTINUE ->
               before == Writes.STOP
                   ? "now survives " + faults
-                  : "keeps writing after " + faults + "; " + were(before);
+                  : "keeps writing after " + faults + "; " + describeEarlierWrites(before);
         };
-    boolean isFailure =
-        group.stream().anyMatch(it -> it.fault() != Fault.MAINTENANCE && !isPreferred(it.after));
-    Stake stake = after == Writes.SPLIT ? Stake.DATA : isFailure ? Stake.TOLERANCE : Stake.MARGIN;
+    // Planned maintenance, and outages that preferred spreading makes unlikely, only cost margin.
+    boolean affectsFaultTolerance =
+        group.stream()
+            .anyMatch(
+                shift ->
+                    shift.fault() != Fault.MAINTENANCE && !reliesOnPreferredSpread(shift.after));
+    Stake stake =
+        after == Writes.SPLIT ? Stake.DATA : affectsFaultTolerance ? Stake.TOLERANCE : Stake.MARGIN;
     StoreDifference difference =
         difference(group, "", direction(before, after, Writes.UNKNOWN), stake, clause);
+    // A neutral direction means that one side is unknown, which is harmless only if writes
+    // continue.
     return difference.direction() == ChangeDirection.NEUTRAL && after != Writes.CONTINUE
         ? difference.undecided(clause)
         : difference;
   }
 
   /** Preferred spreading usually holds, so relying on it is no finding. */
-  private static boolean isPreferred(FailureOutcome outcome) {
+  private static boolean reliesOnPreferredSpread(FailureOutcome outcome) {
     return !outcome.certain()
         && outcome.facts().stream()
-            .anyMatch(it -> it.value().filter(SpreadConstraint.PREFERRED::equals).isPresent());
+            .anyMatch(fact -> fact.value().filter(SpreadConstraint.PREFERRED::equals).isPresent());
   }
 
-  private static String were(Writes before) {
+  private static String describeEarlierWrites(Writes before) {
     return switch (before) {
       case CONTINUE -> "writes continued";
       case UNKNOWN -> "that was unknown";
@@ -127,28 +148,31 @@ final class OutcomeDifferences {
     Loss before = group.get(0).before.loss();
     Loss after = group.get(0).after.loss();
     String faults = faults(group);
-    String loses = group.get(0).after.certain() ? "now loses " : "may now lose ";
+    String lossVerb = group.get(0).after.certain() ? "now loses " : "may now lose ";
     String clause =
         switch (after) {
           case UNKNOWN -> "has an unknown loss after " + faults + "; it lost " + amount(before);
           case NONE, RECENT, ALL -> {
             if (before == Loss.NONE) {
-              yield loses + amount(after) + " after " + faults;
+              yield lossVerb + amount(after) + " after " + faults;
             }
             if (after == Loss.NONE && before != Loss.UNKNOWN) {
               yield "no longer loses " + amount(before) + " after " + faults;
             }
-            String was = before == Loss.UNKNOWN ? "that was unknown" : "it lost " + amount(before);
-            yield (after == Loss.NONE ? "loses " : loses)
+            String earlierLoss =
+                before == Loss.UNKNOWN ? "that was unknown" : "it lost " + amount(before);
+            yield (after == Loss.NONE ? "loses " : lossVerb)
                 + amount(after)
                 + " after "
                 + faults
                 + "; "
-                + was;
+                + earlierLoss;
           }
         };
     StoreDifference difference =
         difference(group, "-loss", direction(before, after, Loss.UNKNOWN), Stake.DATA, clause);
+    // A neutral direction means that one side is unknown, which is harmless only if nothing is
+    // lost.
     return difference.direction() == ChangeDirection.NEUTRAL && after != Loss.NONE
         ? difference.undecided(clause)
         : difference;
@@ -180,6 +204,9 @@ final class OutcomeDifferences {
     };
   }
 
+  /**
+   * Compares two values of an enum that is ordered from best to worst. An unknown side is neutral.
+   */
   private static <T extends Comparable<T>> ChangeDirection direction(T before, T after, T unknown) {
     if (before.equals(unknown) || after.equals(unknown)) {
       return ChangeDirection.NEUTRAL;
@@ -188,9 +215,13 @@ final class OutcomeDifferences {
   }
 
   private static StoreDifference difference(
-      List<Shift> group, String suffix, ChangeDirection direction, Stake stake, String clause) {
+      List<Shift> group,
+      String topicSuffix,
+      ChangeDirection direction,
+      Stake stake,
+      String clause) {
     return new StoreDifference(
-        group.get(0).fault() + suffix,
+        group.get(0).fault() + topicSuffix,
         direction,
         stake,
         clause,

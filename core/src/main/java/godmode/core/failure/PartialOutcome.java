@@ -8,11 +8,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An outcome while it is computed. Each check can only make it worse. */
+/**
+ * The outcome of one fault while it is computed. It starts as harmless, and each check can only
+ * make it worse. It also collects the reasons and the facts behind the result.
+ */
 final class PartialOutcome {
   Writes writes = Writes.CONTINUE;
   Reads reads = Reads.CONTINUE;
   Loss loss = Loss.NONE;
+
+  /** False if the outcome depends on luck, such as where the scheduler puts the members. */
   boolean certain = true;
 
   /** Whether another copy took over from a leader that was lost. */
@@ -20,17 +25,17 @@ final class PartialOutcome {
 
   final Set<Cause> causes = EnumSet.noneOf(Cause.class);
 
-  private String context = "";
-  private String aboutWrites = "";
-  private String aboutLoss = "";
-  private final Set<Fact<?>> decisive = new LinkedHashSet<>();
-  private final Set<Fact<?>> consulted = new LinkedHashSet<>();
-  private final Set<Fact<?>> missing = new LinkedHashSet<>();
+  private String placementClause = "";
+  private String writesReason = "";
+  private String lossReason = "";
+  private final Set<Fact<?>> decisiveFacts = new LinkedHashSet<>();
+  private final Set<Fact<?>> consultedFacts = new LinkedHashSet<>();
+  private final Set<Fact<?>> missingFacts = new LinkedHashSet<>();
 
   /** Notes facts that the outcome rests on. */
   PartialOutcome consider(DerivedValue<?>... values) {
     for (DerivedValue<?> value : values) {
-      value.facts().stream().filter(fact -> !fact.isAbsent()).forEach(consulted::add);
+      value.facts().stream().filter(fact -> !fact.isAbsent()).forEach(consultedFacts::add);
     }
     return this;
   }
@@ -38,7 +43,7 @@ final class PartialOutcome {
   /** Says why writes continue, unless another check finds that they do not. */
   void continues(String reason) {
     if (writes == Writes.CONTINUE) {
-      aboutWrites = reason;
+      writesReason = reason;
     }
   }
 
@@ -49,9 +54,9 @@ final class PartialOutcome {
   void writes(Writes result, Cause cause, String reason, DerivedValue<?>... grounds) {
     if (result.compareTo(writes) > 0) {
       writes = result;
-      aboutWrites = reason;
+      writesReason = reason;
     }
-    decide(cause, grounds);
+    recordCause(cause, grounds);
   }
 
   void reads(Reads result) {
@@ -61,58 +66,62 @@ final class PartialOutcome {
   void loses(Loss result, Cause cause, String reason, DerivedValue<?>... grounds) {
     if (result.compareTo(loss) > 0) {
       loss = result;
-      aboutLoss = reason;
+      lossReason = reason;
     }
-    decide(cause, grounds);
+    recordCause(cause, grounds);
   }
 
-  void writesUnknown(DerivedValue<?> lacking) {
+  void writesUnknown(DerivedValue<?> unknownValue) {
+    // A known outage or split brain is worse than an unknown outcome, so it stays.
     if (writes == Writes.CONTINUE) {
       writes = Writes.UNKNOWN;
-      aboutWrites = "";
+      writesReason = "";
     }
     if (writes == Writes.UNKNOWN) {
-      missing.addAll(lacking.missing());
+      missingFacts.addAll(unknownValue.missing());
     }
   }
 
-  void lossUnknown(DerivedValue<?> lacking, String reason) {
+  void lossUnknown(DerivedValue<?> unknownValue, String reason) {
     if (loss == Loss.NONE) {
       loss = Loss.UNKNOWN;
-      aboutLoss = reason;
+      lossReason = reason;
     }
     if (loss == Loss.UNKNOWN) {
-      missing.addAll(lacking.missing());
-      consider(lacking);
+      missingFacts.addAll(unknownValue.missing());
+      consider(unknownValue);
     }
   }
 
   /** Puts a clause about the placement before the reasons. */
   void within(DerivedValue<String> placement) {
-    context = placement.value().orElse("");
+    placementClause = placement.value().orElse("");
     consider(placement);
   }
 
-  /** Makes unknown whatever differs from the luckiest case, because a fact is missing. */
-  PartialOutcome orUnknown(PartialOutcome worst, DerivedValue<?> lacking) {
+  /**
+   * Treats this as the best case, and makes unknown whatever differs in the worst case, because the
+   * missing fact would decide between them.
+   */
+  PartialOutcome orUnknown(PartialOutcome worst, DerivedValue<?> unknownValue) {
     if (writes != worst.writes) {
       writes = Writes.UNKNOWN;
-      aboutWrites = "";
+      writesReason = "";
     }
     reads = reads == worst.reads ? reads : Reads.UNKNOWN;
     if (loss == Loss.NONE && worst.loss != Loss.NONE) {
       loss = Loss.UNKNOWN;
     }
     if (writes == Writes.UNKNOWN || loss == Loss.UNKNOWN) {
-      missing.addAll(lacking.missing());
+      missingFacts.addAll(unknownValue.missing());
     }
     return this;
   }
 
-  private void decide(Cause cause, DerivedValue<?>... grounds) {
+  private void recordCause(Cause cause, DerivedValue<?>... grounds) {
     causes.add(cause);
     for (DerivedValue<?> value : grounds) {
-      value.facts().stream().filter(fact -> !fact.isAbsent()).forEach(decisive::add);
+      value.facts().stream().filter(fact -> !fact.isAbsent()).forEach(decisiveFacts::add);
     }
   }
 
@@ -120,19 +129,22 @@ final class PartialOutcome {
     return writes == Writes.UNKNOWN || loss == Loss.UNKNOWN;
   }
 
+  /** The facts behind the outcome, the decisive ones first. */
   List<Fact<?>> facts() {
-    return Stream.of(decisive, isPartlyUnknown() ? missing : Set.<Fact<?>>of(), consulted)
+    return Stream.of(
+            decisiveFacts, isPartlyUnknown() ? missingFacts : Set.<Fact<?>>of(), consultedFacts)
         .flatMap(Set::stream)
         .distinct()
         .toList();
   }
 
+  /** The explanation of the outcome, which names the first missing fact if a part is unknown. */
   String because(EffectiveFacts facts) {
-    List<String> clauses = new ArrayList<>(List.of(context, aboutWrites, aboutLoss));
+    List<String> clauses = new ArrayList<>(List.of(placementClause, writesReason, lossReason));
     if (isPartlyUnknown()) {
-      missing.stream()
+      missingFacts.stream()
           .findFirst()
-          .ifPresent(it -> clauses.add(MissingFactHints.describe(it, facts)));
+          .ifPresent(missingFact -> clauses.add(MissingFactHints.describe(missingFact, facts)));
     }
     clauses.removeIf(String::isEmpty);
     return clauses.isEmpty()
@@ -140,7 +152,8 @@ final class PartialOutcome {
         : String.join("; ", clauses);
   }
 
-  static <T extends Comparable<T>> T worse(T one, T other) {
-    return one.compareTo(other) >= 0 ? one : other;
+  /** The worse of two values of an enum that is ordered from best to worst. */
+  static <T extends Comparable<T>> T worse(T first, T second) {
+    return first.compareTo(second) >= 0 ? first : second;
   }
 }

@@ -16,16 +16,20 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What the platform does to one group of processes: replicas, members or dedicated voters. */
+/**
+ * Computes where the platform may put one group of processes, and so how many of them a node, a
+ * zone or maintenance takes down. The group is the instances of a service, the members of a store,
+ * or its dedicated voters.
+ */
 final class Placement {
   /** An even spread over nodes is only stated with at least this {@code minDomains}. */
-  private static final int EVEN_NODES = 3;
+  private static final int MIN_NODES_OF_EVEN_SPREAD = 3;
 
   /**
-   * How many of the group a fault takes.
+   * How many processes of the group a fault takes down.
    *
-   * @param best with the luckiest placement
-   * @param worst with the unluckiest one that the files allow
+   * @param best the number with the luckiest placement
+   * @param worst the number with the unluckiest placement that the files allow
    * @param reason why so many, as a clause; unknown if a fact is missing, and then the true worst
    *     case lies between the two numbers
    */
@@ -44,27 +48,32 @@ final class Placement {
   private final EffectiveFacts facts;
   private final DerivedValue<Integer> size;
   private final DerivedValue<Integer> copies;
-  private final boolean ofVoters;
+  private final boolean isVoterGroup;
 
   /**
+   * Creates the placement of one group.
+   *
    * @param size how many processes the group has
    * @param copies on how many of them each item is kept; all of them for a service
+   * @param isVoterGroup whether the group consists of dedicated voters, which have their own
+   *     attributes
    */
   Placement(
       Design design,
       EffectiveFacts facts,
       DerivedValue<Integer> size,
       DerivedValue<Integer> copies,
-      boolean ofVoters) {
+      boolean isVoterGroup) {
     this.design = design;
     this.facts = facts;
     this.size = size;
     this.copies = copies;
-    this.ofVoters = ofVoters;
+    this.isVoterGroup = isVoterGroup;
   }
 
+  /** The variant of an attribute that describes this group: voters have their own. */
   <T> Attribute<T> own(Attribute<T> attribute) {
-    return ofVoters ? attribute.ofVoters() : attribute;
+    return isVoterGroup ? attribute.ofVoters() : attribute;
   }
 
   DerivedValue<Integer> size() {
@@ -76,7 +85,7 @@ final class Placement {
   }
 
   private String noun() {
-    if (ofVoters) {
+    if (isVoterGroup) {
       return "voters";
     }
     return FailureModel.holdsState(facts.store()) ? "members" : "replicas";
@@ -84,16 +93,22 @@ final class Placement {
 
   /** The least durable storage in the group. */
   DerivedValue<Storage> storage() {
-    DerivedValue<Storage> stated = facts.least(own(Attributes.STORAGE));
-    if (ofVoters || facts.states(Attributes.STORAGE) || stated.is(Storage.MEMORY)) {
-      return stated;
+    DerivedValue<Storage> statedStorage = facts.least(own(Attributes.STORAGE));
+    // The fallbacks below describe members, and no volume helps a product that only uses memory.
+    if (isVoterGroup || facts.states(Attributes.STORAGE) || statedStorage.is(Storage.MEMORY)) {
+      return statedStorage;
     }
-    Storage volume =
+    // Compose volumes and plain machines use a local disk; other platforms claim a volume.
+    Storage persistentStorage =
         runsOn(Orchestrator.COMPOSE) || runsOn(Orchestrator.MACHINES)
             ? Storage.NODE
             : Storage.CLAIM;
-    return stated
-        .or(() -> facts.least(Attributes.PERSISTENT).map(kept -> kept ? volume : Storage.CONTAINER))
+    return statedStorage
+        .or(
+            () ->
+                facts
+                    .least(Attributes.PERSISTENT)
+                    .map(isPersistent -> isPersistent ? persistentStorage : Storage.CONTAINER))
         .or(() -> runsOn(Orchestrator.MACHINES) ? constant(Storage.NODE) : DerivedValue.unknown());
   }
 
@@ -102,17 +117,19 @@ final class Placement {
   }
 
   DerivedValue<SpreadConstraint> nodeConstraint() {
+    // Compose runs all containers on one host.
     if (runsOn(Orchestrator.COMPOSE)) {
       return constant(SpreadConstraint.PINNED);
     }
-    DerivedValue<SpreadConstraint> stated = constraint(Attributes.NODE_SPREAD);
+    DerivedValue<SpreadConstraint> statedConstraint = constraint(Attributes.NODE_SPREAD);
+    // Managed instances and plain machines are taken to be one machine per member.
     return runsOn(Orchestrator.MANAGED) || runsOn(Orchestrator.MACHINES)
-        ? stated.orElse(SpreadConstraint.ONE_EACH)
-        : stated;
+        ? statedConstraint.orElse(SpreadConstraint.ONE_EACH)
+        : statedConstraint;
   }
 
-  private static SpreadStrictness strictness(SpreadConstraint word) {
-    return switch (word) {
+  private static SpreadStrictness strictness(SpreadConstraint constraint) {
+    return switch (constraint) {
       case ONE_EACH, EVEN, EXISTING -> SpreadStrictness.REQUIRED;
       case PREFERRED -> SpreadStrictness.PREFERRED;
       default -> SpreadStrictness.NONE;
@@ -121,8 +138,8 @@ final class Placement {
 
   /** Members in different zones are on different nodes, too. */
   DerivedValue<SpreadStrictness> nodeSpread() {
-    DerivedValue<SpreadConstraint> zones = constraint(Attributes.ZONE_SPREAD);
-    return (zones.is(SpreadConstraint.ONE_EACH) ? zones : nodeConstraint())
+    DerivedValue<SpreadConstraint> zoneConstraint = constraint(Attributes.ZONE_SPREAD);
+    return (zoneConstraint.is(SpreadConstraint.ONE_EACH) ? zoneConstraint : nodeConstraint())
         .map(Placement::strictness);
   }
 
@@ -137,11 +154,12 @@ final class Placement {
         .or(() -> DerivedValue.of(design.fact(Attributes.ZONES)));
   }
 
+  /** Whether zones matter to this group, so that the loss of a zone is worth computing. */
   boolean mentionsZones() {
     return runsOn(Orchestrator.MANAGED)
         || !zones().isAbsent()
         || DerivedValue.of(design.fact(Attributes.SURVIVES_DOMAIN))
-            .matches(it -> it.compareTo(FailureDomain.ZONE) >= 0)
+            .matches(domain -> domain.compareTo(FailureDomain.ZONE) >= 0)
         || facts.states(own(Attributes.MEMBERS_PER_ZONE))
         || facts.least(Attributes.ZONE_AWARE).is(true)
         || isWritten(constraint(Attributes.ZONE_SPREAD))
@@ -153,25 +171,30 @@ final class Placement {
     return value.facts().stream()
         .flatMap(fact -> fact.origins().stream())
         .anyMatch(
-            it ->
-                it instanceof FactOrigin.Detected detected
+            origin ->
+                origin instanceof FactOrigin.Detected detected
                     && detected.directness() == InferenceLevel.STATED);
   }
 
-  /** The public view of this group, of which so many further processes fail with any member. */
-  MemberGroup group(DerivedValue<Integer> count, int beside) {
-    Function<Supplier<Share>, DerivedValue<Integer>> most =
-        fault -> {
+  /**
+   * The public view of this group.
+   *
+   * @param count the number of processes to report
+   * @param extraFailures how many processes outside this placement can fail with any member
+   */
+  MemberGroup group(DerivedValue<Integer> count, int extraFailures) {
+    Function<Supplier<Share>, DerivedValue<Integer>> worstCaseOf =
+        shareOfFault -> {
           if (!size.matches(n -> n > 0) || !count.isKnown()) {
             return count.withoutValue();
           }
-          Share share = fault.get();
-          return share.reason().map(known -> Math.min(count.get(), share.worst() + beside));
+          Share share = shareOfFault.get();
+          return share.reason().map(reason -> Math.min(count.get(), share.worst() + extraFailures));
         };
     return new MemberGroup(
         count,
-        most.apply(this::onOneNode),
-        most.apply(this::inOneZone),
+        worstCaseOf.apply(this::onOneNode),
+        worstCaseOf.apply(this::inOneZone),
         zones(),
         nodeSpread(),
         zoneSpread(),
@@ -195,20 +218,26 @@ final class Placement {
         : 0;
   }
 
-  /** How many can be on one node. The size of the group must be known, here and below. */
+  /**
+   * How many of the group can be on one node. This and all later methods that return a share need a
+   * known group size.
+   */
   Share onOneNode() {
-    int n = size.get();
+    int groupSize = size.get();
     Share byNode = exact(Attributes.MEMBERS_PER_NODE, "node");
     if (!byNode.reason().isKnown() && !byNode.reason().isUnmodelled()) {
-      DerivedValue<SpreadConstraint> word = nodeConstraint();
+      DerivedValue<SpreadConstraint> constraint = nodeConstraint();
       byNode =
-          switch (word.value().orElse(SpreadConstraint.NONE)) {
+          switch (constraint.value().orElse(SpreadConstraint.NONE)) {
             case ONE_EACH ->
-                Share.exactly(1, word.map(it -> "each node has at most one of the " + noun()));
-            case EVEN -> spread(word, ceil(n, EVEN_NODES), "node");
-            case EXISTING -> spread(word, ceil(n, 2), "of two nodes");
-            case PINNED -> Share.exactly(n, word.map(it -> all(n) + " run on one host"));
-            default -> unconstrained(word, "node");
+                Share.exactly(
+                    1, constraint.map(it -> "each node has at most one of the " + noun()));
+            case EVEN -> spread(constraint, ceilDiv(groupSize, MIN_NODES_OF_EVEN_SPREAD), "node");
+            // A spread over the existing nodes, however few, is assumed to have two of them.
+            case EXISTING -> spread(constraint, ceilDiv(groupSize, 2), "of two nodes");
+            case PINNED ->
+                Share.exactly(groupSize, constraint.map(it -> all(groupSize) + " run on one host"));
+            default -> unconstrained(constraint, "node");
           };
     }
     Share byZone = inOneZone();
@@ -217,103 +246,133 @@ final class Placement {
   }
 
   Share inOneZone() {
-    int n = size.get();
-    Share exact = exact(Attributes.MEMBERS_PER_ZONE, "zone");
-    if (exact.reason().isKnown() || exact.reason().isUnmodelled()) {
-      return exact;
+    int groupSize = size.get();
+    Share statedShare = exact(Attributes.MEMBERS_PER_ZONE, "zone");
+    if (statedShare.reason().isKnown() || statedShare.reason().isUnmodelled()) {
+      return statedShare;
     }
-    DerivedValue<SpreadConstraint> word = constraint(Attributes.ZONE_SPREAD);
+    DerivedValue<SpreadConstraint> constraint = constraint(Attributes.ZONE_SPREAD);
     DerivedValue<Integer> zones = zones().map(count -> Math.max(1, count));
     if (runsOn(Orchestrator.COMPOSE) || zones.is(1)) {
-      return Share.exactly(n, zones.orElse(1).map(it -> all(n) + " run in one zone"));
-    }
-    if (word.is(SpreadConstraint.ONE_EACH)) {
-      return Share.exactly(1, word.map(it -> "each zone has at most one of the " + noun()));
-    }
-    if (word.is(SpreadConstraint.EVEN) || (word.isAbsent() && runsOn(Orchestrator.MANAGED))) {
-      // A provider spreads the copies of each item, so those of one item count.
-      int group = runsOn(Orchestrator.MANAGED) && !ofVoters ? copies.value().orElse(n) : n;
-      if (!zones.isKnown()) {
-        return new Share(
-            1, word.isKnown() && !zones.isUnmodelled() ? ceil(group, 2) : n, zones.withoutValue());
-      }
-      int fullest = ceil(group, zones.get());
-      String whole = group + " " + (group < n ? "copies" : noun());
       return Share.exactly(
-          fullest,
-          zones
-              .map(z -> "one of " + z + " zones holds " + fullest + " of " + whole)
-              .given(word.orElse(SpreadConstraint.EVEN)));
+          groupSize, zones.orElse(1).map(it -> all(groupSize) + " run in one zone"));
     }
-    return unconstrained(word, "zone");
+    if (constraint.is(SpreadConstraint.ONE_EACH)) {
+      return Share.exactly(1, constraint.map(it -> "each zone has at most one of the " + noun()));
+    }
+    if (constraint.is(SpreadConstraint.EVEN)
+        || (constraint.isAbsent() && runsOn(Orchestrator.MANAGED))) {
+      // A provider spreads the copies of each item, so those of one item count.
+      int spreadCount =
+          runsOn(Orchestrator.MANAGED) && !isVoterGroup
+              ? copies.value().orElse(groupSize)
+              : groupSize;
+      if (!zones.isKnown()) {
+        // With an unknown number of zones, a known even spread is assumed to have at least two.
+        return new Share(
+            1,
+            constraint.isKnown() && !zones.isUnmodelled() ? ceilDiv(spreadCount, 2) : groupSize,
+            zones.withoutValue());
+      }
+      int inFullestZone = ceilDiv(spreadCount, zones.get());
+      String totalPhrase = spreadCount + " " + (spreadCount < groupSize ? "copies" : noun());
+      return Share.exactly(
+          inFullestZone,
+          zones
+              .map(
+                  zoneCount ->
+                      "one of "
+                          + zoneCount
+                          + " zones holds "
+                          + inFullestZone
+                          + " of "
+                          + totalPhrase)
+              .given(constraint.orElse(SpreadConstraint.EVEN)));
+    }
+    return unconstrained(constraint, "zone");
   }
 
   /**
-   * How many copies of one item are among members of one zone. Without zone awareness, each of them
-   * may hold one.
+   * How many copies of one item the failed members hold. Without zone awareness, each of them may
+   * hold one.
    *
-   * @param inAnyZone how many of the members may be in different zones
+   * @param members the members that fail together
+   * @param affectedZones how many of those members may be in different zones
    */
-  Share copiesAmong(Share members, int inAnyZone) {
-    DerivedValue<Boolean> aware = facts.least(Attributes.ZONE_AWARE).orElse(false);
-    if (aware.is(false) || !copies.isKnown() || facts.has(Trait.REPLACES_COPIES)) {
+  Share copiesAmong(Share members, int affectedZones) {
+    DerivedValue<Boolean> zoneAware = facts.least(Attributes.ZONE_AWARE).orElse(false);
+    // A product that writes to substitute members can put a copy anywhere, despite zone awareness.
+    if (zoneAware.is(false) || !copies.isKnown() || facts.has(Trait.REPLACES_COPIES)) {
       return members;
     }
-    int fullest = Math.max(inAnyZone, ceil(copies.get(), occupiedZones()));
-    if (fullest >= members.worst() || occupiedZones() == 1) {
+    int mostCopiesLost = Math.max(affectedZones, ceilDiv(copies.get(), occupiedZones()));
+    // Zone awareness helps only if it lowers the count, which takes more than one zone.
+    if (mostCopiesLost >= members.worst() || occupiedZones() == 1) {
       return members;
     }
-    int best = Math.min(members.best(), fullest);
-    if (!aware.isKnown()) {
-      return new Share(best, members.worst(), aware.withoutValue());
+    int best = Math.min(members.best(), mostCopiesLost);
+    if (!zoneAware.isKnown()) {
+      return new Share(best, members.worst(), zoneAware.withoutValue());
     }
-    String clause = "zone awareness puts " + fullest + " of " + copies.get() + " copies in a zone";
-    return new Share(best, fullest, aware.with(members.reason(), (yes, shared) -> clause));
+    String clause =
+        "zone awareness puts " + mostCopiesLost + " of " + copies.get() + " copies in a zone";
+    return new Share(
+        best, mostCopiesLost, zoneAware.with(members.reason(), (isAware, memberReason) -> clause));
   }
 
   /** The fewest zones in which members run. */
   private int occupiedZones() {
-    Share fullest = inOneZone();
-    int needed = ceil(size.get(), Math.max(1, fullest.worst()));
-    boolean usesAll = fullest.best() == fullest.worst() && needed > 1;
-    return usesAll ? Math.max(needed, Math.min(size.get(), zones().value().orElse(1))) : needed;
+    Share fullestZone = inOneZone();
+    int minimumZones = ceilDiv(size.get(), Math.max(1, fullestZone.worst()));
+    // An exact share below the group size means an even spread, which fills every available zone.
+    boolean usesAllZones = fullestZone.best() == fullestZone.worst() && minimumZones > 1;
+    return usesAllZones
+        ? Math.max(minimumZones, Math.min(size.get(), zones().value().orElse(1)))
+        : minimumZones;
   }
 
+  /**
+   * The share according to an explicit count of members per node or zone. Its reason is unknown if
+   * the files give none.
+   */
   private Share exact(Attribute<Integer> attribute, String place) {
-    int n = size.get();
-    if (n == 1) {
+    int groupSize = size.get();
+    if (groupSize == 1) {
       return Share.exactly(1, constant(""));
     }
-    DerivedValue<Integer> most = facts.most(own(attribute)).map(it -> Math.max(1, Math.min(n, it)));
+    DerivedValue<Integer> perPlace =
+        facts.most(own(attribute)).map(count -> Math.max(1, Math.min(groupSize, count)));
     // Kubernetes may use more nodes than the constraints require.
     boolean isUpperBound =
         attribute.equals(Attributes.MEMBERS_PER_NODE) && runsOn(Orchestrator.KUBERNETES);
-    String holds = isUpperBound && !most.is(1) ? " may hold " : " holds ";
-    int fullest = most.value().orElse(n);
+    String verb = isUpperBound && !perPlace.is(1) ? " may hold " : " holds ";
+    int worst = perPlace.value().orElse(groupSize);
     return new Share(
-        isUpperBound || !most.isKnown() ? 1 : fullest,
-        fullest,
-        most.map(it -> "one " + place + holds + it + " of " + n + " " + noun()));
+        isUpperBound || !perPlace.isKnown() ? 1 : worst,
+        worst,
+        perPlace.map(count -> "one " + place + verb + count + " of " + groupSize + " " + noun()));
   }
 
-  private Share spread(DerivedValue<SpreadConstraint> word, int fullest, String place) {
-    String clause = "one " + place + " may hold " + fullest + " of " + size.get() + " " + noun();
-    return new Share(1, fullest, word.map(it -> clause));
+  private Share spread(DerivedValue<SpreadConstraint> constraint, int worst, String place) {
+    String clause = "one " + place + " may hold " + worst + " of " + size.get() + " " + noun();
+    return new Share(1, worst, constraint.map(it -> clause));
   }
 
-  private Share unconstrained(DerivedValue<SpreadConstraint> word, String place) {
-    int n = size.get();
-    String share = all(n) + " may share a " + place;
+  private Share unconstrained(DerivedValue<SpreadConstraint> constraint, String place) {
+    int groupSize = size.get();
+    String clause = all(groupSize) + " may share a " + place;
     String preference =
         runsOn(Orchestrator.MANAGED)
             ? " (the provider does not guarantee to spread them)"
             : " (the scheduler prefers to spread them)";
     return new Share(
-        1, n, word.map(it -> it == SpreadConstraint.PREFERRED ? share + preference : share));
+        1,
+        groupSize,
+        constraint.map(it -> it == SpreadConstraint.PREFERRED ? clause + preference : clause));
   }
 
-  private String all(int n) {
-    return (n == 2 ? "both " : "all " + n + " ") + noun();
+  private String all(int count) {
+    return (count == 2 ? "both " : "all " + count + " ") + noun();
   }
 
   /** How many a disruption budget lets drains evict at once: all of them if there is none. */
@@ -330,39 +389,47 @@ final class Placement {
   }
 
   private DerivedValue<Integer> fromMinimum(DerivedValue<Integer> minimum) {
-    return minimum.isKnown() ? minimum.with(size, (least, n) -> Math.max(0, n - least)) : minimum;
+    return minimum.isKnown()
+        ? minimum.with(size, (minAvailable, groupSize) -> Math.max(0, groupSize - minAvailable))
+        : minimum;
   }
 
+  /**
+   * How many an update stops at once. A rolling update stops one unless the files say otherwise.
+   */
   DerivedValue<Integer> updateTakes() {
     return facts.most(own(Attributes.STOPPED_PER_UPDATE)).orElse(1);
   }
 
   /** The worse of an update and the drain of one node. */
   Share inMaintenance() {
-    int n = size.get();
-    DerivedValue<Integer> update = updateTakes().map(count -> Math.min(n, count));
-    int updated = update.value().orElse(1);
-    Share node = onOneNode();
-    DerivedValue<Integer> drain = runsOn(Orchestrator.SWARM) ? size : drainTakes();
-    int drained = Math.min(node.worst(), drain.value().orElse(n));
-    if (drained <= updated) {
-      String clause = "an update or a drain takes " + updated + " of " + n + " " + noun();
-      DerivedValue<String> reason = update.map(it -> n == 1 ? "" : clause);
-      return update.isKnown()
-          ? Share.exactly(updated, reason.given(drain.orElse(n)))
-          : new Share(1, n, reason);
+    int groupSize = size.get();
+    DerivedValue<Integer> stoppedByUpdate = updateTakes().map(count -> Math.min(groupSize, count));
+    int updatedCount = stoppedByUpdate.value().orElse(1);
+    Share nodeShare = onOneNode();
+    // Swarm has no disruption budgets, so nothing limits a drain.
+    DerivedValue<Integer> drainLimit = runsOn(Orchestrator.SWARM) ? size : drainTakes();
+    int drainedCount = Math.min(nodeShare.worst(), drainLimit.value().orElse(groupSize));
+    if (drainedCount <= updatedCount) {
+      String clause =
+          "an update or a drain takes " + updatedCount + " of " + groupSize + " " + noun();
+      DerivedValue<String> reason = stoppedByUpdate.map(it -> groupSize == 1 ? "" : clause);
+      return stoppedByUpdate.isKnown()
+          ? Share.exactly(updatedCount, reason.given(drainLimit.orElse(groupSize)))
+          : new Share(1, groupSize, reason);
     }
     String clause =
-        drain.is(n)
+        drainLimit.is(groupSize)
             ? "no disruption budget limits a drain, and "
-            : "the disruption budget lets a drain take " + drained + ", and ";
+            : "the disruption budget lets a drain take " + drainedCount + ", and ";
     return new Share(
-        Math.max(updated, Math.min(node.best(), drained)),
-        drained,
-        drain.with(node.reason(), (takes, shared) -> n == 1 ? "" : clause + shared));
+        Math.max(updatedCount, Math.min(nodeShare.best(), drainedCount)),
+        drainedCount,
+        drainLimit.with(
+            nodeShare.reason(), (limit, nodeReason) -> groupSize == 1 ? "" : clause + nodeReason));
   }
 
-  private static int ceil(int n, int places) {
-    return (n + places - 1) / places;
+  private static int ceilDiv(int count, int places) {
+    return (count + places - 1) / places;
   }
 }

@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * The members or controllers of a store that must agree for it to work. Voters that only decide on
- * a failover, such as Sentinels, are no such quorum; {@link Replication#voters} has them too.
+ * a failover, such as Sentinels, do not form such a quorum, although {@link Replication#voters}
+ * counts them.
  */
 public final class Quorum {
   private static final String RABBITMQ = "rabbitmq";
@@ -27,16 +28,17 @@ public final class Quorum {
 
   /** The quorum of a store; empty unless it is known to need one. Its size may be unknown. */
   public static Optional<Quorum> of(StoreAnalysis store) {
-    if (votes(store)) {
+    if (needsQuorum(store)) {
       return Optional.of(new Quorum(store, Optional.empty()));
     }
+    // RabbitMQ's classic queues are unreplicated shards, but its quorum queues need a majority.
     if (!store.replication().family().is(SHARDS) || !isRabbitMq(store)) {
       return Optional.empty();
     }
     // Clients choose the type of each queue, so no file of the broker needs to show it.
     StoreAnalysis withQuorumQueues =
         StoreVariants.assuming(store, Attribute.setting(RABBITMQ, "x-queue-type"), "quorum");
-    return votes(withQuorumQueues)
+    return needsQuorum(withQuorumQueues)
         ? Optional.of(
             new Quorum(withQuorumQueues, Optional.of("its clients declare quorum queues")))
         : Optional.empty();
@@ -62,8 +64,9 @@ public final class Quorum {
     return assumption;
   }
 
-  private static boolean votes(StoreAnalysis store) {
+  private static boolean needsQuorum(StoreAnalysis store) {
     EffectiveFacts facts = store.facts();
+    // Sentinels only decide on a failover; the primary works without them.
     if (facts.states(Attributes.SENTINELS) || store.replication().voters().is(0)) {
       return false;
     }

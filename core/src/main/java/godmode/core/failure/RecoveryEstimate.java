@@ -15,8 +15,9 @@ import java.util.OptionalLong;
 
 /** Derives from platform, controller and volumes how a component comes back after an outage. */
 public final class RecoveryEstimate {
+
   /** The default {@code node-monitor-grace-period} of Kubernetes 1.32 and later. */
-  private static final long SECONDS_TO_NOTICE = 50;
+  private static final long NODE_FAILURE_DETECTION_SECONDS = 50;
 
   /** The toleration of an unreachable node that Kubernetes adds to a pod without one. */
   private static final Duration DEFAULT_TOLERATION = Duration.ofMinutes(5);
@@ -40,6 +41,7 @@ public final class RecoveryEstimate {
   /** The recovery from an outcome in which the component stops. Seconds exclude its own start. */
   public static Recovery of(Design design, RuleSubject component, FailureOutcome outage) {
     Recovery recovery = new RecoveryEstimate(design, component, outage).byPlatform();
+    // Without failover, a store that the platform does not bring back waits for a manual promotion.
     return recovery.mode() != Mode.AUTOMATIC && outage.causes().contains(Cause.NO_FAILOVER)
         ? manual("a person must promote a replica")
         : recovery;
@@ -64,6 +66,7 @@ public final class RecoveryEstimate {
           ? manual("nothing moves it to another host")
           : Recovery.UNKNOWN;
     }
+    // There is no other zone to move to, or only the provider knows whether it can move.
     if (outage.fault() == Fault.ZONE
         && (platform == Orchestrator.MANAGED || placement.zones().is(1))) {
       return unknown("it is down until its zone is back");
@@ -76,11 +79,14 @@ public final class RecoveryEstimate {
     if (restarts.is(false)) {
       return manual("nothing restarts it");
     }
-    boolean isUnknown = platform == Orchestrator.MACHINES || platform == Orchestrator.COMPOSE;
-    return isUnknown && !restarts.is(true) ? Recovery.UNKNOWN : automatic("");
+    // The other platforms restart a crashed process by default.
+    boolean needsRestartPolicy =
+        platform == Orchestrator.MACHINES || platform == Orchestrator.COMPOSE;
+    return needsRestartPolicy && !restarts.is(true) ? Recovery.UNKNOWN : automatic("");
   }
 
   private Recovery afterMaintenance() {
+    // Two instances have shared one volume, so the state of the data is unknown.
     if (outage.causes().contains(Cause.UPDATE_OVERLAP)) {
       return Recovery.UNKNOWN;
     }
@@ -117,31 +123,36 @@ public final class RecoveryEstimate {
     if (platform != Orchestrator.KUBERNETES) {
       return automatic("");
     }
-    if (outage.fault() == Fault.ZONE && hasDisk() && !placement.storage().is(Storage.REGIONAL)) {
+    if (outage.fault() == Fault.ZONE
+        && hasSingleNodeClaim()
+        && !placement.storage().is(Storage.REGIONAL)) {
       return unknown("a zonal volume does not move to another zone");
     }
+    // Kubernetes runs a StatefulSet's pod at most once, so it waits for proof that the old one is
+    // gone.
     if (controller.is(Controller.STATEFUL_SET)) {
       return unknown("a StatefulSet's pod waits" + UNTIL_DELETED);
     }
-    if (hasDisk()) {
+    if (hasSingleNodeClaim()) {
       return unknown("a ReadWriteOnce volume stays attached" + UNTIL_DELETED);
     }
     if (facts.most(Attributes.NEVER_EVICTED).is(true)) {
       return unknown("its pods tolerate an unreachable node, so they stay" + UNTIL_DELETED);
     }
+    // Only a ReplicaSet is known to replace evicted pods without further conditions.
     if (!controller.is(Controller.REPLICA_SET)) {
       return Recovery.UNKNOWN;
     }
     return new Recovery(
         Mode.AUTOMATIC,
         facts.most(Attributes.TOLERATION).orElse(DEFAULT_TOLERATION).value().stream()
-            .mapToLong(tolerated -> SECONDS_TO_NOTICE + tolerated.toSeconds())
+            .mapToLong(toleration -> NODE_FAILURE_DETECTION_SECONDS + toleration.toSeconds())
             .findFirst(),
         "");
   }
 
   /** Whether it has a claim that is not known to be open to several nodes. */
-  private boolean hasDisk() {
+  private boolean hasSingleNodeClaim() {
     DerivedValue<VolumeAccess> access = facts.get(Attributes.CLAIM_ACCESS);
     return access.isKnown()
         ? access.is(VolumeAccess.ONE_NODE)

@@ -3,7 +3,7 @@ package godmode.core.failure;
 import godmode.core.vocabulary.ReplicationFamily;
 
 /**
- * The effective replication of one store: what is written, else the defaults of its product.
+ * The effective replication of one store: what its files set, else the defaults of its product.
  *
  * @param members how many members hold data
  * @param voters how many vote on leaders or commits: members, controllers or Sentinels; 0 if none
@@ -14,8 +14,8 @@ import godmode.core.vocabulary.ReplicationFamily;
  * @param copiesToRead how many of the copies it takes to read an item: 1 unless it is erasure-coded
  * @param acknowledgments how many copies are guaranteed to have a write when it is acknowledged
  * @param synchronous whether a second copy has a write before it is acknowledged
- * @param automaticFailover whether another copy takes over without a person
- * @param fenced whether a leader that is cut off stops accepting writes
+ * @param automaticFailover whether another copy takes over automatically
+ * @param fenced whether an isolated leader stops accepting writes
  * @param clientsFollow whether all clients reach the new leader after a failover
  */
 public record Replication(
@@ -33,15 +33,18 @@ public record Replication(
     DerivedValue<Boolean> fenced,
     DerivedValue<Boolean> clientsFollow) {
 
-  /** The same store while members leave it in order, so that any one of them can go on. */
+  /**
+   * The same store during orderly shutdowns. Members that leave the group no longer count, so one
+   * remaining member is enough.
+   */
   Replication withoutQuorum() {
-    DerivedValue<Integer> none = DerivedValue.constant(0);
+    DerivedValue<Integer> zero = DerivedValue.constant(0);
     return new Replication(
         family,
         members,
-        none,
+        zero,
         false,
-        none,
+        zero,
         copies,
         DerivedValue.constant(1),
         copiesToRead,
@@ -52,25 +55,25 @@ public record Replication(
         clientsFollow);
   }
 
-  /** Whether some item cannot be read without so many of its copies. */
+  /** Whether some item cannot be read after the loss of this many of its copies. */
   DerivedValue<Boolean> isUnreadableWithout(int lostCopies) {
     // What can be written can be read, and what has no copy cannot.
     if (spareCopies().matches(spare -> lostCopies <= spare)
-        || copies.matches(n -> lostCopies >= n)) {
-      return copies.map(all -> lostCopies >= all);
+        || copies.matches(copyCount -> lostCopies >= copyCount)) {
+      return copies.map(copyCount -> lostCopies >= copyCount);
     }
-    return copies.with(copiesToRead, (all, needed) -> all - lostCopies < needed);
+    return copies.with(copiesToRead, (copyCount, needed) -> copyCount - lostCopies < needed);
   }
 
   /** How many voters may fail; unknown if there are none. */
   public DerivedValue<Integer> spareVoters() {
     return voters.is(0)
         ? DerivedValue.unknown()
-        : voters.with(votesNeeded, (n, needed) -> n - needed);
+        : voters.with(votesNeeded, (voterCount, needed) -> voterCount - needed);
   }
 
   /** How many copies of an item may fail; negative if a write needs more copies than exist. */
   public DerivedValue<Integer> spareCopies() {
-    return copiesNeeded.with(copies, (needed, n) -> n - needed);
+    return copiesNeeded.with(copies, (needed, copyCount) -> copyCount - needed);
   }
 }

@@ -33,9 +33,12 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** Derives the numbers of a store's replication from its facts and its family. */
+/**
+ * Derives the numbers of a store's replication from its facts and its family, which is its kind of
+ * replication, such as consensus or primary and replicas.
+ */
 final class ReplicationResolver {
-  private static final Map<ReplicationStyle, ReplicationFamily> DECLARED_STYLES =
+  private static final Map<ReplicationStyle, ReplicationFamily> FAMILIES_BY_DECLARED_STYLE =
       Map.of(
           ReplicationStyle.SINGLE_COPY, SINGLE_NODE,
           ReplicationStyle.SINGLE_LEADER, PRIMARY_REPLICA,
@@ -43,7 +46,7 @@ final class ReplicationResolver {
           ReplicationStyle.LEADERLESS, LEADERLESS,
           ReplicationStyle.QUORUM, CONSENSUS);
 
-  /** Only a cluster has these. */
+  /** Only a cluster has these attributes. */
   private static final List<Attribute<?>> SIGNS_OF_A_CLUSTER =
       List.of(
           Attributes.REPLICATION_FAMILY,
@@ -73,13 +76,15 @@ final class ReplicationResolver {
     DerivedValue<Integer> copies = copies();
     DerivedValue<Integer> voters = voters();
     DerivedValue<Integer> votesNeeded = votesNeeded(voters);
-    DerivedValue<Boolean> waits = waitsForCopies();
-    DerivedValue<Integer> needed = copiesNeeded(copies, voters, waits);
-    DerivedValue<Integer> acknowledgments = acknowledgments(copies, needed, waits);
+    DerivedValue<Boolean> waitsForCopies = waitsForCopies();
+    DerivedValue<Integer> copiesNeeded = copiesNeeded(copies, voters, waitsForCopies);
+    DerivedValue<Integer> acknowledgments = acknowledgments(copies, copiesNeeded, waitsForCopies);
+    // In these families a write can wait for more copies than its minimum, as Kafka's acks=all
+    // does.
     DerivedValue<Boolean> synchronous =
         family.is(IN_SYNC_REPLICAS) || family.is(SERVERLESS)
-            ? copies.is(1) ? copies.map(one -> false) : waits
-            : acknowledgments.map(n -> n > 1);
+            ? copies.is(1) ? copies.map(singleCopy -> false) : waitsForCopies
+            : acknowledgments.map(count -> count > 1);
     return new Replication(
         family,
         members,
@@ -87,50 +92,54 @@ final class ReplicationResolver {
         hasDedicatedVoters(),
         votesNeeded,
         copies,
-        needed,
+        copiesNeeded,
         isErasureCoded() ? erasureSet(ErasureSet::neededToRead) : constant(1),
         acknowledgments,
         synchronous,
         automaticFailover(),
-        fenced(voters, votesNeeded, needed),
+        fenced(voters, votesNeeded, copiesNeeded),
         clientsFollow());
   }
 
   private DerivedValue<ReplicationFamily> family() {
-    DerivedValue<ReplicationFamily> product = facts.get(Attributes.REPLICATION_FAMILY);
+    DerivedValue<ReplicationFamily> productFamily = facts.get(Attributes.REPLICATION_FAMILY);
     DerivedValue<ReplicationStyle> style = facts.get(Attributes.REPLICATION_STYLE);
     // The design record may add replication that the product lacks, or that godmode cannot tell.
-    boolean isOpen =
-        !product.isKnown()
-            || (product.is(SINGLE_NODE) && !isVendorDefault(style))
-            || (product.is(ReplicationFamily.SHARDS) && product.evidence().isEmpty());
-    if (isOpen && style.matches(DECLARED_STYLES::containsKey)) {
-      return style.map(DECLARED_STYLES::get);
+    boolean isStyleDecisive =
+        !productFamily.isKnown()
+            || (productFamily.is(SINGLE_NODE) && !isVendorDefault(style))
+            || (productFamily.is(ReplicationFamily.SHARDS) && productFamily.evidence().isEmpty());
+    if (isStyleDecisive && style.matches(FAMILIES_BY_DECLARED_STYLE::containsKey)) {
+      return style.map(FAMILIES_BY_DECLARED_STYLE::get);
     }
-    if (product.is(SERVERLESS) && !facts.states(Attributes.REPLICATION_FAMILY)) {
+    if (productFamily.is(SERVERLESS) && !facts.states(Attributes.REPLICATION_FAMILY)) {
       // A container that stands in for a cloud service has none of its replication.
       return members.isKnown() && facts.orchestrator().matches(it -> it != Orchestrator.MANAGED)
           ? constant(SINGLE_NODE)
-          : product;
+          : productFamily;
     }
-    if (isCluster() || !product.evidence().isEmpty()) {
-      return members.is(1) ? product.orElse(SINGLE_NODE) : product;
+    // The product's family applies only with a sign of a cluster, or a setting that selects it.
+    if (isCluster() || !productFamily.evidence().isEmpty()) {
+      return members.is(1) ? productFamily.orElse(SINGLE_NODE) : productFamily;
     }
     DerivedValue<Boolean> joined = facts.most(Attributes.JOINED);
-    DerivedValue<Boolean> separate = facts.get(Attributes.SEPARATE_DATA);
+    DerivedValue<Boolean> separateData = facts.get(Attributes.SEPARATE_DATA);
     if (members.is(1)) {
       return constant(SINGLE_NODE);
     }
-    if (separate.is(true) || (joined.is(false) && !facts.has(ClusteringTrait.JOINS_UNSEEN))) {
-      return (separate.is(true) ? separate : joined).map(unrelated -> SINGLE_NODE);
+    // Instances that do not know each other are unrelated single nodes.
+    if (separateData.is(true) || (joined.is(false) && !facts.has(ClusteringTrait.JOINS_UNSEEN))) {
+      return (separateData.is(true) ? separateData : joined).map(unrelated -> SINGLE_NODE);
     }
-    boolean needsPeers = product.is(CONSENSUS) || product.is(IN_SYNC_REPLICAS);
+    boolean needsPeers = productFamily.is(CONSENSUS) || productFamily.is(IN_SYNC_REPLICAS);
     boolean isStatefulSet = facts.states(Attributes.START_ORDER);
+    // These families need configured peers, and none were found, so the family is unknown. The
+    // exception is a StatefulSet of a product that discovers its peers without configuration.
     return needsPeers
             && members.isKnown()
             && !(isStatefulSet && facts.has(ClusteringTrait.JOINS_UNSEEN))
         ? joined.withoutValue()
-        : product;
+        : productFamily;
   }
 
   private static boolean isVendorDefault(DerivedValue<?> value) {
@@ -148,22 +157,27 @@ final class ReplicationResolver {
             && (!cluster.members().isEmpty() || cluster.declared().mentions(Attributes.MEMBERS)));
   }
 
-  /** Chooses by the family, which is not a ground of the result unless it is unknown. */
-  private <T> DerivedValue<T> byFamily(Function<ReplicationFamily, DerivedValue<T>> how) {
-    return family.value().map(how).orElseGet(family::withoutValue);
+  /**
+   * Chooses a value by the family. The family counts among the facts behind the result only if it
+   * is unknown.
+   */
+  private <T> DerivedValue<T> byFamily(
+      Function<ReplicationFamily, DerivedValue<T>> valueForFamily) {
+    return family.value().map(valueForFamily).orElseGet(family::withoutValue);
   }
 
   private DerivedValue<Integer> membersPerShard() {
     DerivedValue<Integer> shards = facts.most(Attributes.SHARDS).orElse(1);
-    return members.with(shards, (n, groups) -> Math.max(1, n / Math.max(1, groups)));
+    return members.with(
+        shards, (memberCount, shardCount) -> Math.max(1, memberCount / Math.max(1, shardCount)));
   }
 
   private boolean isErasureCoded() {
     return facts.has(Trait.ERASURE_CODED) && family.is(LEADERLESS) && !members.is(1);
   }
 
-  private DerivedValue<Integer> erasureSet(ToIntFunction<ErasureSet> number) {
-    return ErasureSet.number(facts, members, number);
+  private DerivedValue<Integer> erasureSet(ToIntFunction<ErasureSet> property) {
+    return ErasureSet.number(facts, members, property);
   }
 
   private DerivedValue<Integer> copies() {
@@ -171,16 +185,19 @@ final class ReplicationResolver {
       return members;
     }
     if (isErasureCoded()) {
-      DerivedValue<Integer> stated = facts.least(Attributes.REPLICATION_FACTOR);
-      return stated.isUnreadable() ? stated : erasureSet(ErasureSet::members);
+      DerivedValue<Integer> statedFactor = facts.least(Attributes.REPLICATION_FACTOR);
+      // A factor that is set but cannot be read leaves the number of copies unknown.
+      return statedFactor.isUnreadable() ? statedFactor : erasureSet(ErasureSet::members);
     }
     return byFamily(
-        it ->
-            switch (it) {
+        knownFamily ->
+            switch (knownFamily) {
               case SINGLE_NODE, SHARDS -> family.map(unreplicated -> 1);
               case SERVERLESS -> DerivedValue.unknown();
               case PRIMARY_REPLICA, CONSENSUS, IN_SYNC_REPLICAS, LEADERLESS -> {
                 DerivedValue<Integer> factor = replicationFactor().map(n -> Math.max(1, n));
+                // An item cannot have more copies than there are members. Without a factor, every
+                // member of a shard has one.
                 yield (members.isKnown() && factor.isKnown()
                         ? factor.with(members, Math::min)
                         : factor)
@@ -212,17 +229,18 @@ final class ReplicationResolver {
     return facts.least(Attributes.VOTERS).or(() -> byFamily(this::impliedVoters));
   }
 
-  private DerivedValue<Integer> impliedVoters(ReplicationFamily known) {
-    if (known == SINGLE_NODE) {
+  private DerivedValue<Integer> impliedVoters(ReplicationFamily knownFamily) {
+    if (knownFamily == SINGLE_NODE) {
       return constant(0);
     }
     if (facts.has(Trait.SHARDS_VOTE)) {
       return facts.least(Attributes.SHARDS);
     }
+    // A consensus store without a replication factor is one group, in which every member votes.
     if (facts.has(Trait.MEMBERS_VOTE)
         || (family.is(CONSENSUS) && facts.least(Attributes.REPLICATION_FACTOR).isAbsent())) {
-      DerivedValue<Integer> group = family.is(CONSENSUS) ? membersPerShard() : members;
-      return group.with(facts.least(Attributes.ARBITERS).orElse(0), Integer::sum);
+      DerivedValue<Integer> votingMembers = family.is(CONSENSUS) ? membersPerShard() : members;
+      return votingMembers.with(facts.least(Attributes.ARBITERS).orElse(0), Integer::sum);
     }
     return facts.has(ClusteringTrait.LISTS_VOTERS)
         ? facts.least(Attributes.PEERS).orElse(0)
@@ -232,13 +250,13 @@ final class ReplicationResolver {
   private boolean hasDedicatedVoters() {
     DerivedValue<Integer> sentinels = facts.least(Attributes.SENTINELS);
     // Sentinels are sidecars of the members unless their number or Compose says otherwise.
-    boolean apart =
+    boolean sentinelsRunApart =
         sentinels.isKnown()
             && (!sentinels.value().equals(members.value())
                 || facts.orchestrator().is(Orchestrator.COMPOSE));
     // Arbiters vote together with the members, wherever they run.
     return !facts.states(Attributes.ARBITERS)
-        && facts.most(Attributes.DEDICATED_VOTERS).value().orElse(apart);
+        && facts.most(Attributes.DEDICATED_VOTERS).value().orElse(sentinelsRunApart);
   }
 
   private DerivedValue<Integer> votesNeeded(DerivedValue<Integer> voters) {
@@ -247,6 +265,8 @@ final class ReplicationResolver {
     }
     DerivedValue<Integer> majority = voters.map(Majority::of);
     if (facts.states(Attributes.SENTINELS)) {
+      // Sentinels need their quorum to agree on a failure, and a majority to authorize the
+      // failover.
       return majority.with(facts.most(Attributes.SENTINEL_QUORUM).orElse(1), Math::max);
     }
     return facts.has(Trait.FIXED_QUORUM)
@@ -254,26 +274,28 @@ final class ReplicationResolver {
         : facts.least(Attributes.ELECTION_QUORUM).or(() -> majority);
   }
 
-  /** Whether writes wait for other copies, as the server and the least careful client have it. */
+  /** Whether writes wait for other copies, according to the server and the least careful client. */
   private DerivedValue<Boolean> waitsForCopies() {
-    DerivedValue<Boolean> server =
+    DerivedValue<Boolean> serverWaits =
         facts
             .least(Attributes.REPLICATION_MODE)
             .map(ReplicationMode.SYNCHRONOUS::equals)
-            .or(() -> byFamily(it -> constant(it != PRIMARY_REPLICA)));
+            .or(() -> byFamily(knownFamily -> constant(knownFamily != PRIMARY_REPLICA)));
     if (family.is(PRIMARY_REPLICA)) {
-      return unlessCommitsAreLocal(server, false);
+      return unlessCommitsAreLocal(serverWaits, false);
     }
     if (!family.is(CONSENSUS) && !family.is(IN_SYNC_REPLICAS)) {
-      return server;
+      return serverWaits;
     }
+    // Clients choose in these families: one weak client decides, then any other client, then the
+    // server.
     return weakAcknowledgment()
         .map(acknowledgment -> false)
         .or(
             () ->
-                ofClients(Attributes.ACKNOWLEDGED_BY, acknowledgment -> true)
+                firstOfClients(Attributes.ACKNOWLEDGED_BY, acknowledgment -> true)
                     .map(acknowledgment -> true))
-        .or(() -> server);
+        .or(() -> serverWaits);
   }
 
   /**
@@ -281,51 +303,65 @@ final class ReplicationResolver {
    * provider's replication, which copies the disk.
    */
   private <T> DerivedValue<T> unlessCommitsAreLocal(DerivedValue<T> usual, T ifLocal) {
-    DerivedValue<Boolean> local = facts.most(Attributes.LOCAL_COMMITS).orElse(false);
-    return local.is(false) || usual.is(ifLocal) || facts.orchestrator().is(Orchestrator.MANAGED)
+    DerivedValue<Boolean> localCommits = facts.most(Attributes.LOCAL_COMMITS).orElse(false);
+    return localCommits.is(false)
+            || usual.is(ifLocal)
+            || facts.orchestrator().is(Orchestrator.MANAGED)
         ? usual
-        : local.map(yes -> ifLocal);
+        : localCommits.map(isLocal -> ifLocal);
   }
 
   /** The setting of a client that waits for no other copy; unknown if there is none. */
   private DerivedValue<WriteAcknowledgment> weakAcknowledgment() {
-    return ofClients(
+    return firstOfClients(
         Attributes.ACKNOWLEDGED_BY,
         Set.of(WriteAcknowledgment.NONE, WriteAcknowledgment.LEADER)::contains);
   }
 
-  private <T> DerivedValue<T> ofClients(Attribute<T> attribute, Predicate<T> wanted) {
+  /**
+   * The value of an attribute on the first client connection where it passes the test; else
+   * unknown.
+   */
+  private <T> DerivedValue<T> firstOfClients(Attribute<T> attribute, Predicate<T> isWanted) {
     return clients.stream()
         .map(link -> DerivedValue.of(link.fact(attribute)))
-        .filter(value -> value.matches(wanted))
+        .filter(value -> value.matches(isWanted))
         .findFirst()
         .orElseGet(DerivedValue::unknown);
   }
 
   private DerivedValue<Integer> copiesNeeded(
-      DerivedValue<Integer> copies, DerivedValue<Integer> voters, DerivedValue<Boolean> waits) {
+      DerivedValue<Integer> copies,
+      DerivedValue<Integer> voters,
+      DerivedValue<Boolean> waitsForCopies) {
     if (isErasureCoded()) {
       return erasureSet(ErasureSet::neededToWrite);
     }
     return byFamily(
-        it ->
-            switch (it) {
+        knownFamily ->
+            switch (knownFamily) {
               case SINGLE_NODE, SHARDS, SERVERLESS -> constant(1);
               case PRIMARY_REPLICA ->
                   unlessCommitsAreLocal(
                       facts
                           .most(Attributes.SYNCHRONOUS_COPIES)
                           .or(() -> facts.most(Attributes.MIN_REPLICAS_TO_WRITE))
+                          // The settings count replicas only, so the primary is added.
                           .map(replicas -> replicas + 1)
                           .orElse(1),
                       1);
               case CONSENSUS -> {
-                if (waits.is(false) && voters.matches(n -> n > 0)) {
-                  yield waits.map(no -> 1);
+                // If clients do not wait, the leader's copy is enough. The voters' quorum is
+                // checked separately.
+                if (waitsForCopies.is(false) && voters.matches(n -> n > 0)) {
+                  yield waitsForCopies.map(doesNotWait -> 1);
                 }
                 boolean hasArbiters = facts.least(Attributes.ARBITERS).matches(n -> n > 0);
-                DerivedValue<Integer> group = hasArbiters ? voters : copies;
-                yield group.with(copies, (n, all) -> Math.min(all, n / 2 + 1));
+                // Arbiters raise the majority but hold no data, so it is capped at the number of
+                // copies.
+                DerivedValue<Integer> majorityBase = hasArbiters ? voters : copies;
+                yield majorityBase.with(
+                    copies, (groupSize, copyCount) -> Math.min(copyCount, groupSize / 2 + 1));
               }
               case IN_SYNC_REPLICAS -> facts.most(Attributes.MIN_INSYNC_REPLICAS).orElse(1);
               case LEADERLESS ->
@@ -334,35 +370,39 @@ final class ReplicationResolver {
                       .or(
                           () ->
                               facts.has(Trait.MAJORITY_WRITES)
-                                  ? copies.map(n -> n / 2 + 1)
+                                  ? copies.map(copyCount -> copyCount / 2 + 1)
                                   : constant(1));
             });
   }
 
   private DerivedValue<Integer> acknowledgments(
-      DerivedValue<Integer> copies, DerivedValue<Integer> needed, DerivedValue<Boolean> waits) {
+      DerivedValue<Integer> copies,
+      DerivedValue<Integer> copiesNeeded,
+      DerivedValue<Boolean> waitsForCopies) {
     if (copies.is(1)) {
       return copies;
     }
-    return waits.flatMap(
-        yes -> {
-          if (!yes) {
+    return waitsForCopies.flatMap(
+        waits -> {
+          if (!waits) {
             return constant(1);
           }
           // A primary may wait for a standby while it has one, and go on alone when it has none.
           return family.is(PRIMARY_REPLICA) || facts.has(Trait.SLOPPY_QUORUM)
-              ? needed.map(n -> Math.max(2, n))
-              : needed;
+              ? copiesNeeded.map(n -> Math.max(2, n))
+              : copiesNeeded;
         });
   }
 
   private DerivedValue<Boolean> automaticFailover() {
+    // The snapshot trait identifies Redis and its forks. Unassigned Sentinels may monitor this
+    // store.
     if (facts.has(Trait.SNAPSHOTS)
         && family.is(PRIMARY_REPLICA)
         && facts.get(Attributes.FAILOVER).isAbsent()
         && design.hasUnassignedSentinels()) {
-      String why = "godmode could not tell which server the Sentinels watch";
-      return DerivedValue.of(new Fact.Unknown<>(Attributes.FAILOVER, facts.store().id(), why))
+      String reason = "godmode could not tell which server the Sentinels watch";
+      return DerivedValue.of(new Fact.Unknown<>(Attributes.FAILOVER, facts.store().id(), reason))
           .withoutValue();
     }
     return facts
@@ -385,15 +425,19 @@ final class ReplicationResolver {
       DerivedValue<Integer> votesNeeded,
       DerivedValue<Integer> copiesNeeded) {
     DerivedValue<String> override = facts.least(Attributes.QUORUM_OVERRIDE);
+    // A setting that overrides the quorum lets a minority continue.
     if (!override.isAbsent()) {
       return override.map(setting -> false);
     }
+    // A provider is assumed to fence the old primary when it fails over.
     if (facts.orchestrator().is(Orchestrator.MANAGED)) {
       return facts.states(Attributes.FENCED) ? facts.least(Attributes.FENCED) : constant(true);
     }
-    DerivedValue<Boolean> twoQuorums = votesNeeded.with(voters, (q, n) -> q > 0 && 2 * q <= n);
-    if (twoQuorums.is(true) || twoQuorums.isUnmodelled()) {
-      return twoQuorums.map(yes -> false);
+    // A quorum of half the voters or fewer can form on both sides of a partition.
+    DerivedValue<Boolean> allowsTwoQuorums =
+        votesNeeded.with(voters, (quorum, voterCount) -> quorum > 0 && 2 * quorum <= voterCount);
+    if (allowsTwoQuorums.is(true) || allowsTwoQuorums.isUnmodelled()) {
+      return allowsTwoQuorums.map(allowed -> false);
     }
     // An isolated Kafka leader does not step down, and its minimum applies only to acks=all.
     if (family.is(IN_SYNC_REPLICAS) && weakAcknowledgment().isKnown()) {
@@ -415,9 +459,9 @@ final class ReplicationResolver {
   /** Clients are assumed to follow unless the files show one that does not. */
   private DerivedValue<Boolean> clientsFollow() {
     return Stream.of(
-            ofClients(Attributes.FOLLOWS_PRIMARY, follows -> !follows),
+            firstOfClients(Attributes.FOLLOWS_PRIMARY, follows -> !follows),
             facts.least(Attributes.FOLLOWS_PRIMARY),
-            ofClients(Attributes.FOLLOWS_PRIMARY, follows -> follows))
+            firstOfClients(Attributes.FOLLOWS_PRIMARY, follows -> follows))
         .filter(follows -> follows.isKnown() || follows.isUnmodelled())
         .findFirst()
         .orElse(constant(true));

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * when manifests become a chart, a resource becomes a module, or an operator takes over.
  */
 final class RewrittenStores {
-  /** Words that say what a store is, and not which one. */
+
+  /** Words that name a kind of store, and so do not identify a particular one. */
   private static final Set<String> GENERIC_WORDS =
       Set.of(
           "db",
@@ -41,29 +42,33 @@ final class RewrittenStores {
           "postgres",
           "mongo");
 
-  /** Two stores of one product may be the same if they share one of these marks. */
+  /** Derives marks from a store. Two stores of one product may be the same if they share a mark. */
   private interface Sign {
     Collection<String> marks(StoreAnalysis store, List<Design> revision);
   }
 
+  /**
+   * From the strongest to the weakest: the same name, a shared word in the name, a shared user, and
+   * being the only store of its product.
+   */
   private static final List<Sign> SIGNS =
       List.of(
           (store, revision) -> List.of(store.component()),
-          (store, revision) -> ownWords(store),
+          (store, revision) -> distinctiveWords(store),
           (store, revision) -> StoreUsers.of(store.design(), store.component()),
           (store, revision) ->
               isOnlyOneOfItsProduct(store, revision) ? List.of("only") : List.of());
 
-  private final List<Design> before;
-  private final List<Design> after;
+  private final List<Design> designsBefore;
+  private final List<Design> designsAfter;
   private final Set<Environment> environmentsBefore;
   private final Set<Environment> environmentsAfter;
 
-  RewrittenStores(List<Design> before, List<Design> after) {
-    this.before = before;
-    this.after = after;
-    this.environmentsBefore = environments(before);
-    this.environmentsAfter = environments(after);
+  RewrittenStores(List<Design> designsBefore, List<Design> designsAfter) {
+    this.designsBefore = designsBefore;
+    this.designsAfter = designsAfter;
+    this.environmentsBefore = environments(designsBefore);
+    this.environmentsAfter = environments(designsAfter);
   }
 
   private static Set<Environment> environments(List<Design> designs) {
@@ -79,33 +84,38 @@ final class RewrittenStores {
     List<StoreAnalysis> removed = new ArrayList<>(matching.removed());
     List<StoreAnalysis> added = new ArrayList<>(matching.added());
     for (Sign sign : SIGNS) {
-      Map<StoreAnalysis, Collection<String>> marks = new HashMap<>();
-      removed.forEach(old -> marks.put(old, sign.marks(old, before)));
-      added.forEach(now -> marks.put(now, sign.marks(now, after)));
+      Map<StoreAnalysis, Collection<String>> marksByStore = new HashMap<>();
+      removed.forEach(earlier -> marksByStore.put(earlier, sign.marks(earlier, designsBefore)));
+      added.forEach(later -> marksByStore.put(later, sign.marks(later, designsAfter)));
       BiPredicate<StoreAnalysis, StoreAnalysis> shareMark =
-          (old, now) ->
+          (earlier, later) ->
               !Collections.disjoint(
-                  marks.getOrDefault(old, List.of()), marks.getOrDefault(now, List.of()));
+                  marksByStore.getOrDefault(earlier, List.of()),
+                  marksByStore.getOrDefault(later, List.of()));
       Map<StoreAnalysis, List<StoreAnalysis>> successors =
           removed.stream()
               .collect(
                   Collectors.toMap(
-                      old -> old,
-                      old ->
+                      earlier -> earlier,
+                      earlier ->
                           preferringProduction(
                               added.stream()
-                                  .filter(now -> shareMark.test(old, now) && canSucceed(old, now))
+                                  .filter(
+                                      later ->
+                                          shareMark.test(earlier, later)
+                                              && canSucceed(earlier, later))
                                   .toList())));
-      Map<StoreAnalysis, Long> predecessors =
+      Map<StoreAnalysis, Long> predecessorCounts =
           successors.values().stream()
               .flatMap(List::stream)
-              .collect(Collectors.groupingBy(now -> now, Collectors.counting()));
-      for (StoreAnalysis old : List.copyOf(removed)) {
-        List<StoreAnalysis> its = successors.getOrDefault(old, List.of());
-        if (its.size() == 1 && predecessors.getOrDefault(its.get(0), 0L) == 1) {
-          pairs.add(new StoreBeforeAndAfter(old, its.get(0)));
-          removed.remove(old);
-          added.remove(its.get(0));
+              .collect(Collectors.groupingBy(later -> later, Collectors.counting()));
+      for (StoreAnalysis earlier : List.copyOf(removed)) {
+        List<StoreAnalysis> candidates = successors.getOrDefault(earlier, List.of());
+        // Only a match that is unambiguous in both directions is a pair.
+        if (candidates.size() == 1 && predecessorCounts.getOrDefault(candidates.get(0), 0L) == 1) {
+          pairs.add(new StoreBeforeAndAfter(earlier, candidates.get(0)));
+          removed.remove(earlier);
+          added.remove(candidates.get(0));
         }
       }
     }
@@ -119,23 +129,23 @@ final class RewrittenStores {
     return production.isEmpty() ? stores : production;
   }
 
-  private boolean canSucceed(StoreAnalysis old, StoreAnalysis now) {
-    return isSameEnvironment(old.environment().base(), now.environment().base())
-        && isSameProduct(old, now);
+  private boolean canSucceed(StoreAnalysis earlier, StoreAnalysis later) {
+    return isSameEnvironment(earlier.environment().base(), later.environment().base())
+        && isSameProduct(earlier, later);
   }
 
   /** A rewrite can give an environment its first name, or take it away. */
-  private boolean isSameEnvironment(Environment old, Environment now) {
-    return old.equals(now)
-        || ((old.equals(Environment.DEFAULT) || now.equals(Environment.DEFAULT))
-            && !environmentsAfter.contains(old)
-            && !environmentsBefore.contains(now)
-            && old.isForDevelopment() == now.isForDevelopment());
+  private boolean isSameEnvironment(Environment earlier, Environment later) {
+    return earlier.equals(later)
+        || ((earlier.equals(Environment.DEFAULT) || later.equals(Environment.DEFAULT))
+            && !environmentsAfter.contains(earlier)
+            && !environmentsBefore.contains(later)
+            && earlier.isForDevelopment() == later.isForDevelopment());
   }
 
-  private static boolean isSameProduct(StoreAnalysis one, StoreAnalysis other) {
-    return !product(one).isEmpty()
-        && CompatibleProtocols.areCompatible(product(one), product(other));
+  private static boolean isSameProduct(StoreAnalysis first, StoreAnalysis second) {
+    return !product(first).isEmpty()
+        && CompatibleProtocols.areCompatible(product(first), product(second));
   }
 
   private static String product(StoreAnalysis store) {
@@ -147,18 +157,20 @@ final class RewrittenStores {
             .filter(design -> design.environment().base().equals(store.environment().base()))
             .flatMap(design -> design.clusters().stream())
             .flatMap(cluster -> cluster.technology().stream())
-            .filter(it -> CompatibleProtocols.areCompatible(it.id(), product(store)))
+            .filter(
+                technology -> CompatibleProtocols.areCompatible(technology.id(), product(store)))
             .count()
         == 1;
   }
 
   /** The words of its name that tell it from other stores: {@code orders} in {@code orders-db}. */
-  private static Set<String> ownWords(StoreAnalysis store) {
+  private static Set<String> distinctiveWords(StoreAnalysis store) {
     Set<String> words =
         Stream.of(store.component().toLowerCase(Locale.ROOT).split("[^a-z]+", -1))
             .filter(word -> word.length() > 1 && !GENERIC_WORDS.contains(word))
             .filter(word -> !CompatibleProtocols.areCompatible(word, product(store)))
             .collect(Collectors.toCollection(HashSet::new));
+    // A word such as "prod" names the environment, which all its stores share.
     words.removeIf(word -> Environment.named(word).equals(store.environment().base()));
     return words;
   }

@@ -21,10 +21,13 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Compares the margins of a store, which can shrink while every outcome stays the same. */
+/**
+ * Compares the safety margins of a store in two revisions: members, copies, storage, spread and
+ * users. A margin can shrink while the outcome of every fault stays the same.
+ */
 final class SafetyMarginDifferences {
   private final StoreBeforeAndAfter store;
-  private final List<StoreDifference> found = new ArrayList<>();
+  private final List<StoreDifference> differences = new ArrayList<>();
 
   private SafetyMarginDifferences(StoreBeforeAndAfter store) {
     this.store = store;
@@ -32,17 +35,23 @@ final class SafetyMarginDifferences {
 
   static List<StoreDifference> of(StoreBeforeAndAfter store) {
     SafetyMarginDifferences margins = new SafetyMarginDifferences(store);
-    margins.size();
-    margins.storage("", StoreAnalysis::placement);
-    margins.storage("voters-", StoreAnalysis::voterPlacement);
-    margins.placement("members", StoreAnalysis::placement);
-    margins.placement("voters", StoreAnalysis::voterPlacement);
-    margins.topics();
-    margins.users();
-    return margins.found;
+    margins.compareSizes();
+    margins.compareStorage("", StoreAnalysis::placement);
+    margins.compareStorage("voters-", StoreAnalysis::voterPlacement);
+    margins.comparePlacement("members", StoreAnalysis::placement);
+    margins.comparePlacement("voters", StoreAnalysis::voterPlacement);
+    margins.compareTopics();
+    margins.compareUsers();
+    return margins.differences;
   }
 
-  /** The difference of a value of which more is better, if it is known in both revisions. */
+  /**
+   * The difference of a value of which more is better, if it is known in both revisions.
+   *
+   * @param topic the key that identifies the difference
+   * @param value reads the value from one revision of the store
+   * @param clause describes the change, given the earlier and the later value
+   */
   static <T> Optional<StoreDifference> compare(
       StoreBeforeAndAfter store,
       String topic,
@@ -64,20 +73,20 @@ final class SafetyMarginDifferences {
                 after));
   }
 
-  private <T extends Comparable<T>> Optional<StoreDifference> more(
+  private <T extends Comparable<T>> Optional<StoreDifference> moreIsBetter(
       String topic,
       Function<StoreAnalysis, DerivedValue<T>> value,
       BiFunction<T, T, String> clause) {
     return compare(store, topic, value, Comparator.<T>naturalOrder(), clause);
   }
 
-  static String count(int n, String singular, String plural) {
-    return n + " " + (n == 1 ? singular : plural);
+  static String count(int number, String singular, String plural) {
+    return number + " " + (number == 1 ? singular : plural);
   }
 
-  private void size() {
+  private void compareSizes() {
     Optional<StoreDifference> tolerated =
-        more(
+        moreIsBetter(
             "tolerated",
             it -> it.margins().tolerated(),
             (was, now) ->
@@ -86,32 +95,37 @@ final class SafetyMarginDifferences {
                     + "; it tolerated "
                     + was);
     Optional<StoreDifference> copies =
-        more(
+        moreIsBetter(
             "copies",
             it -> it.replication().copies(),
             (was, now) -> "keeps " + count(now, "copy", "copies") + " of its data; it kept " + was);
     Optional<StoreDifference> members =
-        more(
+        moreIsBetter(
             "members",
             StoreAnalysis::members,
             (was, now) -> "has " + count(now, "member", "members") + "; it had " + was);
-    tolerated.ifPresent(found::add);
-    boolean allHaveCopies =
+    tolerated.ifPresent(differences::add);
+    boolean everyMemberHasCopy =
         store.after().members().value().equals(store.after().replication().copies().value());
-    if (tolerated.isEmpty() || !allHaveCopies) {
-      copies.or(() -> members).map(it -> isSpareless() ? it.as(NEUTRAL) : it).ifPresent(found::add);
+    // If every member has a copy, the sentence on tolerated failures already covers the new size.
+    if (tolerated.isEmpty() || !everyMemberHasCopy) {
+      copies
+          .or(() -> members)
+          .map(difference -> isResizeWithoutEffect() ? difference.as(NEUTRAL) : difference)
+          .ifPresent(differences::add);
     }
+    // A change of the voters alone is reported only if nothing above explains it.
     if (tolerated.isEmpty() && members.isEmpty()) {
-      more(
+      moreIsBetter(
               "voters",
               SafetyMarginDifferences::listedVoters,
               (was, now) -> "has " + count(now, "voter", "voters") + "; it had " + was)
-          .map(it -> isSpareless() ? it.as(NEUTRAL) : it)
-          .ifPresent(found::add);
+          .map(difference -> isResizeWithoutEffect() ? difference.as(NEUTRAL) : difference)
+          .ifPresent(differences::add);
     }
     if (store.before().members().isKnown() && !store.after().members().isKnown()) {
       String clause = "has an unknown number of members; it had " + store.before().members().get();
-      found.add(
+      differences.add(
           StoreDifference.of(
               "members",
               NEUTRAL,
@@ -128,32 +142,36 @@ final class SafetyMarginDifferences {
     return voters.is(0) && voters.evidence().isEmpty() ? voters.withoutValue() : voters;
   }
 
-  /** Whether only members came or went that add nothing: an even voter, or unrelated instances. */
-  private boolean isSpareless() {
+  /**
+   * Whether the change only adds or removes members that give no tolerance: the voter that makes
+   * the count even, or unrelated instances.
+   */
+  private boolean isResizeWithoutEffect() {
     Replication before = store.before().replication();
     Replication after = store.after().replication();
-    boolean evenVoter =
+    boolean isEvenVoter =
         before.family().is(ReplicationFamily.CONSENSUS)
             && !before.voters().value().equals(after.voters().value())
             && before.spareVoters().matches(spare -> spare > 0 && after.spareVoters().is(spare))
             && before.copies().value().equals(before.voters().value())
             && after.copies().value().equals(after.voters().value());
-    return evenVoter
+    return isEvenVoter
         || (before.family().is(ReplicationFamily.SINGLE_NODE)
             && after.family().is(ReplicationFamily.SINGLE_NODE)
             && !after.members().is(0));
   }
 
-  private void storage(String prefix, Function<StoreAnalysis, Placement> group) {
-    String whose = prefix.isEmpty() ? "its data " : "the data of its voters ";
+  private void compareStorage(String topicPrefix, Function<StoreAnalysis, Placement> placementOf) {
+    String dataPhrase = topicPrefix.isEmpty() ? "its data " : "the data of its voters ";
     compare(
             store,
-            prefix + "storage",
-            it -> group.apply(it).storage(),
+            topicPrefix + "storage",
+            it -> placementOf.apply(it).storage(),
             Comparator.comparing(SafetyMarginDifferences::durability),
-            (was, now) -> "keeps " + whose + place(now) + "; it was " + place(was))
-        .map(it -> store.isCache() ? it.as(NEUTRAL) : it)
-        .ifPresent(found::add);
+            (was, now) -> "keeps " + dataPhrase + place(now) + "; it was " + place(was))
+        // A cache can be rebuilt, so where it keeps its data is no risk.
+        .map(difference -> store.isCache() ? difference.as(NEUTRAL) : difference)
+        .ifPresent(differences::add);
   }
 
   /** A claim of an unknown class may be a network volume, and all volatile places are alike. */
@@ -177,54 +195,60 @@ final class SafetyMarginDifferences {
     };
   }
 
-  private void placement(String noun, Function<StoreAnalysis, Placement> group) {
-    String prefix = noun.equals("voters") ? "voters-" : "";
-    Placement before = group.apply(store.before());
-    Placement after = group.apply(store.after());
-    more(
-            prefix + "drain-finishes",
-            it -> group.apply(it).drainFinishes(),
-            (was, now) ->
-                now
+  private void comparePlacement(String noun, Function<StoreAnalysis, Placement> placementOf) {
+    String topicPrefix = noun.equals("voters") ? "voters-" : "";
+    Placement before = placementOf.apply(store.before());
+    Placement after = placementOf.apply(store.after());
+    moreIsBetter(
+            topicPrefix + "drain-finishes",
+            it -> placementOf.apply(it).drainFinishes(),
+            (finishedBefore, finishesNow) ->
+                finishesNow
                     ? "no longer blocks node drains"
                     : "blocks node drains: none of its " + noun + " may be evicted")
-        .ifPresent(found::add);
+        .ifPresent(differences::add);
+    // Spread and drain limits mean nothing for a single process.
     if (!before.size().matches(n -> n > 1) || !after.size().matches(n -> n > 1)) {
       return;
     }
-    more(
-            prefix + "spread",
-            it -> group.apply(it).nodeSpread(),
+    moreIsBetter(
+            topicPrefix + "spread",
+            it -> placementOf.apply(it).nodeSpread(),
             (was, now) -> spread(noun, "nodes", was, now))
+        // A move to or from a single host changes the spread only as a side effect.
         .filter(it -> store.before().isOnOneHost() == store.after().isOnOneHost())
-        .ifPresent(found::add);
-    more(
-            prefix + "zone-spread",
-            it -> group.apply(it).zoneSpread(),
+        .ifPresent(differences::add);
+    moreIsBetter(
+            topicPrefix + "zone-spread",
+            it -> placementOf.apply(it).zoneSpread(),
             (was, now) -> spread(noun, "zones", was, now))
-        .ifPresent(found::add);
-    if (prefix.isEmpty()) {
-      more(
+        .ifPresent(differences::add);
+    if (topicPrefix.isEmpty()) {
+      moreIsBetter(
               "zones",
-              it -> group.apply(it).zones(),
+              it -> placementOf.apply(it).zones(),
               (was, now) -> "runs in " + count(now, "zone", "zones") + "; it ran in " + was)
-          .ifPresent(found::add);
+          .ifPresent(differences::add);
     }
     // No budget is the same at every size, and a budget that blocks drains is judged above.
-    Function<StoreAnalysis, DerivedValue<Integer>> limit =
-        it ->
-            group
-                .apply(it)
+    Function<StoreAnalysis, DerivedValue<Integer>> evictionLimit =
+        analysis ->
+            placementOf
+                .apply(analysis)
                 .drainTakes()
                 .with(
-                    group.apply(it).size(),
-                    (takes, n) -> takes >= n ? Integer.MAX_VALUE : Math.max(1, takes));
-    boolean resized = !before.size().value().equals(after.size().value());
+                    placementOf.apply(analysis).size(),
+                    (evictable, groupSize) ->
+                        evictable >= groupSize ? Integer.MAX_VALUE : Math.max(1, evictable));
+    boolean isResized = !before.size().value().equals(after.size().value());
     compare(
             store,
-            prefix + "drain",
-            limit,
-            Comparator.<Integer, Integer>comparing(n -> resized && n < Integer.MAX_VALUE ? 1 : n)
+            topicPrefix + "drain",
+            evictionLimit,
+            // Limits for different sizes are not comparable, so only having one counts. Lower is
+            // better.
+            Comparator.<Integer, Integer>comparing(
+                    limit -> isResized && limit < Integer.MAX_VALUE ? 1 : limit)
                 .reversed(),
             (was, now) ->
                 "lets drains evict "
@@ -235,12 +259,12 @@ final class SafetyMarginDifferences {
                     + noun
                     + " at once; they could evict "
                     + evicted(before))
-        .ifPresent(found::add);
+        .ifPresent(differences::add);
   }
 
   private static String evicted(Placement group) {
-    int takes = group.drainTakes().get();
-    return group.size().is(takes) ? "all" : takes == 0 ? "none" : String.valueOf(takes);
+    int evictable = group.drainTakes().get();
+    return group.size().is(evictable) ? "all" : evictable == 0 ? "none" : String.valueOf(evictable);
   }
 
   private static String spread(
@@ -257,38 +281,44 @@ final class SafetyMarginDifferences {
   }
 
   /** Topics may keep fewer copies, or wait for more, than the default of their broker. */
-  private void topics() {
-    Map<String, MessageChannel> old =
+  private void compareTopics() {
+    Map<String, MessageChannel> earlierTopicsById =
         topicsOf(store.before()).stream()
-            .collect(Collectors.toMap(MessageChannel::id, it -> it, (a, b) -> a));
+            .collect(Collectors.toMap(MessageChannel::id, it -> it, (first, duplicate) -> first));
     for (MessageChannel topic : topicsOf(store.after())) {
-      MessageChannel was = old.get(topic.id());
-      if (was == null || store.after().members().is(1)) {
+      MessageChannel earlierTopic = earlierTopicsById.get(topic.id());
+      // A new topic has nothing to compare with, and a single broker cannot replicate.
+      if (earlierTopic == null || store.after().members().is(1)) {
         continue;
       }
-      Function<StoreAnalysis, MessageChannel> of = it -> it == store.before() ? was : topic;
+      Function<StoreAnalysis, MessageChannel> topicIn =
+          analysis -> analysis == store.before() ? earlierTopic : topic;
       Optional<StoreDifference> copies =
-          more(
+          moreIsBetter(
               "topic " + topic.id(),
-              it -> DerivedValue.of(of.apply(it).fact(Attributes.REPLICATION_FACTOR)),
-              (then, now) ->
+              it -> DerivedValue.of(topicIn.apply(it).fact(Attributes.REPLICATION_FACTOR)),
+              (was, now) ->
                   "keeps "
                       + count(now, "copy", "copies")
                       + " of "
                       + topic.id()
                       + "; it kept "
-                      + then);
-      DerivedValue<Integer> before = spare(was, store.before());
-      DerivedValue<Integer> after = spare(topic, store.after());
-      boolean ownSettings =
-          copies.isPresent() || !minimum(was).value().equals(minimum(topic).value());
-      if (ownSettings && before.matches(n -> n > 0) && after.matches(n -> n <= 0)) {
+                      + was);
+      DerivedValue<Integer> spareBefore = spareCopies(earlierTopic, store.before());
+      DerivedValue<Integer> spareAfter = spareCopies(topic, store.after());
+      // A change of the broker's defaults is reported for the broker, not for each topic.
+      boolean topicSettingsChanged =
+          copies.isPresent()
+              || !minInSyncReplicas(earlierTopic).value().equals(minInSyncReplicas(topic).value());
+      if (topicSettingsChanged
+          && spareBefore.matches(n -> n > 0)
+          && spareAfter.matches(n -> n <= 0)) {
         String clause = "no longer accepts writes to " + topic.id() + " after the loss of a member";
-        found.add(
+        differences.add(
             StoreDifference.of(
-                "topic " + topic.id(), WORSE, Stake.TOLERANCE, clause, before, after));
+                "topic " + topic.id(), WORSE, Stake.TOLERANCE, clause, spareBefore, spareAfter));
       } else {
-        copies.ifPresent(found::add);
+        copies.ifPresent(differences::add);
       }
     }
   }
@@ -299,45 +329,46 @@ final class SafetyMarginDifferences {
         .toList();
   }
 
-  private static DerivedValue<Integer> minimum(MessageChannel topic) {
+  private static DerivedValue<Integer> minInSyncReplicas(MessageChannel topic) {
     return DerivedValue.of(topic.fact(Attributes.MIN_INSYNC_REPLICAS));
   }
 
-  private static DerivedValue<Integer> spare(MessageChannel topic, StoreAnalysis broker) {
+  private static DerivedValue<Integer> spareCopies(MessageChannel topic, StoreAnalysis broker) {
     return DerivedValue.of(topic.fact(Attributes.REPLICATION_FACTOR))
         .with(
-            minimum(topic).or(broker.replication()::copiesNeeded),
+            minInSyncReplicas(topic).or(broker.replication()::copiesNeeded),
             (copies, needed) -> copies - needed);
   }
 
   /** Sharing is the purpose of a broker or a coordinator, and a risk for any other store. */
-  private void users() {
-    List<String> before = store.before().margins().users();
-    List<String> after = store.after().margins().users();
-    if (before.size() == after.size() || !(store.after().subject() instanceof Cluster cluster)) {
+  private void compareUsers() {
+    List<String> usersBefore = store.before().margins().users();
+    List<String> usersAfter = store.after().margins().users();
+    if (usersBefore.size() == usersAfter.size()
+        || !(store.after().subject() instanceof Cluster cluster)) {
       return;
     }
-    boolean grew = after.size() > before.size();
-    List<String> others = new ArrayList<>(grew ? after : before);
-    others.removeAll(grew ? before : after);
-    boolean shared =
-        Math.max(before.size(), after.size()) > 1
+    boolean grew = usersAfter.size() > usersBefore.size();
+    List<String> changedUsers = new ArrayList<>(grew ? usersAfter : usersBefore);
+    changedUsers.removeAll(grew ? usersBefore : usersAfter);
+    boolean isSharingRisky =
+        Math.max(usersBefore.size(), usersAfter.size()) > 1
             && cluster.type() != ComponentType.BROKER
             && cluster.type() != ComponentType.COORDINATION;
     List<Fact<?>> connections =
         store.after().design().linksTo(cluster.id()).stream()
-            .filter(link -> others.contains(link.source()))
+            .filter(link -> changedUsers.contains(link.source()))
             .flatMap(link -> link.facts().all().stream())
             .toList();
     String clause =
         (grew ? "is now also used by " : "is no longer used by ")
-            + String.join(", ", others)
+            + String.join(", ", changedUsers)
             + "; it has "
-            + count(after.size(), "user", "users")
+            + count(usersAfter.size(), "user", "users")
             + " and had "
-            + before.size();
-    ChangeDirection direction = shared ? grew ? WORSE : BETTER : NEUTRAL;
-    found.add(
+            + usersBefore.size();
+    ChangeDirection direction = isSharingRisky ? grew ? WORSE : BETTER : NEUTRAL;
+    differences.add(
         new StoreDifference("users", direction, Stake.MARGIN, clause, List.of(), connections));
   }
 }

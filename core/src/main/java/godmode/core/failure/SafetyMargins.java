@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The numbers behind the outcomes of a store. They can shrink while every outcome stays the same.
  *
- * @param tolerated how many of the worst members may fail while writes continue
+ * @param tolerated how many members may fail, in the worst case, while writes continue
  * @param copies on how many members each item is kept
  * @param spread how strictly members are kept on different nodes
  * @param zoneSpread how strictly members are kept in different zones

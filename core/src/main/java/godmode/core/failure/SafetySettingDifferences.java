@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Compares the settings that guard a store against faults which the outcomes do not show. */
+/**
+ * Compares two revisions of the settings that protect a store, such as backups, flushing and
+ * fencing. The computed outcomes of faults do not show all of their effects.
+ */
 final class SafetySettingDifferences {
   private final StoreBeforeAndAfter store;
 
@@ -25,40 +28,44 @@ final class SafetySettingDifferences {
     this.store = store;
   }
 
-  /** What protects acknowledged writes, usually at the cost of availability. */
+  /** The changes to what protects acknowledged writes, usually at the cost of availability. */
   List<StoreDifference> protections() {
     if (!store.isReplicated()) {
       return List.of();
     }
     return Stream.of(
-            toggle(
+            compareFlag(
                 "acknowledgments",
                 it -> it.replication().acknowledgments().map(copies -> copies > 1),
                 "now acknowledges a write only when a second copy has it",
                 "may now acknowledge a write that only one copy has"),
-            toggle(
+            compareFlag(
                 "fencing",
                 it -> it.replication().fenced(),
                 "now stops writes on an isolated member",
                 "no longer stops writes on an isolated member"),
-            toggle(
+            compareFlag(
                 "unclean-election",
-                it -> it.facts().most(Attributes.UNCLEAN_LEADER_ELECTION).map(on -> !on),
+                it ->
+                    it.facts()
+                        .most(Attributes.UNCLEAN_LEADER_ELECTION)
+                        .map(isUnclean -> !isUnclean),
                 "no longer elects a replica that lags",
                 "may now elect a replica that lags"))
         .flatMap(Optional::stream)
         .toList();
   }
 
+  /** The changes to all other safety settings. */
   List<StoreDifference> others() {
-    List<Optional<StoreDifference>> found = new ArrayList<>();
-    found.add(
-        toggle(
+    List<Optional<StoreDifference>> differences = new ArrayList<>();
+    differences.add(
+        compareFlag(
             "update-overlap",
             it -> FaultEffects.updateOverlaps(it.facts()).map(overlap -> !overlap),
             "no longer runs two instances on one volume during an update",
             "runs two instances on one volume during an update"));
-    found.add(
+    differences.add(
         compare(
             store,
             "shutdown",
@@ -70,27 +77,30 @@ final class SafetySettingDifferences {
                     + " s after it is asked to stop; it had "
                     + was.toSeconds()
                     + " s"));
+    // A cache can be rebuilt, so the protection of its data does not matter.
     if (!store.isCache()) {
-      found.addAll(ofData());
+      differences.addAll(ofData());
     }
     if (store.isReplicated()) {
-      found.addAll(ofCluster());
+      differences.addAll(ofCluster());
     }
-    return found.stream().flatMap(Optional::stream).toList();
+    return differences.stream().flatMap(Optional::stream).toList();
   }
 
   private List<Optional<StoreDifference>> ofData() {
     return List.of(
-        toggle(
+        compareFlag(
             "backups",
             it -> it.backups().orElse(false),
             "now has backups",
             "no longer has backups"),
-        toggle(
+        compareFlag(
             "eviction",
-            it ->
-                it.facts()
+            analysis ->
+                analysis
+                    .facts()
                     .least(Attributes.EVICTION)
+                    // Redis policies such as allkeys-lru also evict keys that have no expiry.
                     .map(policy -> !policy.startsWith("allkeys"))
                     .orElse(true),
             "no longer evicts keys without an expiry when its memory is full",
@@ -100,7 +110,11 @@ final class SafetySettingDifferences {
             "flush",
             it -> DataLossCalculator.flush(it.facts()),
             Comparator.<FlushPolicy>naturalOrder(),
-            (was, now) -> "flushes writes to disk " + when(now) + "; it did so " + when(was)),
+            (was, now) ->
+                "flushes writes to disk "
+                    + describeTiming(now)
+                    + "; it did so "
+                    + describeTiming(was)),
         compare(
                 store,
                 "volatile-members",
@@ -113,13 +127,15 @@ final class SafetySettingDifferences {
                             + count(now, "member", "members")
                             + " without a persistent volume; "
                             + (was == 0 ? "every member had one" : "it ran " + was))
+            // If the storage as a whole is volatile in a revision, the comparison of storage
+            // reports that.
             .filter(
-                it ->
+                difference ->
                     store.before().storage().matches(Storage::survivesRestart)
                         && store.after().storage().matches(Storage::survivesRestart)));
   }
 
-  private static String when(FlushPolicy flush) {
+  private static String describeTiming(FlushPolicy flush) {
     return switch (flush) {
       case EACH_WRITE -> "before it acknowledges them";
       case EACH_SECOND -> "periodically";
@@ -129,26 +145,27 @@ final class SafetySettingDifferences {
 
   private List<Optional<StoreDifference>> ofCluster() {
     // Replicas of a primary do not wait for each other, unless they vote.
-    Replication now = store.after().replication();
-    boolean meet = !now.voters().is(0) || now.family().is(ReplicationFamily.SHARDS);
+    Replication replication = store.after().replication();
+    boolean membersWaitForPeers =
+        !replication.voters().is(0) || replication.family().is(ReplicationFamily.SHARDS);
     return List.of(
-        toggle(
+        compareFlag(
                 "start-order",
                 it -> it.facts().least(Attributes.START_ORDER).map(StartOrder.PARALLEL::equals),
                 "starts its members together",
                 "starts its members one by one, so one that waits for its peers blocks the others")
-            .filter(it -> meet),
-        toggle(
+            .filter(it -> membersWaitForPeers),
+        compareFlag(
             "unready-addresses",
             it -> it.facts().least(Attributes.UNREADY_ADDRESSES),
             "lets members find each other before they are ready",
             "hides members from each other until they are ready"),
-        toggle(
+        compareFlag(
             "bootstrap",
-            it -> it.facts().least(Attributes.BOOTSTRAP_SETTING).map(set -> false).orElse(true),
+            it -> it.facts().least(Attributes.BOOTSTRAP_SETTING).map(setting -> false).orElse(true),
             "no longer lets a member start a cluster of its own",
             "lets a member start a cluster of its own whenever it starts"),
-        toggle(
+        compareFlag(
             "clients",
             it -> it.replication().clientsFollow(),
             "is now reached by clients that follow a failover",
@@ -156,11 +173,11 @@ final class SafetySettingDifferences {
         compare(
             store,
             "update",
-            it -> it.placement().updateTakes().map(n -> Math.max(1, n)),
+            it -> it.placement().updateTakes().map(stopped -> Math.max(1, stopped)),
             Comparator.<Integer>reverseOrder(),
-            (was, takes) ->
+            (was, now) ->
                 "stops "
-                    + count(takes, "member", "members")
+                    + count(now, "member", "members")
                     + " at once in an update; it stopped "
                     + was),
         compare(
@@ -168,33 +185,34 @@ final class SafetySettingDifferences {
                 "failover-time",
                 it -> it.facts().most(Attributes.FAILOVER_TIME),
                 Comparator.<Duration>reverseOrder(),
-                (was, time) ->
-                    "fails over in " + time.toSeconds() + " s; it took " + was.toSeconds() + " s")
+                (was, now) ->
+                    "fails over in " + now.toSeconds() + " s; it took " + was.toSeconds() + " s")
+            // A faster failover also reacts to more false alarms, so neither direction is better.
             .map(it -> it.as(ChangeDirection.NEUTRAL)),
         copiesOf("consumer offsets", Attributes.OFFSETS_REPLICATION_FACTOR),
         copiesOf("transaction state", Attributes.TRANSACTIONS_REPLICATION_FACTOR));
   }
 
-  private Optional<StoreDifference> copiesOf(String what, Attribute<Integer> factor) {
+  private Optional<StoreDifference> copiesOf(String dataName, Attribute<Integer> factor) {
     return compare(
         store,
         factor.name(),
         it -> it.facts().least(factor),
         Comparator.<Integer>naturalOrder(),
         (was, now) ->
-            "keeps " + count(now, "copy", "copies") + " of its " + what + "; it kept " + was);
+            "keeps " + count(now, "copy", "copies") + " of its " + dataName + "; it kept " + was);
   }
 
-  private Optional<StoreDifference> toggle(
+  private Optional<StoreDifference> compareFlag(
       String topic,
       Function<StoreAnalysis, DerivedValue<Boolean>> isSafe,
-      String gained,
-      String lost) {
+      String gainedClause,
+      String lostClause) {
     return compare(
         store,
         topic,
         isSafe,
         Comparator.<Boolean>naturalOrder(),
-        (was, now) -> now ? gained : lost);
+        (wasSafe, isNowSafe) -> isNowSafe ? gainedClause : lostClause);
   }
 }
