@@ -18,12 +18,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a fault does to a component by its placement alone. Its replicas are interchangeable, so it
- * serves while one of them runs. An autoscaler is taken to be at its minimum.
+ * Computes what a fault does to a stateless component from its placement alone. Its replicas are
+ * interchangeable, so it serves while one of them runs. An autoscaler is assumed to be at its
+ * minimum.
  */
 public final class ServiceAnalysis {
   /** What a sentence calls the facts that can be missing, besides those of placement. */
-  private static final Map<Attribute<?>, String> SUBJECTS =
+  private static final Map<Attribute<?>, String> MISSING_FACT_NAMES =
       Map.of(
           Attributes.MEMBERS, "the number of its replicas",
           Attributes.MAX_UNAVAILABLE, "its disruption budget",
@@ -32,7 +33,7 @@ public final class ServiceAnalysis {
   private final EffectiveFacts facts;
   private final DerivedValue<Orchestrator> platform;
   private final DerivedValue<Controller> controller;
-  private final DerivedValue<Integer> fewest;
+  private final DerivedValue<Integer> autoscalerMinimum;
   private final DerivedValue<Integer> replicas;
   private final Placement placement;
 
@@ -40,14 +41,16 @@ public final class ServiceAnalysis {
     this.facts = new EffectiveFacts(component);
     this.platform = facts.orchestrator();
     this.controller = facts.least(Attributes.CONTROLLER);
-    this.fewest = facts.least(Attributes.FEWEST_MEMBERS);
+    this.autoscalerMinimum = facts.least(Attributes.FEWEST_MEMBERS);
     // What is scaled to zero has one replica again as soon as it has work.
     this.replicas =
-        fewest.isKnown() ? fewest.map(n -> Math.max(1, n)) : facts.least(Attributes.MEMBERS);
+        autoscalerMinimum.isKnown()
+            ? autoscalerMinimum.map(n -> Math.max(1, n))
+            : facts.least(Attributes.MEMBERS);
     this.placement = new Placement(design, facts, replicas, replicas, false);
   }
 
-  /** What runs it; empty if the files do not show that. */
+  /** The platform that runs the component; empty if the files do not show it. */
   public Optional<Orchestrator> platform() {
     return platform.value();
   }
@@ -56,12 +59,14 @@ public final class ServiceAnalysis {
   public boolean isDeployed() {
     boolean isJob = facts.store() instanceof Service service && service.type() == ComponentType.JOB;
     boolean isOff =
-        replicas.is(0) || replicas.missing().stream().anyMatch(ServiceAnalysis::saysOff);
+        replicas.is(0) || replicas.missing().stream().anyMatch(ServiceAnalysis::isScaledToZero);
+    // Without a platform and a replica count, the component is only known by its address.
     return !isJob && !isOff && (!platform.isAbsent() || !replicas.isAbsent());
   }
 
-  private static boolean saysOff(Fact<?> count) {
-    return count instanceof Fact.Unknown<?> unknown && unknown.why().startsWith("replicas is 0");
+  private static boolean isScaledToZero(Fact<?> replicaCount) {
+    return replicaCount instanceof Fact.Unknown<?> unknown
+        && unknown.why().startsWith("replicas is 0");
   }
 
   /** Whether a fault can hit it, by what the files say about its platform and about zones. */
@@ -70,12 +75,15 @@ public final class ServiceAnalysis {
         && switch (fault) {
           case MEMBER, NODE -> true;
           case ZONE ->
+              // Compose runs on one host, whereas a container service always places its tasks in
+              // zones.
               !platform.is(Orchestrator.COMPOSE)
                   && (platform.is(Orchestrator.CONTAINER_SERVICE) || placement.mentionsZones());
           case MAINTENANCE ->
               platform.is(Orchestrator.KUBERNETES)
                   || platform.is(Orchestrator.SWARM)
                   || platform.is(Orchestrator.CONTAINER_SERVICE);
+          // These faults concern replicated data, and are only modeled for stores.
           case PARTITION, RESTART -> false;
         };
   }
@@ -96,7 +104,8 @@ public final class ServiceAnalysis {
             outcome.writes,
             outcome.writes == Writes.STOP ? Reads.STOP : Reads.UNKNOWN,
             Loss.NONE,
-            outcome.certain && !fewest.is(0),
+            // A component that scales to zero may have no replica for the fault to hit.
+            outcome.certain && !autoscalerMinimum.is(0),
             OptionalLong.empty(),
             List.of(),
             outcome.writes == Writes.STOP ? outcome.because(facts) : whatIsMissing(outcome),
@@ -106,23 +115,26 @@ public final class ServiceAnalysis {
   }
 
   private static String whatIsMissing(PartialOutcome outcome) {
-    Optional<Fact<?>> missing =
+    Optional<Fact<?>> missingFact =
         outcome.facts().stream().filter(it -> it.value().isEmpty()).findFirst();
     String subject =
-        missing.map(it -> SUBJECTS.get(it.attribute())).orElse("the placement of its replicas");
-    String why =
-        missing
+        missingFact
+            .map(it -> MISSING_FACT_NAMES.get(it.attribute()))
+            .orElse("the placement of its replicas");
+    String reasonSuffix =
+        missingFact
             .map(
-                it ->
-                    it instanceof Fact.Unknown<?> unknown && !it.isAbsent()
+                fact ->
+                    fact instanceof Fact.Unknown<?> unknown && !fact.isAbsent()
                         ? " (" + unknown.why() + ")"
                         : "")
             .orElse("");
-    return subject + " is unknown" + why;
+    return subject + " is unknown" + reasonSuffix;
   }
 
   private PartialOutcome effect(Fault fault) {
     DerivedValue<Integer> zones = placement.zones();
+    // A new PartialOutcome means that the component keeps serving; here the provider sees to that.
     if (controller.is(Controller.PROVIDER)) {
       return new PartialOutcome();
     }
@@ -133,15 +145,17 @@ public final class ServiceAnalysis {
     if (fault == Fault.ZONE && zones.is(1)) {
       return stops(Cause.SHARED_PLACEMENT, "it runs in one zone", zones);
     }
+    // A managed service replaces failed instances, but a single one cannot leave its zone.
     if (platform.is(Orchestrator.MANAGED)) {
       return fault == Fault.ZONE && replicas.is(1)
           ? stops(Cause.SINGLE_MEMBER, "it runs in one zone", replicas)
           : new PartialOutcome();
     }
-    if (platform.is(Orchestrator.CONTAINER_SERVICE) && fewest.is(0)) {
+    if (platform.is(Orchestrator.CONTAINER_SERVICE) && autoscalerMinimum.is(0)) {
       // The provider starts an instance for the next request, but maybe only in the same zone.
       return fault == Fault.ZONE ? unknown(zones) : new PartialOutcome();
     }
+    // A DaemonSet has a pod on every node, so others remain unless it is pinned to one node.
     if (controller.is(Controller.EACH_NODE)) {
       return placement.nodeConstraint().is(SpreadConstraint.PINNED)
           ? stops(Cause.SHARED_PLACEMENT, "it is confined to one node", placement.nodeConstraint())
@@ -151,10 +165,11 @@ public final class ServiceAnalysis {
       return unknown(replicas);
     }
     return switch (fault) {
-      case NODE -> taking(onOneNode(), Cause.SHARED_PLACEMENT);
-      case ZONE -> taking(isOnOneNode() ? onOneNode() : inOneZone(), Cause.SHARED_PLACEMENT);
+      case NODE -> effectOfLosing(onOneNode(), Cause.SHARED_PLACEMENT);
+      case ZONE ->
+          effectOfLosing(isOnOneNode() ? onOneNode() : inOneZone(), Cause.SHARED_PLACEMENT);
       case MAINTENANCE -> maintenance();
-      default -> taking(Share.exactly(1, DerivedValue.constant("")), Cause.SINGLE_MEMBER);
+      default -> effectOfLosing(Share.exactly(1, DerivedValue.constant("")), Cause.SINGLE_MEMBER);
     };
   }
 
@@ -166,6 +181,7 @@ public final class ServiceAnalysis {
     return facts.get(Attributes.CLAIM_ACCESS).is(VolumeAccess.ONE_NODE);
   }
 
+  /** How many replicas can share one node. Replicas in different zones cannot. */
   private Share onOneNode() {
     if (!isOnOneNode()) {
       return isInSeveralZones() ? inOneZone() : placement.onOneNode();
@@ -190,16 +206,18 @@ public final class ServiceAnalysis {
 
   private Share inOneZone() {
     return isInSeveralZones()
+        // At least one replica is in another zone.
         ? new Share(1, replicas.get() - 1, DerivedValue.constant(""))
         : placement.inOneZone();
   }
 
   /** The effect of a fault that takes a share of the replicas. */
-  private PartialOutcome taking(Share share, Cause cause) {
+  private PartialOutcome effectOfLosing(Share share, Cause cause) {
     if (replicas.is(1)) {
-      String alone =
+      String singleReason =
           platform.is(Orchestrator.MACHINES) ? "it is one machine" : "it has one replica";
-      String reason = fewest.isKnown() ? "its autoscaler may leave one replica" : alone;
+      String reason =
+          autoscalerMinimum.isKnown() ? "its autoscaler may leave one replica" : singleReason;
       return stops(Cause.SINGLE_MEMBER, reason, replicas);
     }
     if (share.worst() < replicas.get()) {
@@ -215,48 +233,61 @@ public final class ServiceAnalysis {
 
   /** The worse of an update and the drain of one node. */
   private PartialOutcome maintenance() {
-    DerivedValue<Integer> update = facts.most(Attributes.STOPPED_PER_UPDATE);
-    if (update.matches(stopped -> stopped >= replicas.get())) {
+    DerivedValue<Integer> stoppedPerUpdate = facts.most(Attributes.STOPPED_PER_UPDATE);
+    if (stoppedPerUpdate.matches(stopped -> stopped >= replicas.get())) {
       if (!replicas.is(1)) {
-        return stops(Cause.UPDATE, "an update stops all its replicas at once", update);
+        return stops(Cause.UPDATE, "an update stops all its replicas at once", stoppedPerUpdate);
       }
       PartialOutcome outcome =
-          stops(Cause.UPDATE, "an update stops its only replica first", update);
+          stops(Cause.UPDATE, "an update stops its only replica first", stoppedPerUpdate);
       outcome.causes.add(Cause.SINGLE_MEMBER);
       return outcome.consider(replicas);
     }
     PartialOutcome drain = drain();
-    return drain.writes == Writes.CONTINUE && update.isUnreadable() ? unknown(update) : drain;
+    return drain.writes == Writes.CONTINUE && stoppedPerUpdate.isUnreadable()
+        ? unknown(stoppedPerUpdate)
+        : drain;
   }
 
-  /** A provider starts new instances before it retires a machine. */
+  /**
+   * The effect of draining one node. A container service is safe, because its provider starts new
+   * instances before it retires a machine.
+   */
   private PartialOutcome drain() {
-    DerivedValue<Integer> budget =
+    // A budget that was computed for the configured replica count does not hold at the autoscaler's
+    // minimum.
+    DerivedValue<Integer> evictedAtOnce =
         facts
             .least(Attributes.DRAINED_OF_FEWEST)
-            .or(() -> fewest.isKnown() ? DerivedValue.unknown() : placement.drainTakes());
+            .or(
+                () ->
+                    autoscalerMinimum.isKnown() ? DerivedValue.unknown() : placement.drainTakes());
     if (platform.is(Orchestrator.CONTAINER_SERVICE)
+        // Kubernetes refuses to evict a pod that two disruption budgets select.
         || facts.states(Attributes.OVERLAPPING_BUDGET)
-        || budget.matches(evicted -> evicted < replicas.get())) {
+        || evictedAtOnce.matches(evicted -> evicted < replicas.get())) {
       return new PartialOutcome();
     }
-    if (budget.isUnreadable()) {
-      return unknown(budget);
+    if (evictedAtOnce.isUnreadable()) {
+      return unknown(evictedAtOnce);
     }
     if (replicas.is(1)) {
       return stops(Cause.SINGLE_MEMBER, "a drain evicts its only replica", replicas);
     }
-    Share node = onOneNode();
+    Share nodeShare = onOneNode();
     // Where the files do not show how its pods are updated, a chart or an operator creates them.
     if (!facts.states(Attributes.STOPPED_PER_UPDATE)
-        && budget.isAbsent()
-        && node.worst() >= replicas.get()) {
+        && evictedAtOnce.isAbsent()
+        && nodeShare.worst() >= replicas.get()) {
       return unknown(facts.get(Attributes.MAX_UNAVAILABLE));
     }
     DerivedValue<String> reason =
-        node.reason()
-            .map(shared -> "no disruption budget keeps a replica during a drain, and " + shared);
-    return taking(new Share(node.best(), node.worst(), reason), Cause.DRAIN);
+        nodeShare
+            .reason()
+            .map(
+                placementReason ->
+                    "no disruption budget keeps a replica during a drain, and " + placementReason);
+    return effectOfLosing(new Share(nodeShare.best(), nodeShare.worst(), reason), Cause.DRAIN);
   }
 
   private static PartialOutcome stops(Cause cause, String reason, DerivedValue<?> grounds) {
@@ -265,9 +296,9 @@ public final class ServiceAnalysis {
     return outcome;
   }
 
-  private PartialOutcome unknown(DerivedValue<?> lacking) {
+  private PartialOutcome unknown(DerivedValue<?> missingValue) {
     PartialOutcome outcome = new PartialOutcome().consider(platform);
-    outcome.writesUnknown(lacking);
+    outcome.writesUnknown(missingValue);
     return outcome;
   }
 }

@@ -34,7 +34,9 @@ public final class StoreAnalysis {
   private final Placement placement;
   private final Placement voterPlacement;
   private final Map<Fault, Optional<FailureOutcome>> outcomes = new EnumMap<>(Fault.class);
-  private @Nullable List<String> affected;
+
+  /** The components that use the store, and their callers; computed on first use. */
+  private @Nullable List<String> affectedComponents;
 
   StoreAnalysis(Design design, RuleSubject store) {
     this.design = design;
@@ -129,7 +131,7 @@ public final class StoreAnalysis {
     return placement.group(members(), 0);
   }
 
-  /** Where the voters run, be they members or processes of their own. */
+  /** Where the voters run, whether they are members or processes of their own. */
   public MemberGroup voterGroup() {
     if (replication.dedicatedVoters()) {
       return voterPlacement.group(replication.voters(), 0);
@@ -192,17 +194,22 @@ public final class StoreAnalysis {
     return new FaultEffects(facts, replication, placement, voterPlacement).of(fault);
   }
 
+  /**
+   * Completes the effect of a fault with that of the store's coordinators, the affected components
+   * and the evidence.
+   */
   private FailureOutcome finish(Fault fault, PartialOutcome outcome) {
     if (facts.has(Trait.WRITES_NEED_COORDINATOR) || facts.has(Trait.FAILOVER_NEEDS_COORDINATOR)) {
       for (RuleSubject coordinator : Coordinators.of(design, subject())) {
         addCoordinator(fault, outcome, new StoreAnalysis(design, coordinator));
       }
     }
-    if (affected == null) {
-      affected = StoreUsers.withCallers(design, component());
+    if (affectedComponents == null) {
+      affectedComponents = StoreUsers.withCallers(design, component());
     }
     List<Fact<?>> grounds = outcome.facts();
     List<SourceLocation> evidence = DerivedValue.places(grounds);
+    // Losses are ordered by size, so this covers the loss of recent writes and of all data.
     boolean losesCache = isCache() && outcome.loss.compareTo(Loss.RECENT) >= 0;
     return new FailureOutcome(
         fault,
@@ -210,8 +217,10 @@ public final class StoreAnalysis {
         outcome.reads,
         outcome.loss,
         outcome.certain,
-        outcome.failedOver && outcome.writes == Writes.CONTINUE ? pause() : OptionalLong.empty(),
-        affected,
+        outcome.failedOver && outcome.writes == Writes.CONTINUE
+            ? failoverSeconds()
+            : OptionalLong.empty(),
+        affectedComponents,
         outcome.because(facts) + (losesCache ? "; " + whyDisposable() : ""),
         evidence.isEmpty() ? definition() : evidence,
         outcome.causes,
@@ -219,38 +228,47 @@ public final class StoreAnalysis {
   }
 
   private String whyDisposable() {
-    boolean isDecided =
+    boolean isDeclaredAsCache =
         subject().fact(Attributes.CACHE_ONLY).origins().stream()
             .anyMatch(it -> it instanceof FactOrigin.Declared || it instanceof FactOrigin.Answered);
-    return isDecided ? "the design record accepts this loss" : "it holds only a cache";
+    return isDeclaredAsCache ? "the design record accepts this loss" : "it holds only a cache";
   }
 
   /** A fault that hits the store can hit its coordinator, too. */
   private void addCoordinator(Fault fault, PartialOutcome outcome, StoreAnalysis coordinator) {
-    boolean ownVoters =
+    // A coordinator of the same product holds the store's own voters, as Kafka's controllers do.
+    boolean isSameProduct =
         EffectiveFacts.productOf(coordinator.subject()).equals(EffectiveFacts.productOf(subject()));
-    boolean alwaysNeeded = ownVoters || facts.has(Trait.WRITES_NEED_COORDINATOR);
+    boolean isNeededForWrites = isSameProduct || facts.has(Trait.WRITES_NEED_COORDINATOR);
     boolean hitsBoth = fault == Fault.NODE || fault == Fault.ZONE || fault == Fault.RESTART;
-    if (fault == Fault.PARTITION || outcome.writes == Writes.STOP || !(alwaysNeeded || hitsBoth)) {
+    // A coordinator that only manages failovers matters if the same fault also takes a member.
+    if (fault == Fault.PARTITION
+        || outcome.writes == Writes.STOP
+        || !(isNeededForWrites || hitsBoth)) {
       return;
     }
     coordinator
         .effect(fault)
         .ifPresent(
-            its -> {
+            coordinatorOutcome -> {
               DerivedValue<?> grounds =
                   new DerivedValue<>(
                       Optional.empty(),
-                      its.facts().stream()
-                          .<Fact<?>>flatMap(it -> about(coordinator, it).stream())
+                      coordinatorOutcome.facts().stream()
+                          .<Fact<?>>flatMap(it -> asCoordinatorFact(coordinator, it).stream())
                           .toList());
               String name = "its coordinator " + coordinator.component();
-              if (its.writes == Writes.STOP) {
-                String reason = name + " stops: " + its.because(coordinator.facts);
+              if (coordinatorOutcome.writes == Writes.STOP) {
+                String reason = name + " stops: " + coordinatorOutcome.because(coordinator.facts);
                 outcome.stops(Cause.COORDINATOR, reason, grounds);
-                outcome.certain = its.certain && (alwaysNeeded || fault == Fault.RESTART);
+                // A failure of one node or zone need not hit the primary, and then no failover is
+                // needed.
+                outcome.certain =
+                    coordinatorOutcome.certain && (isNeededForWrites || fault == Fault.RESTART);
+                // A store cannot find its data if the coordinator has lost the metadata, as Kafka
+                // does in ZooKeeper.
               } else if (fault == Fault.RESTART
-                  && its.loss == Loss.ALL
+                  && coordinatorOutcome.loss == Loss.ALL
                   && outcome.loss != Loss.ALL
                   && facts.has(Trait.METADATA_IN_VOTERS)) {
                 outcome.stops(
@@ -262,13 +280,15 @@ public final class StoreAnalysis {
   }
 
   /** Renames a fact of the coordinator, so that it is not taken for the store's own. */
-  private static Optional<Fact<String>> about(StoreAnalysis coordinator, Fact<?> fact) {
-    Attribute<String> foreign =
+  private static Optional<Fact<String>> asCoordinatorFact(StoreAnalysis coordinator, Fact<?> fact) {
+    Attribute<String> renamedAttribute =
         Attribute.setting(coordinator.component(), fact.attribute().label());
-    return fact.value().map(value -> new Fact.Known<>(foreign, value.toString(), fact.origins()));
+    return fact.value()
+        .map(value -> new Fact.Known<>(renamedAttribute, value.toString(), fact.origins()));
   }
 
-  private OptionalLong pause() {
+  /** How many seconds writes pause during a failover, rounded up; empty if unknown. */
+  private OptionalLong failoverSeconds() {
     return facts
         .most(Attributes.FAILOVER_TIME)
         .or(() -> facts.most(Attributes.ELECTION_TIMEOUT))

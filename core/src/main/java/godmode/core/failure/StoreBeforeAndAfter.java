@@ -28,13 +28,20 @@ record StoreBeforeAndAfter(StoreAnalysis before, StoreAnalysis after) {
       List.of(Attributes.SHARED_CLAIM, Attributes.START_ORDER, Attributes.UNREADY_ADDRESSES);
 
   /**
-   * The stores of the deployments that differ between two revisions: those that both have, and the
-   * rest.
+   * The stores of the deployments that differ between two revisions.
+   *
+   * @param pairs the stores that both revisions have
    */
   record Matching(
       List<StoreBeforeAndAfter> pairs, List<StoreAnalysis> removed, List<StoreAnalysis> added) {}
 
-  /** A workload, with what identifies it across revisions. */
+  /**
+   * A workload, with what identifies it across revisions.
+   *
+   * @param product its catalog id; empty if unknown
+   * @param values its facts as one text, without the textual ones, which a rename can change
+   * @param files the files that set its member count
+   */
   private record Candidate(
       Design design, RuleSubject subject, String product, String values, Set<String> files) {
     static Candidate of(Design design, RuleSubject subject) {
@@ -97,38 +104,46 @@ record StoreBeforeAndAfter(StoreAnalysis before, StoreAnalysis after) {
 
   /** Finds each store again, also if it was renamed, moved to another file or rewritten. */
   static Matching match(List<Design> before, List<Design> after) {
-    List<Candidate> old = candidates(differing(before, after));
-    List<Candidate> current = candidates(differing(after, before));
+    List<Candidate> unmatchedBefore = candidates(differing(before, after));
+    List<Candidate> unmatchedAfter = candidates(differing(after, before));
     List<StoreBeforeAndAfter> pairs = new ArrayList<>();
     for (Function<Candidate, List<?>> identity : IDENTITIES) {
-      Map<List<?>, List<Candidate>> unmatched = new LinkedHashMap<>();
-      old.forEach(
-          it -> unmatched.computeIfAbsent(identity.apply(it), k -> new ArrayList<>()).add(it));
-      List<Candidate> rest = new ArrayList<>();
-      for (Candidate now : current) {
-        Optional<Candidate> then =
-            take(unmatched.getOrDefault(identity.apply(now), List.of()), now);
-        if (then.isEmpty()) {
-          rest.add(now);
-        } else if (now.hasState() || then.get().hasState()) {
-          pairs.add(new StoreBeforeAndAfter(then.get().analysis(), now.analysis()));
+      Map<List<?>, List<Candidate>> beforeByIdentity = new LinkedHashMap<>();
+      unmatchedBefore.forEach(
+          it ->
+              beforeByIdentity
+                  .computeIfAbsent(identity.apply(it), unused -> new ArrayList<>())
+                  .add(it));
+      List<Candidate> stillUnmatched = new ArrayList<>();
+      for (Candidate afterCandidate : unmatchedAfter) {
+        Optional<Candidate> beforeCandidate =
+            takeMatch(
+                beforeByIdentity.getOrDefault(identity.apply(afterCandidate), List.of()),
+                afterCandidate);
+        if (beforeCandidate.isEmpty()) {
+          stillUnmatched.add(afterCandidate);
+        } else if (afterCandidate.hasState() || beforeCandidate.get().hasState()) {
+          pairs.add(
+              new StoreBeforeAndAfter(beforeCandidate.get().analysis(), afterCandidate.analysis()));
         }
       }
-      old = unmatched.values().stream().flatMap(List::stream).toList();
-      current = rest;
+      unmatchedBefore = beforeByIdentity.values().stream().flatMap(List::stream).toList();
+      unmatchedAfter = stillUnmatched;
     }
     return new RewrittenStores(before, after)
-        .complete(new Matching(pairs, stores(old), stores(current)));
+        .complete(new Matching(pairs, stores(unmatchedBefore), stores(unmatchedAfter)));
   }
 
   /**
    * Removes the first match. A workload of another name matches only if both or neither has state.
    */
-  private static Optional<Candidate> take(List<Candidate> equal, Candidate now) {
-    for (int i = 0; i < equal.size(); i++) {
-      Candidate then = equal.get(i);
-      if (then.subject.id().equals(now.subject.id()) || then.hasState() == now.hasState()) {
-        return Optional.of(equal.remove(i));
+  private static Optional<Candidate> takeMatch(
+      List<Candidate> equalCandidates, Candidate afterCandidate) {
+    for (int i = 0; i < equalCandidates.size(); i++) {
+      Candidate beforeCandidate = equalCandidates.get(i);
+      if (beforeCandidate.subject.id().equals(afterCandidate.subject.id())
+          || beforeCandidate.hasState() == afterCandidate.hasState()) {
+        return Optional.of(equalCandidates.remove(i));
       }
     }
     return Optional.empty();
@@ -146,6 +161,7 @@ record StoreBeforeAndAfter(StoreAnalysis before, StoreAnalysis after) {
         .flatMap(
             design ->
                 Stream.<RuleSubject>concat(
+                        // Redis Sentinels are compared as the voters of the store that they watch.
                         design.clusters().stream()
                             .filter(store -> !FailureModel.isSentinels(store)),
                         design.services().stream())

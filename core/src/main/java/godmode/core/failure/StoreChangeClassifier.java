@@ -18,15 +18,29 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Weighs the differences of one store against each other, and turns them into changes. */
+/**
+ * Turns the differences between two revisions of a store into the changes that a review reports.
+ *
+ * <p>A shift is a changed outcome of one fault, and a margin is a number such as the tolerated
+ * failures. A protection is a setting that guards acknowledged writes. A trade gains availability
+ * at the cost of such writes, or the reverse.
+ */
 final class StoreChangeClassifier {
+
+  /**
+   * Matches the parts of a name in which the servers of one cluster differ, as in {@code
+   * redis-master} and {@code redis-replica-1}.
+   */
   private static final Pattern NUMBER_OR_ROLE =
       Pattern.compile("master|primary|slave|replica|secondary|standby|[-_\\d]");
 
   private final StoreBeforeAndAfter store;
   private final List<Shift> shifts;
   private final List<StoreDifference> margins;
+
+  /** The differences in which a fact became known or unknown. */
   private final List<StoreDifference> unknowns = new ArrayList<>();
+
   private final List<Change> changes = new ArrayList<>();
 
   private StoreChangeClassifier(StoreBeforeAndAfter store) {
@@ -80,17 +94,17 @@ final class StoreChangeClassifier {
     return change(store, WORSE, "removed", clause, peer.get().definition());
   }
 
-  private static boolean arePeers(StoreAnalysis one, StoreAnalysis other) {
-    return one.environment().equals(other.environment())
-        && one.members().is(1)
+  private static boolean arePeers(StoreAnalysis store, StoreAnalysis other) {
+    return store.environment().equals(other.environment())
+        && store.members().is(1)
         && other.members().is(1)
-        && EffectiveFacts.productOf(one.subject())
+        && EffectiveFacts.productOf(store.subject())
             .map(Technology::id)
             .equals(EffectiveFacts.productOf(other.subject()).map(Technology::id))
-        && stem(one).equals(stem(other));
+        && nameWithoutRole(store).equals(nameWithoutRole(other));
   }
 
-  private static String stem(StoreAnalysis store) {
+  private static String nameWithoutRole(StoreAnalysis store) {
     return NUMBER_OR_ROLE.matcher(store.component()).replaceAll("");
   }
 
@@ -128,18 +142,20 @@ final class StoreChangeClassifier {
   }
 
   private List<Change> changes() {
+    // Without members in one revision there are no outcomes to compare.
     if (store.after().members().is(0) || store.before().members().is(0)) {
       margins.stream().filter(it -> it.topic().equals("members")).forEach(this::addMargin);
       return changes;
     }
-    lostVolume();
+    addLostVolume();
     SafetySettingDifferences safeguards = new SafetySettingDifferences(store);
     List<StoreDifference> protections = safeguards.protections();
-    boolean traded = !protections.isEmpty() && trade(protections.get(0));
-    outcomes(protections.isEmpty());
+    boolean isTraded = !protections.isEmpty() && addTradeIfAny(protections.get(0));
+    addOutcomeChanges(protections.isEmpty());
     concat(
             protections.stream()
-                .filter(it -> !traded || it.direction() != protections.get(0).direction())
+                // A trade already reports the protections that changed in its direction.
+                .filter(it -> !isTraded || it.direction() != protections.get(0).direction())
                 .toList(),
             margins,
             safeguards.others())
@@ -153,17 +169,18 @@ final class StoreChangeClassifier {
   }
 
   /** A workload of an unknown product has storage only while it mounts a data volume. */
-  private void lostVolume() {
-    DerivedValue<?> before = store.before().storage();
-    boolean isGone =
+  private void addLostVolume() {
+    DerivedValue<?> storageBefore = store.before().storage();
+    boolean isVolumeGone =
         store.before().storage().matches(it -> it.survivesRestart())
             && store.after().storage().isAbsent()
             && store.after().facts().states(Attributes.ORCHESTRATOR)
             && store.after().design().service(store.after().component()).isPresent();
-    if (isGone) {
+    if (isVolumeGone) {
       String clause = "no longer has a data volume, so it loses all data after a full restart";
       add(
-          new StoreDifference("restart-loss", WORSE, Stake.DATA, clause, before.facts(), List.of()),
+          new StoreDifference(
+              "restart-loss", WORSE, Stake.DATA, clause, storageBefore.facts(), List.of()),
           false);
     }
   }
@@ -172,76 +189,92 @@ final class StoreChangeClassifier {
    * Joins a change of protection with the opposite change of availability that it causes. The trade
    * is neutral if it protects data, and worse if it gives that up.
    */
-  private boolean trade(StoreDifference protection) {
+  private boolean addTradeIfAny(StoreDifference protection) {
+    // With another number of copies, the protection is not what changed the availability.
     if (copiesTrend() != 0) {
       return false;
     }
     ChangeDirection opposite = protection.direction() == BETTER ? WORSE : BETTER;
-    List<Shift> caused = shifts.stream().filter(Shift::followsFromProtection).toList();
-    Optional<StoreDifference> tolerated =
+    List<Shift> causedShifts = shifts.stream().filter(Shift::followsFromProtection).toList();
+    Optional<StoreDifference> toleranceMargin =
         margins.stream()
             .filter(it -> it.topic().equals("tolerated") && it.direction() == opposite)
             .findFirst();
-    Optional<StoreDifference> price =
-        OutcomeDifferences.ofWrites(caused).stream()
+    Optional<StoreDifference> availabilityChange =
+        OutcomeDifferences.ofWrites(causedShifts).stream()
             .filter(it -> it.direction() == opposite)
             .findFirst()
-            .or(() -> tolerated);
-    if (price.isEmpty()) {
+            .or(() -> toleranceMargin);
+    if (availabilityChange.isEmpty()) {
       return false;
     }
-    shifts.removeAll(caused);
-    tolerated.ifPresent(margins::remove);
-    StoreDifference both = protection.but(price.get());
-    boolean givesUp = protection.direction() == WORSE;
+    shifts.removeAll(causedShifts);
+    toleranceMargin.ifPresent(margins::remove);
+    StoreDifference combined = protection.but(availabilityChange.get());
+    boolean weakensProtection = protection.direction() == WORSE;
     boolean losesData =
-        givesUp
-            && caused.stream()
+        weakensProtection
+            && causedShifts.stream()
                 .anyMatch(
                     it -> it.after().loss() == Loss.RECENT && it.before().loss() == Loss.NONE);
     addTrade(
         new StoreDifference(
-            both.topic(),
-            givesUp ? WORSE : NEUTRAL,
+            combined.topic(),
+            weakensProtection ? WORSE : NEUTRAL,
             losesData ? Stake.DATA : Stake.MARGIN,
-            both.clause(),
-            both.before(),
-            both.after()));
+            combined.clause(),
+            combined.before(),
+            combined.after()));
     return true;
   }
 
+  /**
+   * Positive if the store has more copies than before, negative if fewer, and 0 if as many or
+   * unknown.
+   */
   private int copiesTrend() {
-    DerivedValue<Integer> before = store.before().replication().copies();
-    return store.after().replication().copies().with(before, Integer::compare).value().orElse(0);
+    DerivedValue<Integer> copiesBefore = store.before().replication().copies();
+    return store
+        .after()
+        .replication()
+        .copies()
+        .with(copiesBefore, Integer::compare)
+        .value()
+        .orElse(0);
   }
 
-  private void outcomes(boolean sameProtection) {
+  private void addOutcomeChanges(boolean isProtectionUnchanged) {
     // An asynchronous failover risks the latest writes. Gaining or losing it is one change.
-    List<Shift> failovers = shifts.stream().filter(it -> isFailover(it, sameProtection)).toList();
+    List<Shift> failovers =
+        shifts.stream().filter(it -> isFailover(it, isProtectionUnchanged)).toList();
     List<Shift> others = shifts.stream().filter(it -> !failovers.contains(it)).toList();
     for (StoreDifference writes : OutcomeDifferences.ofWrites(failovers)) {
-      StoreDifference gained =
+      StoreDifference withFailoverRisk =
           writes.saying(writes.clause() + ", but a failover may lose the latest writes");
       if (writes.direction() == WORSE) {
         add(writes, true);
       } else {
-        addTrade(copiesTrend() > 0 ? gained : gained.as(NEUTRAL));
+        // The gain is an improvement only if it comes from additional copies.
+        addTrade(copiesTrend() > 0 ? withFailoverRisk : withFailoverRisk.as(NEUTRAL));
       }
     }
     List<StoreDifference> losses = OutcomeDifferences.ofLoss(others);
-    for (StoreDifference it :
+    for (StoreDifference difference :
         concat(OutcomeDifferences.ofWrites(others), losses, OutcomeDifferences.ofReads(others))) {
-      if (it.direction() == NEUTRAL) {
-        unknowns.add(it);
+      if (difference.direction() == NEUTRAL) {
+        unknowns.add(difference);
       } else {
-        add(store.isCache() && losses.contains(it) ? it.as(NEUTRAL) : it, true);
+        // A cache can be refilled, so the loss of its data is neither better nor worse.
+        add(
+            store.isCache() && losses.contains(difference) ? difference.as(NEUTRAL) : difference,
+            true);
       }
     }
-    for (StoreDifference it : NewlyBadOutcomes.of(store)) {
-      if (it.direction() == NEUTRAL) {
-        unknowns.add(it);
+    for (StoreDifference difference : NewlyBadOutcomes.of(store)) {
+      if (difference.direction() == NEUTRAL) {
+        unknowns.add(difference);
       } else {
-        add(it, true);
+        add(difference, true);
       }
     }
     // These margins would only repeat an outcome.
@@ -256,10 +289,10 @@ final class StoreChangeClassifier {
   }
 
   /** Whether the latest writes are at risk in exactly the revision in which a failover happens. */
-  private boolean isFailover(Shift shift, boolean sameProtection) {
+  private boolean isFailover(Shift shift, boolean isProtectionUnchanged) {
     FailureOutcome before = shift.before();
     FailureOutcome after = shift.after();
-    return (sameProtection || copiesTrend() != 0)
+    return (isProtectionUnchanged || copiesTrend() != 0)
         && (onlyFailoverLoses(before, after) || onlyFailoverLoses(after, before));
   }
 
@@ -271,11 +304,12 @@ final class StoreChangeClassifier {
   }
 
   private static List<StoreDifference> concat(
-      List<StoreDifference> a, List<StoreDifference> b, List<StoreDifference> c) {
-    return Stream.of(a, b, c).flatMap(List::stream).toList();
+      List<StoreDifference> first, List<StoreDifference> second, List<StoreDifference> third) {
+    return Stream.of(first, second, third).flatMap(List::stream).toList();
   }
 
   private void addMargin(StoreDifference difference) {
+    // A clause with a semicolon already states the old and the new value.
     add(difference, !difference.clause().contains(";"));
   }
 
@@ -299,18 +333,21 @@ final class StoreChangeClassifier {
       add(difference.undecided("cannot be compared with its earlier state"), true);
       return;
     }
-    boolean worse = difference.direction() == WORSE;
-    StoreAnalysis now = store.after();
+    boolean isWorse = difference.direction() == WORSE;
+    StoreAnalysis after = store.after();
     changes.add(
         new Change(
-            now.component(),
-            now.environment(),
+            after.component(),
+            after.environment(),
             difference.direction(),
             difference.topic(),
-            now.component() + " " + difference.clause() + (withCause ? causes.inParentheses() : ""),
+            after.component()
+                + " "
+                + difference.clause()
+                + (withCause ? causes.inParentheses() : ""),
             causes.evidence(),
-            worse && difference.stake() == Stake.DATA,
-            worse && difference.stake() == Stake.TOLERANCE,
+            isWorse && difference.stake() == Stake.DATA,
+            isWorse && difference.stake() == Stake.TOLERANCE,
             isTrade,
             difference.stake() == Stake.UNDECIDED));
   }

@@ -42,18 +42,18 @@ record StoreDifference(
     return new StoreDifference(topic, direction, stake, clause, before.facts(), after.facts());
   }
 
-  StoreDifference as(ChangeDirection other) {
-    return new StoreDifference(topic, other, stake, clause, before, after);
+  StoreDifference as(ChangeDirection newDirection) {
+    return new StoreDifference(topic, newDirection, stake, clause, before, after);
   }
 
   /** The same facts, of which it is unknown whether they make the store worse. */
-  StoreDifference undecided(String other) {
+  StoreDifference undecided(String newClause) {
     return new StoreDifference(
-        topic, ChangeDirection.NEUTRAL, Stake.UNDECIDED, other, before, after);
+        topic, ChangeDirection.NEUTRAL, Stake.UNDECIDED, newClause, before, after);
   }
 
-  StoreDifference saying(String other) {
-    return new StoreDifference(topic, direction, stake, other, before, after);
+  StoreDifference saying(String newClause) {
+    return new StoreDifference(topic, direction, stake, newClause, before, after);
   }
 
   /** Both effects in one sentence. */

@@ -23,7 +23,10 @@ public final class StoreVariants {
 
   private StoreVariants() {}
 
-  /** The store with members that know each other; three, if their number is unknown. */
+  /**
+   * The store as if its members formed one cluster. It has three members if their number is
+   * unknown.
+   */
   public static StoreAnalysis joined(StoreAnalysis store) {
     Facts assumed = assumed(store, Attributes.JOINED, true);
     if (!store.members().isKnown()) {
@@ -41,8 +44,9 @@ public final class StoreVariants {
     Facts facts =
         assumed(store, Attributes.JOINED, true)
             .over(assumed(store, Attributes.MEMBERS, USUAL_MEMBERS));
+    // A serverless store has no members, so its family would contradict the three assumed ones.
     if (!store.replication().family().is(ReplicationFamily.SERVERLESS)) {
-      facts = facts.over(only(subject, Attributes.REPLICATION_FAMILY));
+      facts = facts.over(onlyFact(subject, Attributes.REPLICATION_FAMILY));
     }
     return with(store, subject instanceof Cluster cluster ? facts.over(cluster.declared()) : facts);
   }
@@ -64,7 +68,7 @@ public final class StoreVariants {
     return with(store, assumed(store, attribute, value).over(store.subject().facts()));
   }
 
-  /** No file states it, so it counts as an unverified default. */
+  /** One assumed fact. No file states it, so it counts as an unverified default. */
   private static <T> Facts assumed(StoreAnalysis store, Attribute<T> attribute, T value) {
     String product = EffectiveFacts.productOf(store.subject()).map(Technology::id).orElse("");
     return Facts.about(store.component())
@@ -72,9 +76,9 @@ public final class StoreVariants {
         .facts();
   }
 
-  private static Facts only(RuleSubject subject, Attribute<?> attribute) {
-    Facts none = Facts.none(subject.id());
-    return subject.fact(attribute).isAbsent() ? none : none.with(subject.fact(attribute));
+  private static Facts onlyFact(RuleSubject subject, Attribute<?> attribute) {
+    Facts noFacts = Facts.none(subject.id());
+    return subject.fact(attribute).isAbsent() ? noFacts : noFacts.with(subject.fact(attribute));
   }
 
   private static StoreAnalysis with(StoreAnalysis store, Facts facts) {
@@ -82,19 +86,25 @@ public final class StoreVariants {
   }
 
   private static RuleSubject withFacts(RuleSubject store, Facts facts) {
-    if (store instanceof Cluster it) {
+    if (store instanceof Cluster cluster) {
       return new Cluster(
-          it.id(),
-          it.type(),
-          it.technology(),
-          it.members(),
-          it.dataClass(),
-          it.onOneHost(),
-          it.declared(),
-          it.detected(),
+          cluster.id(),
+          cluster.type(),
+          cluster.technology(),
+          cluster.members(),
+          cluster.dataClass(),
+          cluster.onOneHost(),
+          cluster.declared(),
+          cluster.detected(),
           facts);
     }
-    Service it = (Service) store;
-    return new Service(it.id(), it.names(), it.type(), it.technology(), it.onOneHost(), facts);
+    Service service = (Service) store;
+    return new Service(
+        service.id(),
+        service.names(),
+        service.type(),
+        service.technology(),
+        service.onOneHost(),
+        facts);
   }
 }

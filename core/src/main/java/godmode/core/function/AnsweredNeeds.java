@@ -12,7 +12,7 @@ final class AnsweredNeeds {
   private AnsweredNeeds() {}
 
   /**
-   * The needs in their order, and then those that only people know.
+   * The computed needs in their order, followed by those that only the answers name.
    *
    * @param confirmed the steps to the components that the answers say are needed
    */

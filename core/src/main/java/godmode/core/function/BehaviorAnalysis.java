@@ -27,7 +27,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Computes the behavior of the functions of one deployment. */
+/**
+ * Computes the {@link FunctionBehavior} of the functions of one deployment: which components each
+ * needs, what faults do to it, and whether it can lose work. A step is a component that the
+ * function's work reaches, with the way there.
+ */
 final class BehaviorAnalysis {
   private final Design design;
   private final Reach reach;
@@ -39,7 +43,7 @@ final class BehaviorAnalysis {
   private final AnsweredSteps answered;
   private final OwnStores ownStores;
 
-  /** For the functions about whose needs people have given these answers. */
+  /** Creates an analysis for the functions that share these answers about their needs. */
   BehaviorAnalysis(Design design, DeclaredNeeds needs) {
     this.answered = new AnsweredSteps(design, needs);
     this.design = design;
@@ -53,28 +57,33 @@ final class BehaviorAnalysis {
 
   FunctionBehavior of(UserFunction function) {
     List<Step> steps = reach.steps(function.members());
-    Map<Boolean, List<ComponentNeed>> byDistance =
+    // A need counts as doubtful if it is a guess, a broker that a read may not use, or a mere
+    // connection.
+    Map<Boolean, List<ComponentNeed>> needsByDoubt =
         AnsweredNeeds.of(needs(function, steps), answered.confirmed(steps), function.answers())
             .stream()
             .collect(
                 Collectors.partitioningBy(
-                    it ->
-                        (!it.certain() && isGuesswork(it.step()))
-                            || (it.mayOnlyLag() && function.isReadOnly())
-                            || queued.isGuess(it.step())
+                    need ->
+                        (!need.certain() && isGuesswork(need.step()))
+                            || (need.mayOnlyLag() && function.isReadOnly())
+                            || queued.isGuess(need.step())
                             || unexplained.isOnlyConnected(
-                                it.component(), answered.settled(steps))));
-    List<ComponentNeed> needs = byDistance.getOrDefault(false, List.of());
-    List<Delivery> carrying =
+                                need.component(), answered.settled(steps))));
+    List<ComponentNeed> needs = needsByDoubt.getOrDefault(false, List.of());
+    List<Delivery> deliveries =
         queued.carrying(reach.steps(QueuedWork.accepting(function))).stream()
             .filter(
-                it ->
-                    it.path()
+                delivery ->
+                    delivery
+                        .path()
                         .broker()
                         .filter(broker -> function.answers().denies(broker.id()))
                         .isEmpty())
             .toList();
-    List<StoreAnalysis> stores =
+    // Only stores to which the function certainly leads, and that hold more than a cache, can lose
+    // its work.
+    List<StoreAnalysis> writtenStores =
         needs.stream()
             .filter(it -> !function.isReadOnly() && it.effect() != ComponentNeed.Effect.DEGRADED)
             .filter(it -> it.step().previous() == null || it.step().previous().certain())
@@ -86,11 +95,12 @@ final class BehaviorAnalysis {
             .map(store -> FailureModel.of(design, store))
             .filter(it -> !it.isCache())
             .toList();
-    List<ErasureAtStart> erased = function.isReadOnly() ? List.of() : erasedOn(steps);
+    List<ErasureAtStart> erasures = function.isReadOnly() ? List.of() : erasedOn(steps);
     boolean isDurable =
-        erased.isEmpty()
-            && !(stores.isEmpty() && carrying.isEmpty())
-            && stores.stream().allMatch(it -> keepsItsData(it) && isUseKnown(it, carrying))
+        erasures.isEmpty()
+            // A function without stores and messages keeps nothing, so it is not called durable.
+            && !(writtenStores.isEmpty() && deliveries.isEmpty())
+            && writtenStores.stream().allMatch(it -> keepsItsData(it) && isUseKnown(it, deliveries))
             && queued.carrying(steps).stream()
                 .map(Delivery::whole)
                 .allMatch(it -> it.unknowns().isEmpty() && it.losses().isEmpty());
@@ -98,7 +108,7 @@ final class BehaviorAnalysis {
         function,
         needs,
         Stream.concat(
-                byDistance.getOrDefault(true, List.of()).stream()
+                needsByDoubt.getOrDefault(true, List.of()).stream()
                     // A read gets its answer whatever becomes of the messages that others may send.
                     .filter(it -> !function.isReadOnly() || it.step().type() != EdgeType.QUEUED)
                     .map(ComponentNeed::component),
@@ -106,17 +116,18 @@ final class BehaviorAnalysis {
                     unexplained.behindUnfollowedCalls(steps, !function.isReadOnly()).stream(),
                     unresolved.of(steps)))
             .collect(Collectors.toSet()),
-        new TradeOffAnalysis(design, function, needs).of(steps, carrying),
+        new TradeOffAnalysis(design, function, needs).of(steps, deliveries),
         onFailure(function, answered.settled(steps)),
         impact.faults().stream()
             .collect(
                 Collectors.toMap(
-                    it -> it, it -> impact.under(it, function.name(), answered.settled(steps)))),
-        carrying,
+                    fault -> fault,
+                    fault -> impact.under(fault, function.name(), answered.settled(steps)))),
+        deliveries,
         Stream.concat(
-                erased.stream()
+                erasures.stream()
                     .map(it -> new FunctionBehavior.StoreLoss(it.service(), it.outcome())),
-                stores.stream().flatMap(it -> loss(it).stream()))
+                writtenStores.stream().flatMap(it -> loss(it).stream()))
             .filter(it -> !it.isDismissedIn(design))
             .toList(),
         WeakStore.among(design, function, needs),
@@ -126,9 +137,10 @@ final class BehaviorAnalysis {
 
   /** A function is not known to survive if it waits for a service whose instances are unknown. */
   private Impact onFailure(UserFunction function, List<Step> steps) {
-    Impact found = impact.under(failure(), function.name(), steps);
-    if (found.effect() == Impact.Effect.STOPS || found.effect() == Impact.Effect.UNKNOWN) {
-      return found;
+    Impact computedImpact = impact.under(failure(), function.name(), steps);
+    if (computedImpact.effect() == Impact.Effect.STOPS
+        || computedImpact.effect() == Impact.Effect.UNKNOWN) {
+      return computedImpact;
     }
     return steps.stream()
         .filter(it -> it.certain() && it.type() == EdgeType.WAITS && hasUnknownInstances(it))
@@ -137,7 +149,7 @@ final class BehaviorAnalysis {
             step ->
                 new Impact(
                     function.name(),
-                    found.fault(),
+                    computedImpact.fault(),
                     step.component(),
                     Impact.Effect.UNKNOWN,
                     false,
@@ -145,7 +157,7 @@ final class BehaviorAnalysis {
                     Recovery.UNKNOWN,
                     "the number of its replicas is unknown",
                     List.of()))
-        .orElse(found);
+        .orElse(computedImpact);
   }
 
   private boolean hasUnknownInstances(Step step) {
@@ -169,8 +181,9 @@ final class BehaviorAnalysis {
   }
 
   /**
-   * Behind an uncertain call, everything that the called service needs for any of its work would
-   * follow. Only its own stores are likely enough to count, unless the caller is a mere gateway.
+   * Whether a step is too unlikely to count as a need. Behind an uncertain call, everything that
+   * the called service needs for any of its work would follow. Only its own stores are likely
+   * enough, unless the caller is a mere gateway.
    */
   private boolean isGuesswork(Step step) {
     Step caller = step.previous();
@@ -186,13 +199,16 @@ final class BehaviorAnalysis {
               .filter(it -> it.type() == ComponentType.SERVICE)
               .isPresent();
     }
-    Step lastCertain = caller.previous();
-    boolean isNear = lastCertain == null || (lastCertain.certain() && !lastCertain.isPassed());
-    return !isNear || (lastCertain != null && design.cluster(step.component()).isEmpty());
+    Step callerOfCaller = caller.previous();
+    boolean isAfterOneUncertainCall =
+        callerOfCaller == null || (callerOfCaller.certain() && !callerOfCaller.isPassed());
+    return !isAfterOneUncertainCall
+        || (callerOfCaller != null && design.cluster(step.component()).isEmpty());
   }
 
   /** A request has come to a gateway, and the files do not show which route it takes. */
   private boolean isCalledGateway(Step step) {
+    // Only a step that another component calls has a reason.
     return !step.because().isEmpty()
         && design
             .service(step.component())
@@ -202,6 +218,7 @@ final class BehaviorAnalysis {
 
   /** Whether the code of a handler is known; other steps do not count. */
   private static boolean isTraced(Step step) {
+    // The handler is the step without a reason, because no other component calls it.
     boolean isHandler = !step.isPassed() && step.because().isEmpty();
     return !isHandler || !step.route().isEmpty();
   }
@@ -223,6 +240,7 @@ final class BehaviorAnalysis {
   }
 
   private ComponentNeed need(Step step, QueuedWork.Outcome outcome, Extents extents) {
+    // A service certainly needs its own store, but it is unknown for how much of its work.
     boolean isOwnStore = ownStores.isReachedBy(step);
     return new ComponentNeed(
         outcome.effect(),
@@ -232,11 +250,11 @@ final class BehaviorAnalysis {
         queued.isBrokerOfUnknownUse(step));
   }
 
-  private QueuedWork.Outcome outcome(Step step, List<Step> all) {
+  private QueuedWork.Outcome outcome(Step step, List<Step> allSteps) {
     if (step.type() == EdgeType.WAITS) {
       return new QueuedWork.Outcome(ComponentNeed.Effect.STOPS, true);
     }
-    QueuedWork.Outcome outcome = queued.without(step, all);
+    QueuedWork.Outcome outcome = queued.without(step, allSteps);
     return outcome.effect() == ComponentNeed.Effect.DEGRADED && isIgnoredSend(step)
         ? new QueuedWork.Outcome(ComponentNeed.Effect.LATE_OR_LOST, true)
         : outcome;
@@ -267,6 +285,10 @@ final class BehaviorAnalysis {
         || deliveries.stream().anyMatch(it -> QueuedWork.isBroker(it.path(), store.component()));
   }
 
+  /**
+   * Whether a store is known to lose nothing in the ordinary faults: the loss of a member, and a
+   * full restart.
+   */
   private static boolean keepsItsData(StoreAnalysis store) {
     return Stream.of(Fault.MEMBER, Fault.RESTART)
         .flatMap(fault -> store.outcome(fault).stream())

@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A named group of entries that could be proposed as a function.
+ * A named group of entry points (routes, listeners and schedules) that could be proposed as a user
+ * function.
  *
- * @param isOneAction whether its name fits these entries, but not others under the same path
+ * @param isOneAction whether its name fits these entry points, but not others under the same path
  */
 record Candidate(Phrase name, Kind kind, boolean isOneAction, List<SystemFunction> members) {
   /** A group with more routes than these is a large part of what users do. */
@@ -44,7 +45,10 @@ record Candidate(Phrase name, Kind kind, boolean isOneAction, List<SystemFunctio
     return kind == Kind.BACKGROUND || kind == Kind.SIDE_WORK;
   }
 
-  /** One function for two groups that have the same name. */
+  /**
+   * Merges two groups that have the same name, keeping the greater weight and the more important
+   * kind.
+   */
   Candidate with(Candidate other) {
     return new Candidate(
         name.weight() < other.name.weight() ? other.name : name,

@@ -24,12 +24,19 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Divides the entries of a deployment into named groups, service by service. */
+/**
+ * Divides the entry points (routes, listeners and schedules) of a deployment into named groups,
+ * service by service. Each group is a {@link Candidate} for a user function such as "place an
+ * order".
+ */
 final class Candidates {
   private static final Phrase JOBS = new Phrase("run background jobs", Phrase.ORDINARY);
   private static final Phrase SCHEDULES = new Phrase("run scheduled jobs", Phrase.MINOR);
 
-  /** What users can ask for. Registries, consoles and the like also have addresses. */
+  /**
+   * The types of component that users can call. Registries, consoles and the like also have
+   * addresses, but serve operators.
+   */
   private static final Set<ComponentType> FOR_USERS =
       EnumSet.of(
           ComponentType.SERVICE,
@@ -42,7 +49,7 @@ final class Candidates {
   private final Design design;
   private final FunctionNeeds needs;
   private final Map<String, ServiceName> names;
-  private final Map<List<String>, List<Handler>> handlers = new HashMap<>();
+  private final Map<List<String>, List<Handler>> handlersByServiceAndRoute = new HashMap<>();
   private final Map<SystemFunction, RouteMeaning> routesForUsers = new LinkedHashMap<>();
 
   Candidates(Design design, FunctionNeeds needs) {
@@ -51,7 +58,7 @@ final class Candidates {
     this.names = ServiceName.allOf(design);
     for (DetectedWiring detected : design.wiring()) {
       if (detected.wiring() instanceof Handler handler) {
-        handlers
+        handlersByServiceAndRoute
             .computeIfAbsent(
                 List.of(handler.owner(), handler.trigger().function()), unused -> new ArrayList<>())
             .add(handler);
@@ -59,21 +66,24 @@ final class Candidates {
     }
   }
 
-  /** Their names differ. Tools are among them only if there is nothing else. */
+  /**
+   * The groups of these entry points, with distinct names. Tools are among them only if there is
+   * nothing else.
+   */
   List<Candidate> of(List<SystemFunction> functions) {
-    Set<String> asked =
+    Set<String> servicesWithRequests =
         functions.stream()
             .map(Candidates::start)
             .filter(it -> it.by() == SystemFunction.Cause.REQUEST)
             .map(SystemFunction.Start::handler)
             .collect(Collectors.toSet());
-    List<Candidate> all =
+    List<Candidate> candidates =
         RouteGroups.grouped(functions, it -> start(it).handler()).stream()
-            .flatMap(it -> ofService(start(it.get(0)).handler(), it, asked).stream())
+            .flatMap(it -> ofService(start(it.get(0)).handler(), it, servicesWithRequests).stream())
             .toList();
-    boolean hasOnlyTools = all.stream().allMatch(it -> it.kind() == Candidate.Kind.TOOL);
+    boolean hasOnlyTools = candidates.stream().allMatch(it -> it.kind() == Candidate.Kind.TOOL);
     Map<String, Candidate> byName = new LinkedHashMap<>();
-    all.stream()
+    candidates.stream()
         .filter(it -> hasOnlyTools || it.kind() != Candidate.Kind.TOOL)
         .forEach(it -> byName.merge(it.name().text(), it, Candidate::with));
     new MainSubject(routesForUsers, this::sends, design.id())
@@ -82,8 +92,13 @@ final class Candidates {
     return List.copyOf(byName.values());
   }
 
-  /** {@code asked} has the services in which some request is known to begin. */
-  private List<Candidate> ofService(String id, List<SystemFunction> work, Set<String> asked) {
+  /**
+   * The groups of the entry points of one service.
+   *
+   * @param servicesWithRequests the services in which some request is known to begin
+   */
+  private List<Candidate> ofService(
+      String id, List<SystemFunction> entryPoints, Set<String> servicesWithRequests) {
     // A part, such as a virtual machine, says nothing about what runs on it.
     ServiceName name =
         names.getOrDefault(id, ServiceName.of("")).orProduct(ServiceName.productOf(design));
@@ -91,56 +106,67 @@ final class Candidates {
     List<SystemFunction> background = new ArrayList<>();
     String prefix =
         RouteMeaning.sharedPrefix(
-            work.stream()
+            entryPoints.stream()
                 .map(it -> RouteMeaning.asHttp(start(it).route()))
                 .filter(RouteMeaning::isRoute)
                 .toList(),
             name);
-    for (SystemFunction it : work) {
-      if (start(it).by() != SystemFunction.Cause.REQUEST) {
-        background.add(it);
-      } else if (RouteMeaning.isRoute(start(it).route())) {
-        routes.put(it, meaning(it, prefix, name));
+    for (SystemFunction entryPoint : entryPoints) {
+      if (start(entryPoint).by() != SystemFunction.Cause.REQUEST) {
+        background.add(entryPoint);
+      } else if (RouteMeaning.isRoute(start(entryPoint).route())) {
+        routes.put(entryPoint, meaning(entryPoint, prefix, name));
       }
     }
-    boolean hasRoutes = routes.values().stream().anyMatch(it -> !it.isForOperators());
+    boolean hasUserRoutes = routes.values().stream().anyMatch(it -> !it.isForOperators());
+    // A mail server that users reach is one function, whatever routes it has.
     if (name.mailService().isPresent()
-        && work.stream().anyMatch(it -> it.isAskedFor() && !background.contains(it))) {
-      return List.of(new Candidate(name.use(), Candidate.Kind.USE, work));
+        && entryPoints.stream().anyMatch(it -> it.isAskedFor() && !background.contains(it))) {
+      return List.of(new Candidate(name.use(), Candidate.Kind.USE, entryPoints));
     }
-    if (isAuthServer(id) && !hasRoutes && !name.isTool()) {
+    if (isAuthServer(id) && !hasUserRoutes && !name.isTool()) {
       // A proxy that checks sessions only sends users to the server that signs them in.
       Candidate.Kind kind = name.isGateway() ? Candidate.Kind.TOOL : Candidate.Kind.USE;
-      return List.of(new Candidate(name.isGateway() ? name.use() : Phrase.signIn(), kind, work));
+      return List.of(
+          new Candidate(name.isGateway() ? name.use() : Phrase.signIn(), kind, entryPoints));
     }
+    // A service that has only routes for operators, or a gateway that only leads to known services,
+    // does nothing of its own for users.
     if (isTool(id, name)
-        || (!hasRoutes && routes.size() == work.size())
-        || (!hasRoutes && name.isGateway() && leadsOnlyTo(asked, id))) {
-      return List.of(new Candidate(name.use(), Candidate.Kind.TOOL, work));
+        || (!hasUserRoutes && routes.size() == entryPoints.size())
+        || (!hasUserRoutes && name.isGateway() && leadsOnlyTo(servicesWithRequests, id))) {
+      return List.of(new Candidate(name.use(), Candidate.Kind.TOOL, entryPoints));
     }
-    boolean hasRequests = routes.size() + background.size() < work.size();
-    if (!hasRoutes) {
+    boolean hasRequestsWithoutRoute = routes.size() + background.size() < entryPoints.size();
+    if (!hasUserRoutes) {
+      // Background work makes it a worker, unless it also gets requests and its name does not speak
+      // against serving them.
       boolean isWorker =
           name.isWorker()
               || (!background.isEmpty()
-                  && !(hasRequests && (name.servesRequests() || name.subject().isEmpty())));
+                  && !(hasRequestsWithoutRoute
+                      && (name.servesRequests() || name.subject().isEmpty())));
       return List.of(
           isWorker
-              ? backgroundWork(name, work)
-              : new Candidate(name.use(), Candidate.Kind.USE, work));
+              ? backgroundWork(name, entryPoints)
+              : new Candidate(name.use(), Candidate.Kind.USE, entryPoints));
     }
     routesForUsers.putAll(routes);
     List<Candidate> candidates = new ArrayList<>(new RouteGroups(name, routes, needs).candidates());
-    if (hasRequests) {
-      List<SystemFunction> requests = work.stream().filter(it -> !background.contains(it)).toList();
+    if (hasRequestsWithoutRoute) {
+      List<SystemFunction> requests =
+          entryPoints.stream().filter(it -> !background.contains(it)).toList();
       candidates.add(new Candidate(name.use(), Candidate.Kind.USE, requests));
     }
-    if (name.isGateway() && asked.size() > 1 && leadsOnlyTo(asked, id)) {
+    // The general use of a gateway would repeat the functions of the services behind it.
+    if (name.isGateway()
+        && servicesWithRequests.size() > 1
+        && leadsOnlyTo(servicesWithRequests, id)) {
       candidates.replaceAll(
-          it ->
-              it.kind() == Candidate.Kind.USE
-                  ? new Candidate(it.name(), Candidate.Kind.TOOL, it.members())
-                  : it);
+          candidate ->
+              candidate.kind() == Candidate.Kind.USE
+                  ? new Candidate(candidate.name(), Candidate.Kind.TOOL, candidate.members())
+                  : candidate);
     }
     if (!background.isEmpty()) {
       candidates.add(besideRoutes(name, background, candidates));
@@ -150,15 +176,16 @@ final class Candidates {
 
   /** A start page that only greets, or a page without data, is no function of its own. */
   private RouteMeaning meaning(SystemFunction function, String prefix, ServiceName service) {
-    String written = RouteMeaning.asHttp(start(function).route());
-    String route = prefix.isEmpty() ? written : written.replaceFirst(Pattern.quote(prefix), "/");
+    String fullRoute = RouteMeaning.asHttp(start(function).route());
+    String route =
+        prefix.isEmpty() ? fullRoute : fullRoute.replaceFirst(Pattern.quote(prefix), "/");
     RouteMeaning meaning = RouteMeaning.of(route, handlerName(function), service);
     boolean isPage =
         RouteMeaning.pathOf(route).equals("/") || (service.isSite() && meaning.phrase().isEmpty());
     boolean doesNothing =
         !handlers(function).isEmpty()
             && handlers(function).stream().allMatch(it -> it.effects().isEmpty());
-    return RouteMeaning.isInternal(written) || (meaning.reads() && isPage && doesNothing)
+    return RouteMeaning.isInternal(fullRoute) || (meaning.reads() && isPage && doesNothing)
         ? meaning.forOperators()
         : meaning;
   }
@@ -166,13 +193,18 @@ final class Candidates {
   /** A gateway whose routes are unknown adds nothing to the functions of the services behind it. */
   private boolean leadsOnlyTo(Set<String> services, String gateway) {
     return DependencyGraph.of(design).edgesFrom(gateway).stream()
+        // An edge that is optional or only needed at the start, such as tracing, carries no
+        // requests of users.
         .filter(it -> it.type().compareTo(EdgeType.OPTIONAL) > 0)
         .map(Edge::target)
         .filter(it -> design.service(it).isPresent())
         .allMatch(services::contains);
   }
 
-  /** Such as Debezium, which moves data for the system and has no users of its own. */
+  /**
+   * Whether a service is a third-party product such as Debezium, which moves data for the system
+   * and has no users of its own.
+   */
   private static boolean isKnownProduct(Service service) {
     return service.type() == ComponentType.SERVICE
         && service.technology().isPresent()
@@ -193,18 +225,21 @@ final class Candidates {
   }
 
   /**
-   * Listeners do what their service is named after if its routes only show the results, or do the
-   * same. Otherwise they may as well keep copies of the data of others.
+   * The group for the background work of a service that also has routes. Its listeners do what the
+   * service is named after if the routes only show the results, or do the same. Otherwise the
+   * listeners may as well keep copies of the data of others.
    */
   private Candidate besideRoutes(
       ServiceName service, List<SystemFunction> work, List<Candidate> routes) {
-    Candidate named = backgroundWork(service, work);
+    Candidate namedGroup = backgroundWork(service, work);
     boolean isItsPurpose =
         service.namesWork()
             && routes.stream()
                 .filter(it -> it.kind() == Candidate.Kind.CHANGING)
-                .allMatch(it -> it.name().equals(named.name()));
-    return isItsPurpose ? named : new Candidate(plainName(work), Candidate.Kind.SIDE_WORK, work);
+                .allMatch(it -> it.name().equals(namedGroup.name()));
+    return isItsPurpose
+        ? namedGroup
+        : new Candidate(plainName(work), Candidate.Kind.SIDE_WORK, work);
   }
 
   private Candidate backgroundWork(ServiceName service, List<SystemFunction> work) {
@@ -225,10 +260,12 @@ final class Candidates {
         : JOBS;
   }
 
-  /** Empty unless exactly one function in the code is known to handle it. */
+  /**
+   * The name of the function in the code that handles a route; empty unless exactly one is known.
+   */
   private String handlerName(SystemFunction route) {
-    List<String> found = handlers(route).stream().map(Handler::name).distinct().toList();
-    return found.size() == 1 ? found.get(0) : "";
+    List<String> handlerNames = handlers(route).stream().map(Handler::name).distinct().toList();
+    return handlerNames.size() == 1 ? handlerNames.get(0) : "";
   }
 
   private boolean sends(SystemFunction route) {
@@ -239,7 +276,8 @@ final class Candidates {
 
   private List<Handler> handlers(SystemFunction function) {
     SystemFunction.Start start = start(function);
-    return handlers.getOrDefault(List.of(start.handler(), start.route()), List.of());
+    return handlersByServiceAndRoute.getOrDefault(
+        List.of(start.handler(), start.route()), List.of());
   }
 
   private static SystemFunction.Start start(SystemFunction function) {

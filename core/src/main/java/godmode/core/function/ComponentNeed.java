@@ -43,11 +43,12 @@ public record ComponentNeed(
 
   /** Whether a request of the function leads here, as opposed to one of its listeners. */
   public boolean isFollowUp() {
-    Step first = step;
-    for (Step before = step; before != null; before = before.previous()) {
-      first = before;
+    Step firstStep = step;
+    for (Step current = step; current != null; current = current.previous()) {
+      firstStep = current;
     }
-    return first.type() == EdgeType.WAITS && effect != Effect.PAUSED;
+    // The first step of a request waits, whereas that of a listener is queued.
+    return firstStep.type() == EdgeType.WAITS && effect != Effect.PAUSED;
   }
 
   /** Whether the work goes on until the tokens of its users, or the cached keys, expire. */

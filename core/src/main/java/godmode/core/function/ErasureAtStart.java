@@ -20,7 +20,7 @@ import java.util.Set;
 /**
  * An application that loses its data whenever it restarts, however its stores are deployed.
  *
- * @param because one clause
+ * @param because the reason as one clause, such as "its embedded database is in memory"
  */
 public record ErasureAtStart(
     String service, String because, Fix fix, List<SourceLocation> evidence) {
@@ -28,7 +28,7 @@ public record ErasureAtStart(
     evidence = List.copyOf(evidence);
   }
 
-  /** Those of a deployment. */
+  /** The applications of a deployment that erase their data. */
   public static List<ErasureAtStart> allOf(Design design) {
     return design.services().stream().flatMap(it -> of(it).stream()).toList();
   }
@@ -71,7 +71,9 @@ public record ErasureAtStart(
     };
   }
 
-  /** The same, in the terms of a store. */
+  /**
+   * This erasure as the outcome that a store would have: the failure of a member loses all data.
+   */
   public FailureOutcome outcome() {
     return new FailureOutcome(
         Fault.MEMBER,

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Says how much of one function needs a component, from what each way into the function needs. */
+/**
+ * Decides whether all or only some of a function's routes and listeners need a component, from what
+ * each of these ways into the function needs.
+ */
 final class Extents {
   /**
    * One route or listener, or all the work of a service.
@@ -22,13 +25,14 @@ final class Extents {
    */
   private record Way(String handler, Map<String, Step> needs, boolean mayNeedMore) {
     boolean has(Step need) {
-      Step own = needs.get(need.component());
-      return own != null && own.type() == need.type();
+      Step ownStep = needs.get(need.component());
+      return ownStep != null && ownStep.type() == need.type();
     }
 
+    /** Whether this way has the need, and is at least as certain about it. */
     boolean surelyHas(Step need) {
-      Step own = needs.get(need.component());
-      return own != null && has(need) && (own.certain() || !need.certain());
+      Step ownStep = needs.get(need.component());
+      return ownStep != null && has(need) && (ownStep.certain() || !need.certain());
     }
   }
 
@@ -37,7 +41,7 @@ final class Extents {
   /** The services that the function is said to consist of, if it has several. */
   private final List<String> services;
 
-  /** Those of them that serve its pages. */
+  /** Those of the services that serve the function's pages. */
   private final List<String> sites;
 
   Extents(Design design, UserFunction function, Reach reach, Unexplained unexplained) {
@@ -56,9 +60,9 @@ final class Extents {
         }
       }
     }
-    List<String> named =
+    List<String> namedServices =
         ways.stream().map(Way::handler).distinct().filter(it -> isNamed(it, function)).toList();
-    this.services = named.size() > 1 ? named : List.of();
+    this.services = namedServices.size() > 1 ? namedServices : List.of();
     this.sites = services.stream().filter(it -> isSite(design, it)).toList();
   }
 
@@ -83,17 +87,20 @@ final class Extents {
             && (allNeed(need, it -> !sites.contains(it)) || sites.contains(need.component())))) {
       return ComponentNeed.Extent.ALL;
     }
-    boolean mayBeLink = services.stream().anyMatch(it -> allNeed(need, it::equals));
+    // If all the work of one named service has the need, the other services may depend on that one.
+    boolean mayBeLinkOfChain = services.stream().anyMatch(it -> allNeed(need, it::equals));
     boolean isAnySpared =
         ways.stream()
             .filter(it -> !sites.contains(it.handler()))
             .anyMatch(it -> !it.has(need) && !it.mayNeedMore());
-    return isAnySpared && !mayBeLink ? ComponentNeed.Extent.SOME : ComponentNeed.Extent.SOME_OR_ALL;
+    return isAnySpared && !mayBeLinkOfChain
+        ? ComponentNeed.Extent.SOME
+        : ComponentNeed.Extent.SOME_OR_ALL;
   }
 
-  private boolean allNeed(Step need, Predicate<String> handlers) {
+  private boolean allNeed(Step need, Predicate<String> isIncludedHandler) {
     return ways.stream()
-        .filter(it -> handlers.test(it.handler()))
+        .filter(it -> isIncludedHandler.test(it.handler()))
         .allMatch(it -> it.surelyHas(need));
   }
 }

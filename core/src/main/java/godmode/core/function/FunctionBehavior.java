@@ -54,10 +54,11 @@ public record FunctionBehavior(
 
   /** A fault that loses some or all data of a store. */
   public record StoreLoss(String store, FailureOutcome outcome) {
-    /** How the id of the risk begins that all data is lost. */
+
+    /** The prefix of the id of the risk that all data is lost. */
     public static final String ALL = "data-loss:";
 
-    /** How the id of the risk begins that the latest writes are lost. */
+    /** The prefix of the id of the risk that the latest writes are lost. */
     public static final String RECENT = "lost-writes:";
 
     /** Whether the design record says that this risk does not apply. */
@@ -68,9 +69,10 @@ public record FunctionBehavior(
     }
   }
 
+  /** The behaviors of a design. The type is the key under which the design caches them. */
   private record All(List<FunctionBehavior> behaviors) {}
 
-  /** That of each of the {@link UserFunctions} of a deployment, computed once. */
+  /** The behavior of each of the {@link UserFunctions} of a deployment, computed once. */
   public static List<FunctionBehavior> allOf(Design design) {
     return design.derived(All.class, FunctionBehavior::compute).behaviors();
   }
@@ -80,10 +82,11 @@ public record FunctionBehavior(
     return new All(
         UserFunctions.of(design).stream()
             .map(
-                it ->
+                function ->
                     analyses
-                        .computeIfAbsent(it.answers(), needs -> new BehaviorAnalysis(design, needs))
-                        .of(it))
+                        .computeIfAbsent(
+                            function.answers(), needs -> new BehaviorAnalysis(design, needs))
+                        .of(function))
             .toList());
   }
 
@@ -98,10 +101,10 @@ public record FunctionBehavior(
 
   /** Whether neither the files nor people say what the outage of a component does to it. */
   public boolean isUnknown(String component) {
-    DeclaredNeeds needs = function.answers();
+    DeclaredNeeds answers = function.answers();
     return need(component).isEmpty()
-        && !needs.isComplete()
-        && !needs.denies(component)
+        && !answers.isComplete()
+        && !answers.denies(component)
         && (!isTraced
             || unclear.contains(component)
             || function.starts().stream()
@@ -132,6 +135,7 @@ public record FunctionBehavior(
     if (!storeLosses.isEmpty() || !messageLosses().isEmpty()) {
       return Optional.of(true);
     }
+    // Having only one copy shows a missing backup, not an ordinary fault that loses data.
     if (weakStores.stream()
         .anyMatch(it -> it.certain() && it.weakness() != WeakStore.Weakness.ONLY_COPY)) {
       return Optional.of(true);

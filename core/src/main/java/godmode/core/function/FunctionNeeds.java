@@ -10,18 +10,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Remembers what groups of entries cannot do without. */
+/** Computes and caches which components a group of entry points cannot do without. */
 final class FunctionNeeds {
   private final Reach reach;
-  private final Map<List<SystemFunction>, Map<String, EdgeType>> known = new HashMap<>();
+  private final Map<List<SystemFunction>, Map<String, EdgeType>> needsByGroup = new HashMap<>();
 
   FunctionNeeds(Design design) {
     this.reach = new Reach(design);
   }
 
-  /** Whether the work waits for a component or is queued. Proxies on its way are left out. */
+  /**
+   * The components that the work waits for or is queued for, with that edge type. Proxies on its
+   * way are left out.
+   */
   Map<String, EdgeType> of(List<SystemFunction> members) {
-    return known.computeIfAbsent(
+    return needsByGroup.computeIfAbsent(
         members,
         unused ->
             reach.from(members).values().stream()

@@ -24,26 +24,34 @@ final class MainSubject {
   /** Fewer routes are named well enough group by group. */
   private static final int MANY_ROUTES = 12;
 
+  /** A noun that fewer routes mention is not the subject of the whole product. */
   private static final int MENTIONS_MIN = 4;
 
-  /** The address of one thing directly below the root, as short links have it. */
+  /**
+   * Matches the route of one thing directly below the root, such as {@code GET /{shortCode}} in a
+   * link shortener.
+   */
   private static final Pattern SHORT_ADDRESS =
       Pattern.compile("(?i)GET /\\{\\w*(id|code|slug|key|hash|alias)}");
 
   private final Map<SystemFunction, RouteMeaning> meanings;
   private final Map<SystemFunction, RouteNouns> nouns = new LinkedHashMap<>();
   private final Predicate<SystemFunction> sends;
-  private final String system;
+  private final String systemName;
 
   /**
+   * Reads the nouns of the routes that users call.
+   *
    * @param meanings the routes of all services for users
    * @param sends whether the code of a route sends a message
    */
   MainSubject(
-      Map<SystemFunction, RouteMeaning> meanings, Predicate<SystemFunction> sends, String system) {
+      Map<SystemFunction, RouteMeaning> meanings,
+      Predicate<SystemFunction> sends,
+      String systemName) {
     this.meanings = meanings;
     this.sends = sends;
-    this.system = system;
+    this.systemName = systemName;
     meanings.forEach(
         (route, meaning) -> {
           if (!meaning.isForOperators()) {
@@ -52,7 +60,10 @@ final class MainSubject {
         });
   }
 
-  /** None where money changes hands, because that is the main job then. */
+  /**
+   * The groups for creating and viewing the main subject. There are none if a route is about money,
+   * because that is the main job then.
+   */
   List<Candidate> candidates() {
     if (nouns.size() < MANY_ROUTES
         || nouns.keySet().stream()
@@ -78,17 +89,23 @@ final class MainSubject {
   private long score(String noun) {
     return mentions(noun)
         * (creating(noun).stream().anyMatch(sends) ? 2 : 1)
-        * (routes(it -> it.leadsTo(noun) && it.isInName(system)).isEmpty() ? 1 : 2);
+        * (routes(it -> it.leadsTo(noun) && it.isInName(systemName)).isEmpty() ? 1 : 2);
   }
 
-  /** Longer paths to the noun attach it to something else, as in sharing one by message. */
+  /**
+   * The routes that create the noun by the shortest path. Longer paths attach it to something else,
+   * as in sharing one by message.
+   */
   private List<SystemFunction> creating(String noun) {
-    List<SystemFunction> all =
+    List<SystemFunction> creatingRoutes =
         routes(it -> it.leadsTo(noun) && it.mayCreate()).stream()
             .filter(it -> !meaning(it).reads())
             .toList();
-    int fewest = all.stream().mapToInt(it -> nouns(it).mentioned().size()).min().orElse(0);
-    return all.stream().filter(it -> nouns(it).mentioned().size() == fewest).toList();
+    int fewestNouns =
+        creatingRoutes.stream().mapToInt(it -> nouns(it).mentioned().size()).min().orElse(0);
+    return creatingRoutes.stream()
+        .filter(it -> nouns(it).mentioned().size() == fewestNouns)
+        .toList();
   }
 
   private List<Candidate> candidates(String noun) {
@@ -99,56 +116,66 @@ final class MainSubject {
             .findFirst()
             .orElse(noun);
     Phrase subject = Phrase.subject(List.of(plural));
-    List<SystemFunction> creating = creating(noun);
-    if (creating.stream().noneMatch(it -> meaning(it).changes())) {
+    List<SystemFunction> creatingRoutes = creating(noun);
+    // If no route is known to change the subject, as when methods are unknown, all its routes form
+    // one group. It ranks as high as payments would.
+    if (creatingRoutes.stream().noneMatch(it -> meaning(it).changes())) {
       return List.of(
           new Candidate(
-              weighing(subject.after(RouteMeaning.MANAGE), Phrase.MONEY),
+              withWeight(subject.after(RouteMeaning.MANAGE), Phrase.MONEY),
               Candidate.Kind.CHANGING,
               routes(it -> it.leadsTo(noun))));
     }
     Phrase name =
-        meaning(creating.get(0))
+        meaning(creatingRoutes.get(0))
             .phrase()
             .orElseGet(() -> subject.after(subject.isSingle() ? RouteMeaning.MANAGE : "create"));
     return Stream.concat(
             Stream.of(
                 new Candidate(
-                    weighing(name, Phrase.MONEY), Candidate.Kind.CHANGING, true, creating)),
-            viewing(noun, subject, creating).stream())
+                    withWeight(name, Phrase.MONEY), Candidate.Kind.CHANGING, true, creatingRoutes)),
+            viewing(noun, subject, creatingRoutes).stream())
         .toList();
   }
 
-  /** A service that shows the things without creating them is the one that most users reach. */
-  private Optional<Candidate> viewing(String noun, Phrase subject, List<SystemFunction> creating) {
-    List<SystemFunction> opening =
+  /**
+   * The group for viewing the subject. A service that shows the things without creating them is the
+   * one that most users reach.
+   */
+  private Optional<Candidate> viewing(
+      String noun, Phrase subject, List<SystemFunction> creatingRoutes) {
+    List<SystemFunction> shortLinkRoutes =
         nouns.keySet().stream().filter(it -> SHORT_ADDRESS.matcher(routeOf(it)).matches()).toList();
-    List<SystemFunction> reading = routes(it -> it.leadsTo(noun) && it.method().equals("GET"));
-    Set<String> creators = creating.stream().map(MainSubject::service).collect(Collectors.toSet());
-    opening = opening.stream().filter(it -> creators.contains(service(it))).toList();
-    if (!opening.isEmpty() && reading.stream().noneMatch(it -> nouns(it).isAboutOne())) {
-      return Optional.of(reading(subject.after("open"), opening));
+    List<SystemFunction> readingRoutes =
+        routes(it -> it.leadsTo(noun) && it.method().equals("GET"));
+    Set<String> creatingServices =
+        creatingRoutes.stream().map(MainSubject::service).collect(Collectors.toSet());
+    shortLinkRoutes =
+        shortLinkRoutes.stream().filter(it -> creatingServices.contains(service(it))).toList();
+    if (!shortLinkRoutes.isEmpty()
+        && readingRoutes.stream().noneMatch(it -> nouns(it).isAboutOne())) {
+      return Optional.of(reading(subject.after("open"), shortLinkRoutes));
     }
-    return RouteGroups.grouped(reading, MainSubject::service).stream()
+    return RouteGroups.grouped(readingRoutes, MainSubject::service).stream()
         .max(
             Comparator.<List<SystemFunction>, Boolean>comparing(
                     it -> it.stream().anyMatch(route -> nouns(route).isAboutOne()))
-                .thenComparing(it -> !creators.contains(service(it.get(0))))
+                .thenComparing(it -> !creatingServices.contains(service(it.get(0))))
                 .thenComparing(List::size))
         .map(it -> reading(meaning(it.get(0)).phrase().orElse(subject.after("view")), it));
   }
 
   private static Candidate reading(Phrase name, List<SystemFunction> routes) {
-    return new Candidate(weighing(name, Phrase.MAJOR), Candidate.Kind.READING, true, routes);
+    return new Candidate(withWeight(name, Phrase.MAJOR), Candidate.Kind.READING, true, routes);
   }
 
-  private static Phrase weighing(Phrase name, int weight) {
+  private static Phrase withWeight(Phrase name, int weight) {
     return new Phrase(name.text(), weight);
   }
 
-  private List<SystemFunction> routes(Predicate<RouteNouns> which) {
+  private List<SystemFunction> routes(Predicate<RouteNouns> condition) {
     return nouns.entrySet().stream()
-        .filter(it -> which.test(it.getValue()))
+        .filter(it -> condition.test(it.getValue()))
         .map(Map.Entry::getKey)
         .toList();
   }
