@@ -10,8 +10,9 @@ import godmode.core.role.StoreRole;
 import java.util.List;
 
 /**
- * It can be unknown which routes of a service use its database, or its only store, but some do. So
- * a function that is all the work of that service needs the store, and the proxy before it.
+ * Decides whether a function needs the store that its service owns. It can be unknown which routes
+ * of a service use its database, or its only store, but some must. So a function that covers all
+ * the work of that service needs the store, and the proxy in front of it.
  */
 final class OwnStores {
   private final Design design;
@@ -28,22 +29,27 @@ final class OwnStores {
     if (step.certain() || caller == null) {
       return false;
     }
+    // If the caller is a proxy for exactly this store, the step to the proxy decides.
     if (proxies.storesOf(caller.component()).equals(List.of(step.component()))) {
       return isReachedBy(caller);
     }
+    // The caller must be the function's first handler (which has no reason), with all its routes.
     if (!caller.certain() || !caller.route().isEmpty() || !caller.because().isEmpty()) {
       return false;
     }
-    List<String> behind = proxies.storesOf(step.component());
+    List<String> proxiedStores = proxies.storesOf(step.component());
     return design
-        .cluster(behind.size() == 1 ? behind.get(0) : step.component())
+        .cluster(proxiedStores.size() == 1 ? proxiedStores.get(0) : step.component())
         .filter(
             store ->
                 store.type() == ComponentType.DATABASE || isOnlyStore(store, caller.component()))
         .isPresent();
   }
 
-  /** A cache can be done without, and a broker may serve only a listener. */
+  /**
+   * Whether the store holds records and is the only store of the service. A cache does not count as
+   * such a store, and a broker beside it may serve only a listener.
+   */
   private boolean isOnlyStore(Cluster store, String service) {
     boolean holdsRecords =
         StoreRole.corrected(store)

@@ -18,15 +18,16 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Groups and names the entry points of a deployment, for people to confirm. It takes one function
- * after the other, each time the one that matters most and adds most to those before it.
+ * Groups and names the entry points of a deployment as user functions, for people to confirm. It
+ * chooses greedily: each time the candidate that matters most and adds the most components to those
+ * chosen before it.
  */
 public final class ProposedFunctions {
   /** More do not fit on one screen, or in the columns of one table. */
   public static final int MAX = 5;
 
   /** Up to this number, a function is proposed even if it reaches nothing that others do not. */
-  private static final int ENOUGH = 3;
+  private static final int PREFERRED_MINIMUM = 3;
 
   /** New components count only up to this number, so that a wide function does not always win. */
   private static final int MAX_GAIN = 3;
@@ -40,23 +41,24 @@ public final class ProposedFunctions {
 
   /** The most important first, and requests before background work. */
   public static List<UserFunction> of(Design design) {
-    List<SystemFunction> all = DependencyGraph.of(design).functions();
+    List<SystemFunction> entryPoints = DependencyGraph.of(design).functions();
     FunctionNeeds needs = new FunctionNeeds(design);
     List<Candidate> chosen =
         new ProposedFunctions(needs)
-            .choose(new Candidates(design, needs).of(SystemFunction.forUsers(all))).stream()
+            .choose(new Candidates(design, needs).of(SystemFunction.forUsers(entryPoints))).stream()
                 .sorted(
                     Comparator.comparing(Candidate::isBackground)
                         .thenComparing(it -> !it.isAskedFor()))
                 .toList();
-    List<List<String>> covers = chosen.stream().map(it -> ShortestCovers.of(it, all)).toList();
+    List<List<String>> coversByFunction =
+        chosen.stream().map(it -> ShortestCovers.of(it, entryPoints)).toList();
     return IntStream.range(0, chosen.size())
         .mapToObj(
             i ->
                 new UserFunction(
                     chosen.get(i).name().text(),
-                    covers.get(i),
-                    Cover.ownMembers(covers.get(i), covers, all),
+                    coversByFunction.get(i),
+                    Cover.ownMembers(coversByFunction.get(i), coversByFunction, entryPoints),
                     FunctionPromise.NONE,
                     DeclaredNeeds.NONE))
         .toList();
@@ -74,45 +76,58 @@ public final class ProposedFunctions {
     return chosen;
   }
 
+  /**
+   * Whether a candidate deserves its own column in the table of functions, beside the chosen ones.
+   */
   private boolean isWorthAColumn(Candidate candidate) {
+    // The first candidate is always accepted, and no candidate is accepted twice.
     if (chosen.isEmpty() || chosen.contains(candidate)) {
       return chosen.isEmpty();
     }
-    boolean hasRoom = chosen.size() < ENOUGH;
+    boolean isBelowMinimum = chosen.size() < PREFERRED_MINIMUM;
     int weight = candidate.name().weight();
     if (candidate.kind() == Candidate.Kind.TOOL || isStray(candidate)) {
       return false;
     }
-    Map<String, EdgeType> own = needs.of(candidate.members());
-    List<Candidate> twins =
-        chosen.stream().filter(it -> needs.of(it.members()).equals(own)).toList();
-    if (!twins.isEmpty()) {
-      return differsFrom(twins, candidate);
+    Map<String, EdgeType> candidateNeeds = needs.of(candidate.members());
+    List<Candidate> chosenWithSameNeeds =
+        chosen.stream().filter(it -> needs.of(it.members()).equals(candidateNeeds)).toList();
+    if (!chosenWithSameNeeds.isEmpty()) {
+      return differsFrom(chosenWithSameNeeds, candidate);
     }
     if (weight == Phrase.MINOR) {
-      return gain(candidate) > (hasRoom ? 0 : 1)
-          || (hasRoom && candidate.isBackground() && !isCalledByChosen(candidate));
+      // A minor function must add one component, or two once there are enough functions. Until
+      // then, background work that no chosen function calls also qualifies.
+      return addedComponentCount(candidate) > (isBelowMinimum ? 0 : 1)
+          || (isBelowMinimum && candidate.isBackground() && !isCalledByChosen(candidate));
     }
-    return gain(candidate) > 0
+    // Other functions qualify by a new component or by their importance, or to reach the minimum.
+    return addedComponentCount(candidate) > 0
         || candidate.name().isSignIn()
         || isLargeService(candidate)
         || weight >= Phrase.MAJOR
-        || (hasRoom && !isCalledByChosen(candidate));
+        || (isBelowMinimum && !isCalledByChosen(candidate));
   }
 
-  /** Many routes that users reach, in a service of which the chosen functions cover far fewer. */
+  /**
+   * Whether users reach many routes of the candidate: more than three times as many as the chosen
+   * functions cover in its services.
+   */
   private boolean isLargeService(Candidate candidate) {
-    long covered =
+    long coveredRouteCount =
         chosen.stream()
             .flatMap(it -> it.members().stream())
             .filter(it -> candidate.handlers().contains(it.starts().get(0).handler()))
             .count();
     return candidate.isAskedFor()
         && !candidate.isBackground()
-        && candidate.members().size() > Math.max(Candidate.FEW_ROUTES, 3 * covered);
+        && candidate.members().size() > Math.max(Candidate.FEW_ROUTES, 3 * coveredRouteCount);
   }
 
-  /** A service of unknown purpose that nothing leads to, beside others that users do reach. */
+  /**
+   * Whether it is a service of unknown purpose that nothing leads to, beside others that users do
+   * reach.
+   */
   private boolean isStray(Candidate candidate) {
     return candidate.name().weight() == Phrase.MINOR
         && !candidate.isBackground()
@@ -121,22 +136,27 @@ public final class ProposedFunctions {
   }
 
   /** Whether people would tell it apart from chosen functions that have the same needs. */
-  private boolean differsFrom(List<Candidate> twins, Candidate candidate) {
+  private boolean differsFrom(List<Candidate> chosenWithSameNeeds, Candidate candidate) {
     int weight = candidate.name().weight();
     // Without the larger group, most routes of a single application would be in no function.
-    boolean isRest =
-        candidate.members().size() > twins.stream().mapToInt(it -> it.members().size()).sum();
-    if (chosen.size() < ENOUGH) {
-      return isRest || weight > (candidate.isOneAction() ? Phrase.MINOR : Phrase.ORDINARY);
+    boolean isLargerThanChosen =
+        candidate.members().size()
+            > chosenWithSameNeeds.stream().mapToInt(it -> it.members().size()).sum();
+    if (chosen.size() < PREFERRED_MINIMUM) {
+      // A single action is easier to tell apart than a group, so it needs less weight.
+      return isLargerThanChosen
+          || weight > (candidate.isOneAction() ? Phrase.MINOR : Phrase.ORDINARY);
     }
+    // With enough functions, only an important action differs from the general use of a service,
+    // and only a major one from an action of another kind.
     return candidate.kind() == Candidate.Kind.USE
-        ? isRest
+        ? isLargerThanChosen
         : weight > Phrase.ORDINARY
-            && twins.stream()
+            && chosenWithSameNeeds.stream()
                 .allMatch(
-                    it ->
-                        it.kind() == Candidate.Kind.USE
-                            || (weight >= Phrase.MAJOR && it.kind() != candidate.kind()));
+                    twin ->
+                        twin.kind() == Candidate.Kind.USE
+                            || (weight >= Phrase.MAJOR && twin.kind() != candidate.kind()));
   }
 
   /** Whether it starts in a service that the chosen functions only call. */
@@ -144,9 +164,12 @@ public final class ProposedFunctions {
     return startsElsewhere(candidate)
         && chosen.stream()
             .anyMatch(
-                it ->
+                chosenCandidate ->
                     candidate.handlers().stream()
-                        .anyMatch(own -> needs.of(it.members()).get(own) == EdgeType.WAITS));
+                        .anyMatch(
+                            handler ->
+                                needs.of(chosenCandidate.members()).get(handler)
+                                    == EdgeType.WAITS));
   }
 
   private boolean startsElsewhere(Candidate candidate) {
@@ -154,46 +177,56 @@ public final class ProposedFunctions {
         .allMatch(it -> Collections.disjoint(it.handlers(), candidate.handlers()));
   }
 
+  /**
+   * Rates a candidate; the highest is chosen next. The points are a heuristic that favors business
+   * weight, new components, changes, queued work, sign-in and large groups of routes.
+   */
   private int score(Candidate candidate) {
-    Map<String, EdgeType> own = needs.of(candidate.members());
+    Map<String, EdgeType> candidateNeeds = needs.of(candidate.members());
     boolean queuesWork =
-        candidate.kind() == Candidate.Kind.CHANGING && own.containsValue(EdgeType.QUEUED);
-    int ofKind =
+        candidate.kind() == Candidate.Kind.CHANGING
+            && candidateNeeds.containsValue(EdgeType.QUEUED);
+    int kindPoints =
         switch (candidate.kind()) {
           case TOOL, SIDE_WORK -> -4;
           case READING -> 0;
+          // Each background function that is already chosen makes a further one less attractive.
           case BACKGROUND -> 1 - 2 * (int) chosen.stream().filter(Candidate::isBackground).count();
           case USE -> 1;
           case CHANGING -> 2;
         };
-    return 2 * (candidate.name().weight() + Math.min(MAX_GAIN, gain(candidate)))
-        + ofKind
+    // Sign-in gets no bonus as the first choice. A function that needs one component only shows no
+    // dependency.
+    return 2 * (candidate.name().weight() + Math.min(MAX_GAIN, addedComponentCount(candidate)))
+        + kindPoints
         + (queuesWork ? 2 : 0)
         + (candidate.name().isSignIn() && !chosen.isEmpty() ? 4 : 0)
         + (candidate.members().size() > Candidate.FEW_ROUTES && !candidate.isBackground() ? 2 : 0)
-        + (own.size() == 1 ? -4 : 0);
+        + (candidateNeeds.size() == 1 ? -4 : 0);
   }
 
   /**
    * The components that no chosen function needs as much. A service with a business step of its own
    * counts even if other functions reach it.
    */
-  private int gain(Candidate candidate) {
-    Map<String, EdgeType> added = new HashMap<>(needs.of(candidate.members()));
+  private int addedComponentCount(Candidate candidate) {
+    Map<String, EdgeType> addedNeeds = new HashMap<>(needs.of(candidate.members()));
     for (Candidate other : chosen) {
       needs
           .of(other.members())
           .forEach(
-              (component, type) ->
-                  added.computeIfPresent(
-                      component, (unused, own) -> own.compareTo(type) > 0 ? own : null));
+              (component, chosenType) ->
+                  addedNeeds.computeIfPresent(
+                      component,
+                      (unused, candidateType) ->
+                          candidateType.compareTo(chosenType) > 0 ? candidateType : null));
     }
-    boolean isOwnStep =
+    boolean isOwnBusinessStep =
         (candidate.kind() == Candidate.Kind.BACKGROUND
                 || candidate.kind() == Candidate.Kind.CHANGING
                 || candidate.name().weight() >= Phrase.MAJOR)
             && candidate.name().weight() > Phrase.MINOR
             && startsElsewhere(candidate);
-    return Math.max(added.size(), isOwnStep ? 1 : 0);
+    return Math.max(addedNeeds.size(), isOwnBusinessStep ? 1 : 0);
   }
 }

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Relates the places that a function comes to with the message paths of its deployment. */
+/**
+ * Relates the steps of a function (the components that its work reaches) to the message paths of
+ * its deployment, and says what an outage does to the work that it queues.
+ */
 final class QueuedWork {
   private final Design design;
   private final Reach reach;
@@ -53,17 +56,18 @@ final class QueuedWork {
    * only these sends.
    */
   List<Delivery> carrying(List<Step> steps) {
-    List<Step> certain = steps.stream().filter(Step::certain).toList();
-    List<MessagePath> own = new ArrayList<>();
+    List<Step> certainSteps = steps.stream().filter(Step::certain).toList();
+    List<MessagePath> carryingPaths = new ArrayList<>();
     for (MessagePath path : paths) {
-      List<ChannelEnd> sends = path.sends().stream().filter(it -> isAtAny(it, certain)).toList();
+      List<ChannelEnd> sends =
+          path.sends().stream().filter(it -> isAtAny(it, certainSteps)).toList();
       if (!sends.isEmpty()) {
-        own.add(new MessagePath(sends, path.receiver()));
-      } else if (path.receiver().filter(it -> isAtAny(it, starts(certain))).isPresent()) {
-        own.add(path);
+        carryingPaths.add(new MessagePath(sends, path.receiver()));
+      } else if (path.receiver().filter(it -> isAtAny(it, firstSteps(certainSteps))).isPresent()) {
+        carryingPaths.add(path);
       }
     }
-    return Deliveries.of(design, own);
+    return Deliveries.of(design, carryingPaths);
   }
 
   /**
@@ -71,21 +75,24 @@ final class QueuedWork {
    * only if it is named: the other background work of a service has purposes of its own.
    */
   static List<SystemFunction> accepting(UserFunction function) {
-    List<String> named =
+    List<String> explicitCovers =
         function.covers().stream()
             .filter(cover -> function.starts().stream().noneMatch(it -> it.handler().equals(cover)))
             .toList();
     return function.members().stream()
         .filter(
-            it ->
+            member ->
                 function.isBackgroundWork()
-                    || it.isCoveredBy(named)
-                    || it.starts().stream()
+                    || member.isCoveredBy(explicitCovers)
+                    || member.starts().stream()
                         .anyMatch(start -> start.by() == SystemFunction.Cause.REQUEST))
         .toList();
   }
 
-  private static List<Step> starts(List<Step> steps) {
+  /**
+   * Returns the steps at which a function starts. No edge leads to them, so they have no reason.
+   */
+  private static List<Step> firstSteps(List<Step> steps) {
     return steps.stream().filter(it -> it.because().isEmpty()).toList();
   }
 
@@ -93,22 +100,26 @@ final class QueuedWork {
    * What becomes of queued work while a component is down.
    *
    * @param step the most harmful way to it, on which no caller waits
-   * @param all the steps of the function
+   * @param functionSteps the steps of the function
    */
-  Outcome without(Step step, List<Step> all) {
+  Outcome without(Step step, List<Step> functionSteps) {
     String component = step.component();
     List<Outcome> outcomes = new ArrayList<>();
     for (MessagePath path : paths) {
       boolean isBroker = isBroker(path, component);
       for (ChannelEnd send : isBroker ? path.sends() : List.<ChannelEnd>of()) {
-        reaching(send, all).flatMap(it -> withoutBroker(send, it)).ifPresent(outcomes::add);
+        stepReaching(send, functionSteps)
+            .flatMap(it -> withoutBroker(send, it))
+            .ifPresent(outcomes::add);
       }
       path.receiver()
-          .flatMap(it -> reaching(it, all))
-          .flatMap(it -> isBroker ? Optional.of(paused(it)) : behind(path, it, component))
+          .flatMap(it -> stepReaching(it, functionSteps))
+          .flatMap(
+              it -> isBroker ? Optional.of(paused(it)) : outcomeAtConsumer(path, it, component))
           .ifPresent(outcomes::add);
     }
     return outcomes.stream()
+        // An optional step matters here only if it loses work.
         .filter(it -> step.type() == EdgeType.QUEUED || it.effect == ComponentNeed.Effect.LOST)
         .max(Outcome.BY_WEIGHT)
         .orElseGet(() -> withoutCode(step));
@@ -131,6 +142,7 @@ final class QueuedWork {
                 .cluster(step.component())
                 .filter(store -> store.type() == ComponentType.DATABASE)
                 .isPresent();
+    // A consumer with a reason is reached through an edge, so it is not the function's own.
     return !consumer.because().isEmpty() || !isLikely;
   }
 
@@ -150,7 +162,8 @@ final class QueuedWork {
   }
 
   /**
-   * A consumer gets nothing while its broker is down. Its senders decide what is lost. A process
+   * A consumer gets nothing while its broker is down. The function's own consumer (which has no
+   * reason) only pauses; for a consumer further on, the senders decide what is lost. A process
    * whose listeners are not known may get its work in other ways, too.
    */
   private static Outcome paused(Step consumer) {
@@ -163,19 +176,22 @@ final class QueuedWork {
   /** Empty if the sender is a consumer that fails, and so leaves it to its own queue. */
   private static Optional<Outcome> withoutBroker(ChannelEnd send, Step sender) {
     Handler.TriggerKind trigger = send.handler().trigger().kind();
+    // A schedule that does queued work is the relay of an outbox, which sends again on its next
+    // run.
     boolean isRelay = trigger == Handler.TriggerKind.SCHEDULE && sender.type() == EdgeType.QUEUED;
-    FailedWork failed =
+    FailedWork fateOfMessage =
         isRelay && !sender.route().isEmpty()
             ? FailedWork.RETRIED
             : SendStage.afterFailure(send.handler(), send.send().orElseThrow());
-    return Optional.of(new Outcome(effect(failed), sender.certain()))
-        .filter(unused -> trigger != Handler.TriggerKind.MESSAGE || failed == FailedWork.LOST);
+    return Optional.of(new Outcome(effect(fateOfMessage), sender.certain()))
+        .filter(
+            unused -> trigger != Handler.TriggerKind.MESSAGE || fateOfMessage == FailedWork.LOST);
   }
 
   /**
    * Empty unless the component is the consumer of a path, or one that its work cannot do without.
    */
-  private Optional<Outcome> behind(MessagePath path, Step consumer, String component) {
+  private Optional<Outcome> outcomeAtConsumer(MessagePath path, Step consumer, String component) {
     if (consumer.component().equals(component)) {
       return Optional.of(
           new Outcome(
@@ -198,8 +214,8 @@ final class QueuedWork {
         unused -> reach.from(List.of(new SystemFunction(route, List.of(start)))));
   }
 
-  private static ComponentNeed.Effect effect(FailedWork failed) {
-    return switch (failed) {
+  private static ComponentNeed.Effect effect(FailedWork fateOfMessage) {
+    return switch (fateOfMessage) {
       case RETRIED -> ComponentNeed.Effect.LATE;
       case SET_ASIDE -> ComponentNeed.Effect.SET_ASIDE;
       case UNKNOWN -> ComponentNeed.Effect.LATE_OR_LOST;
@@ -212,23 +228,26 @@ final class QueuedWork {
     if (step.type() == EdgeType.OPTIONAL) {
       return new Outcome(ComponentNeed.Effect.DEGRADED, true);
     }
-    Step before = step.previous();
-    if (before != null && isBrokerOf(before, step.component())) {
-      return paused(before);
+    Step previous = step.previous();
+    if (previous != null && isBrokerOf(previous, step.component())) {
+      return paused(previous);
     }
-    if (before != null && before.type() == EdgeType.QUEUED) {
+    // The component serves a consumer whose handling of failures is unknown.
+    if (previous != null && previous.type() == EdgeType.QUEUED) {
       return new Outcome(ComponentNeed.Effect.LATE_OR_LOST, true);
     }
     if (design.cluster(step.component()).isPresent()) {
       // Only an outbox lets a request leave a store for later.
-      return new Outcome(ComponentNeed.Effect.LATE, before != null && !before.route().isEmpty());
+      return new Outcome(
+          ComponentNeed.Effect.LATE, previous != null && !previous.route().isEmpty());
     }
-    boolean isPushed =
+    // A broker that only forwards messages keeps none for a consumer that is down.
+    boolean hasNonStoringBroker =
         design.linksFrom(step.component()).stream()
             .filter(it -> it.kind() == ConnectionKind.CONSUME)
             .flatMap(it -> design.cluster(it.target()).stream())
             .anyMatch(store -> store.fact(Attributes.FORWARDS_ONLY).value().orElse(false));
-    return isPushed
+    return hasNonStoringBroker
         ? new Outcome(ComponentNeed.Effect.LATE_OR_LOST, true)
         : new Outcome(ComponentNeed.Effect.LATE, false);
   }
@@ -243,7 +262,7 @@ final class QueuedWork {
     return path.broker().filter(store -> store.id().equals(component)).isPresent();
   }
 
-  private static Optional<Step> reaching(ChannelEnd end, List<Step> steps) {
+  private static Optional<Step> stepReaching(ChannelEnd end, List<Step> steps) {
     return steps.stream().filter(it -> isAt(end, it)).max(Comparator.comparing(Step::certain));
   }
 
@@ -262,7 +281,7 @@ final class QueuedWork {
     if (!step.route().isEmpty()) {
       return end.handler().trigger().function().equals(step.route());
     }
-    boolean isOfConsumer = end.handler().trigger().kind() == Handler.TriggerKind.MESSAGE;
-    return step.type() == EdgeType.QUEUED || (!isOfConsumer && step.because().isEmpty());
+    boolean isConsumerEnd = end.handler().trigger().kind() == Handler.TriggerKind.MESSAGE;
+    return step.type() == EdgeType.QUEUED || (!isConsumerEnd && step.because().isEmpty());
   }
 }

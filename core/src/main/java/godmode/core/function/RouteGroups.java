@@ -34,45 +34,52 @@ final class RouteGroups {
    */
   List<Candidate> candidates() {
     List<Candidate> candidates = new ArrayList<>();
-    List<SystemFunction> others = new ArrayList<>();
+    List<SystemFunction> routesWithoutPhrase = new ArrayList<>();
     meanings.forEach(
         (route, meaning) -> {
-          List<SystemFunction> alone = List.of(route);
+          List<SystemFunction> singleRoute = List.of(route);
           if (meaning.isForOperators()) {
-            candidates.add(new Candidate(service.use(), Candidate.Kind.TOOL, alone));
+            candidates.add(new Candidate(service.use(), Candidate.Kind.TOOL, singleRoute));
           } else if (meaning.phrase().isPresent()) {
             candidates.add(
-                new Candidate(meaning.phrase().get(), kind(alone), !meaning.reads(), alone));
+                new Candidate(
+                    meaning.phrase().get(), kind(singleRoute), !meaning.reads(), singleRoute));
           } else {
-            others.add(route);
+            routesWithoutPhrase.add(route);
           }
         });
     Collection<List<SystemFunction>> groups =
-        grouped(others, it -> List.of(subject(it).stem(), meaning(it).reads()));
-    for (List<List<SystemFunction>> equal : grouped(groups, needs::of)) {
-      List<SystemFunction> routes = equal.stream().flatMap(List::stream).toList();
-      List<Candidate> named = named(routes, routes.size() == others.size());
-      if (!named.isEmpty()) {
-        candidates.addAll(named);
-      } else if (needs.of(routes).size() > 1 || 2 * routes.size() >= others.size()) {
-        candidates.add(whole());
+        grouped(routesWithoutPhrase, it -> List.of(subject(it).stem(), meaning(it).reads()));
+    for (List<List<SystemFunction>> groupsWithEqualNeeds : grouped(groups, needs::of)) {
+      List<SystemFunction> routes = groupsWithEqualNeeds.stream().flatMap(List::stream).toList();
+      List<Candidate> namedCandidates =
+          nameBySubject(routes, routes.size() == routesWithoutPhrase.size());
+      if (!namedCandidates.isEmpty()) {
+        candidates.addAll(namedCandidates);
+      } else if (needs.of(routes).size() > 1 || 2 * routes.size() >= routesWithoutPhrase.size()) {
+        // An unnamed group matters only if it needs another component or has half of these routes.
+        candidates.add(wholeServiceCandidate());
       }
     }
     return candidates;
   }
 
   /** A service with many routes matters, even if its name says nothing. */
-  private Candidate whole() {
+  private Candidate wholeServiceCandidate() {
     Phrase name = service.use();
-    int least = meanings.size() > Candidate.FEW_ROUTES ? Phrase.ORDINARY : Phrase.MINOR;
+    int minimumWeight = meanings.size() > Candidate.FEW_ROUTES ? Phrase.ORDINARY : Phrase.MINOR;
     return new Candidate(
-        new Phrase(name.text(), Math.max(least, name.weight())),
+        new Phrase(name.text(), Math.max(minimumWeight, name.weight())),
         Candidate.Kind.USE,
         List.copyOf(meanings.keySet()));
   }
 
-  /** After the subject of the service, of most routes, or both subjects; empty if none fits. */
-  private List<Candidate> named(List<SystemFunction> routes, boolean isAllOthers) {
+  /**
+   * Names routes after the subject of the service, the subject of most routes, or both of their two
+   * subjects; empty if none of these fits.
+   */
+  private List<Candidate> nameBySubject(
+      List<SystemFunction> routes, boolean hasAllRemainingRoutes) {
     List<List<SystemFunction>> bySubject =
         grouped(routes, it -> subject(it).stem()).stream()
             .filter(it -> !meaning(it.get(0)).subject().isEmpty())
@@ -81,21 +88,24 @@ final class RouteGroups {
     if (bySubject.isEmpty() || kind(routes) == Candidate.Kind.USE) {
       return List.of();
     }
-    String own = Phrase.subject(service.subject()).stem();
-    for (List<SystemFunction> it : bySubject) {
-      if (subject(it.get(0)).stem().equals(own)) {
-        return List.of(candidate(subject(it.get(0)), routes));
+    String serviceStem = Phrase.subject(service.subject()).stem();
+    for (List<SystemFunction> subjectRoutes : bySubject) {
+      if (subject(subjectRoutes.get(0)).stem().equals(serviceStem)) {
+        return List.of(candidate(subject(subjectRoutes.get(0)), routes));
       }
     }
-    List<SystemFunction> most = bySubject.get(0);
-    Phrase first = subject(most.get(0));
-    if (4 * most.size() >= 3 * routes.size()) {
-      return List.of(candidate(first, most));
+    List<SystemFunction> largestGroup = bySubject.get(0);
+    Phrase mainSubject = subject(largestGroup.get(0));
+    // A subject names the group if at least three quarters of the routes have it.
+    if (4 * largestGroup.size() >= 3 * routes.size()) {
+      return List.of(candidate(mainSubject, largestGroup));
     }
-    if (bySubject.size() == 2 && most.size() + bySubject.get(1).size() == routes.size()) {
-      String both = first.text() + " and " + subject(bySubject.get(1).get(0)).text();
-      return isAllOthers && (verb(routes) + " " + both).length() <= Phrase.MAX_LENGTH
-          ? List.of(candidate(new Phrase(both, first.weight()), routes))
+    if (bySubject.size() == 2 && largestGroup.size() + bySubject.get(1).size() == routes.size()) {
+      String bothSubjects = mainSubject.text() + " and " + subject(bySubject.get(1).get(0)).text();
+      // A joint name is used only if it covers all remaining routes and fits above a column.
+      return hasAllRemainingRoutes
+              && (verb(routes) + " " + bothSubjects).length() <= Phrase.MAX_LENGTH
+          ? List.of(candidate(new Phrase(bothSubjects, mainSubject.weight()), routes))
           : bySubject.stream().map(it -> candidate(subject(it.get(0)), it)).toList();
     }
     return List.of();
@@ -108,7 +118,7 @@ final class RouteGroups {
         subject.after(isContainer ? RouteMeaning.MANAGE : verb(routes)), kind(routes), routes);
   }
 
-  /** One that is true of all the routes. */
+  /** Returns a verb that is true of all the routes. */
   private String verb(List<SystemFunction> routes) {
     List<String> verbs = routes.stream().map(it -> meaning(it).verb()).distinct().toList();
 

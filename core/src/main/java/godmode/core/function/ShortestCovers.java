@@ -11,37 +11,47 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Describes a group of entries with few items, which also take in later routes that belong. */
+/**
+ * Describes the members of a candidate with few cover items, the patterns by which the design
+ * record refers to entry points, such as {@code GET /orders/*}. It chooses them greedily, and
+ * prefers patterns that also take in routes which are added later.
+ */
 final class ShortestCovers {
   private ShortestCovers() {}
 
   /** An item covers others than the members only where no item can tell them apart. */
-  static List<String> of(Candidate candidate, List<SystemFunction> all) {
-    Set<SystemFunction> wanted = new HashSet<>(candidate.members());
-    Set<SystemFunction> open = new LinkedHashSet<>(candidate.members());
-    Map<String, Set<SystemFunction>> items = new LinkedHashMap<>();
-    while (!open.isEmpty()) {
-      SystemFunction next = open.iterator().next();
-      String best = ownItem(next);
-      long most = 0;
+  static List<String> of(Candidate candidate, List<SystemFunction> allEntries) {
+    Set<SystemFunction> members = new HashSet<>(candidate.members());
+    Set<SystemFunction> uncovered = new LinkedHashSet<>(candidate.members());
+    Map<String, Set<SystemFunction>> coveredByItem = new LinkedHashMap<>();
+    while (!uncovered.isEmpty()) {
+      SystemFunction next = uncovered.iterator().next();
+      String bestItem = ownItem(next);
+      long bestCount = 0;
       for (String choice : choices(next, candidate)) {
-        List<SystemFunction> covered = Cover.members(List.of(choice), all);
-        long count = covered.stream().filter(open::contains).count();
-        if (count > most && covered.contains(next) && wanted.containsAll(covered)) {
-          best = choice;
-          most = count;
+        List<SystemFunction> covered = Cover.members(List.of(choice), allEntries);
+        long newlyCoveredCount = covered.stream().filter(uncovered::contains).count();
+        if (newlyCoveredCount > bestCount
+            && covered.contains(next)
+            && members.containsAll(covered)) {
+          bestItem = choice;
+          bestCount = newlyCoveredCount;
         }
       }
-      Set<SystemFunction> covered = new HashSet<>(Cover.members(List.of(best), all));
-      items.values().removeIf(covered::containsAll);
-      items.put(best, covered);
-      open.removeAll(covered);
-      open.remove(next);
+      Set<SystemFunction> covered = new HashSet<>(Cover.members(List.of(bestItem), allEntries));
+      // The new item makes earlier ones redundant if it covers all that they do.
+      coveredByItem.values().removeIf(covered::containsAll);
+      coveredByItem.put(bestItem, covered);
+      uncovered.removeAll(covered);
+      // Guarantees progress even if the item does not match its own entry.
+      uncovered.remove(next);
     }
-    return List.copyOf(items.keySet());
+    return List.copyOf(coveredByItem.keySet());
   }
 
-  /** Of two items that cover equally many, the earlier is taken. */
+  /**
+   * Returns the possible items for an entry. Of two that cover equally many, the earlier is taken.
+   */
   private static List<String> choices(SystemFunction function, Candidate candidate) {
     String service = function.starts().get(0).handler();
     String entry = Cover.entryOf(function);
@@ -72,6 +82,7 @@ final class ShortestCovers {
     } else {
       choices.add(entry);
     }
+    // Commas separate the items of a list, so an item cannot contain one.
     return choices.stream().map(it -> it.replace(",", "")).toList();
   }
 
@@ -83,6 +94,7 @@ final class ShortestCovers {
   /** Patterns for a path: its prefixes from the longest, the path itself, and any path. */
   private static List<String> paths(String path) {
     List<String> paths = new ArrayList<>();
+    // Cuts the path at its first parameter or wildcard: "/orders/{id}/items" gives "/orders".
     String prefix = path.replaceFirst("/?[{<*].*", "");
     while (prefix.length() > 1) {
       paths.addAll(List.of(prefix + "*", prefix + "/*"));

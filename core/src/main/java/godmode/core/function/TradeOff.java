@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The CAP and PACELC choice of a function. Each half has its own evidence: what it does if it is
- * cut off follows from its dependencies, and whether it is current from the copies on its way. Its
- * own handlers, and what a request passes on its way to them, are no part of this choice.
+ * The CAP and PACELC choice of a function. Each half has its own evidence: what the function does
+ * in a partition follows from its dependencies, and whether its answers are current follows from
+ * the copies of data on its way. Its own handlers, and what a request passes on its way to them,
+ * are no part of this choice.
  *
- * @param awaited what it cannot do without, the nearest first
- * @param deferred what it catches up with later, or does without
+ * @param awaited the components that it cannot do without, the nearest first
+ * @param deferred the components that it catches up with later, or does without
  * @param divergent awaited stores that accept writes on both sides of a partition
  * @param lags why its answers or results can be stale
  * @param isTraced whether all its work was followed, so that finding no lag means something
@@ -68,9 +69,12 @@ public record TradeOff(
 
   /** Empty without a choice, or if nothing shows whether its answers are current. */
   public Optional<Pacelc> pacelc() {
+    // A function that waits for nothing answers before its deferred work is done.
     boolean isLagging = awaited.isEmpty() || lags.stream().anyMatch(Lag::certain);
     return isConsistent()
+        // "Current" can be claimed only if all work was followed and not even a possible lag was
+        // found.
         .filter(unused -> isLagging || (isTraced && lags.isEmpty()))
-        .map(it -> Pacelc.of(it, !isLagging));
+        .map(keepsConsistency -> Pacelc.of(keepsConsistency, !isLagging));
   }
 }

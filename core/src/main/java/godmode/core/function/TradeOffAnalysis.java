@@ -46,26 +46,30 @@ final class TradeOffAnalysis {
   }
 
   /**
+   * Builds the trade-off from the steps of the function.
+   *
    * @param deliveries the message paths that carry its work
    */
   TradeOff of(List<Step> steps, List<Delivery> deliveries) {
-    Set<String> own =
+    Set<String> ownComponents =
         function.starts().stream()
             .flatMap(it -> Stream.concat(it.through().stream(), Stream.of(it.handler())))
             .collect(Collectors.toSet());
-    Map<Boolean, List<ComponentNeed>> byWaiting =
+    Map<Boolean, List<ComponentNeed>> needsByIsAwaited =
         needs.stream()
-            .filter(it -> !own.contains(it.component()))
+            .filter(it -> !ownComponents.contains(it.component()))
             .collect(Collectors.partitioningBy(it -> it.effect() == ComponentNeed.Effect.STOPS));
-    List<ComponentNeed> awaited = byWaiting.getOrDefault(true, List.of());
+    List<ComponentNeed> awaited = needsByIsAwaited.getOrDefault(true, List.of());
     return new TradeOff(
         caller(),
         awaited,
-        byWaiting.getOrDefault(false, List.of()),
+        needsByIsAwaited.getOrDefault(false, List.of()),
         awaited.stream()
-            .filter(it -> hasOutcome(it, Fault.PARTITION, one -> one.writes() == Writes.SPLIT))
+            .filter(
+                it -> hasOutcome(it, Fault.PARTITION, outcome -> outcome.writes() == Writes.SPLIT))
             .map(ComponentNeed::component)
             .toList(),
+        // Without a caller, there is no answer that could be stale.
         caller() == TradeOff.Caller.NONE ? List.of() : lags(deliveries),
         steps.stream().allMatch(this::isFollowed));
   }
@@ -78,13 +82,13 @@ final class TradeOffAnalysis {
     if (requests.isEmpty()) {
       return TradeOff.Caller.NONE;
     }
-    return requests.stream().anyMatch(this::isShown)
+    return requests.stream().anyMatch(this::isProvenRequest)
         ? TradeOff.Caller.WAITS
         : TradeOff.Caller.UNKNOWN;
   }
 
   /** A port or a gateway's rule proves no requests to a service whose code only has listeners. */
-  private boolean isShown(SystemFunction.Start request) {
+  private boolean isProvenRequest(SystemFunction.Start request) {
     return !request.route().isEmpty()
         || ((!request.evidence().isEmpty() || !request.through().isEmpty())
             && MessagePath.allOf(design).stream()
@@ -110,19 +114,21 @@ final class TradeOffAnalysis {
         && design
             .cluster(step.component())
             .map(store -> StoreRole.isCertain(design, store))
+            // The code of a service was followed only if the route is known.
             .orElse(!step.route().isEmpty());
   }
 
   private List<Lag> lags(List<Delivery> deliveries) {
-    Stream<Lag> ofCopies =
+    Stream<Lag> lagsOfCopies =
         needs.stream()
+            // No answer waits for queued work, and tokens are not part of the answer.
             .filter(it -> it.step().type() != EdgeType.QUEUED && !it.isForTokens())
-            .flatMap(it -> Stream.of(copy(it), events(it)).flatMap(Optional::stream));
-    return Stream.concat(ofCopies, deliveries.stream().flatMap(it -> queuedWork(it).stream()))
+            .flatMap(it -> Stream.of(lagOfCopy(it), lagOfEvents(it)).flatMap(Optional::stream));
+    return Stream.concat(lagsOfCopies, deliveries.stream().flatMap(it -> queuedWork(it).stream()))
         .toList();
   }
 
-  private Optional<Lag> copy(ComponentNeed need) {
+  private Optional<Lag> lagOfCopy(ComponentNeed need) {
     return design
         .cluster(need.component())
         .filter(it -> design.internalStoreReason(it).isEmpty())
@@ -134,15 +140,16 @@ final class TradeOffAnalysis {
     if (store.type() == ComponentType.SEARCH) {
       return Optional.of(Lag.Kind.INDEX);
     }
-    Step user = need.step().previous();
+    Step client = need.step().previous();
     // What a gateway keeps in a cache are counters and sessions, not answers.
-    if (user != null
-        && !user.isPassed()
+    if (client != null
+        && !client.isPassed()
         && store.type() == ComponentType.CACHE
         && StoreRole.isCertain(design, store)
         && StoreRole.of(design, store).equals(Optional.of(StoreRole.CACHE))) {
       return Optional.of(Lag.Kind.CACHE);
     }
+    // If a failover loses recent writes, replication is asynchronous and the replicas lag.
     return Optional.of(Lag.Kind.REPLICAS)
         .filter(unused -> need.effect() == ComponentNeed.Effect.STOPS)
         .filter(
@@ -153,21 +160,25 @@ final class TradeOffAnalysis {
                     it -> it.writes() == Writes.CONTINUE && it.loss() == Loss.RECENT));
   }
 
-  /** A service that answers the function also receives what another one sends. */
-  private Optional<Lag> events(ComponentNeed need) {
+  /**
+   * Finds the lag of a service that answers the function and also consumes what another service
+   * sends.
+   */
+  private Optional<Lag> lagOfEvents(ComponentNeed need) {
     if (need.effect() != ComponentNeed.Effect.STOPS || need.step().isPassed()) {
       return Optional.empty();
     }
     String service = need.component();
     List<MessagePath> received =
         MessagePath.allOf(design).stream().filter(it -> it.consumer().equals(service)).toList();
+    // Without the code of a consumer, the connections to a broker are the only evidence.
     if (received.isEmpty()) {
       return design.linksFrom(service).stream()
           .filter(it -> it.kind() == ConnectionKind.CONSUME)
           .filter(
-              it ->
-                  design.linksTo(it.target()).stream()
-                      .anyMatch(other -> isPublisherFor(service, other)))
+              subscription ->
+                  design.linksTo(subscription.target()).stream()
+                      .anyMatch(link -> isPublisherFor(service, link)))
           .findFirst()
           .map(it -> new Lag(Lag.Kind.EVENTS, service, need.certain(), need.step().evidence()));
     }
@@ -176,6 +187,7 @@ final class TradeOffAnalysis {
         .filter(it -> !it.carriesRequests())
         .flatMap(it -> it.receiver().stream())
         .filter(it -> !it.hasPresumedOwner())
+        // A consumer that writes is the best evidence of a copy.
         .max(Comparator.comparing(TradeOffAnalysis::writes))
         .map(it -> new Lag(Lag.Kind.EVENTS, service, need.certain(), List.of(it.at())));
   }
@@ -191,6 +203,7 @@ final class TradeOffAnalysis {
 
   private Optional<Lag> queuedWork(Delivery delivery) {
     MessagePath path = delivery.path();
+    // A request is answered and a notification is not stored, so neither leaves work for later.
     if (path.sends().isEmpty() || path.carriesRequests() || delivery.isNotification()) {
       return Optional.empty();
     }
@@ -201,13 +214,13 @@ final class TradeOffAnalysis {
         .map(it -> new Lag(Lag.Kind.QUEUED_WORK, it, true, List.of(send.at())));
   }
 
-  private boolean hasOutcome(ComponentNeed need, Fault fault, Predicate<FailureOutcome> holds) {
+  private boolean hasOutcome(ComponentNeed need, Fault fault, Predicate<FailureOutcome> condition) {
     return design
         .cluster(need.component())
         .map(store -> FailureModel.of(design, store))
         .filter(it -> !it.isCache())
         .flatMap(it -> it.outcome(fault))
-        .filter(holds)
+        .filter(condition)
         .isPresent();
   }
 }

@@ -25,33 +25,39 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds what a function may need although no followed code shows it. */
+/**
+ * Finds what a function may need although no followed code shows it. Code is "followed" if the
+ * analysis could trace its calls. A "mere connection" is an address or a start order in the files
+ * that no followed handler uses.
+ */
 final class Unexplained {
-  /** What only an explicit call uses. */
-  private static final Set<ComponentType> CALLED =
+
+  /** The types of component that code uses only through an explicit call. */
+  private static final Set<ComponentType> CALLED_TYPES =
       EnumSet.of(ComponentType.SERVICE, ComponentType.WEB_APP, ComponentType.BROKER);
 
-  private static final Set<ComponentType> QUERIED =
+  private static final Set<ComponentType> QUERIED_TYPES =
       EnumSet.of(ComponentType.DATABASE, ComponentType.SEARCH);
 
-  private static final String TECHNOLOGY = "technology:";
+  /** Starts a target that names only a kind of component, as in {@code technology:redis}. */
+  private static final String TECHNOLOGY_PREFIX = "technology:";
 
   private final DependencyGraph graph;
 
   /** The routes, listeners and schedules of each component. */
-  private final Map<String, Set<String>> work = new HashMap<>();
+  private final Map<String, Set<String>> workByComponent = new HashMap<>();
 
   /** By component and route: the stores of a kind that it uses, without a known connection. */
-  private final Map<List<String>, Set<String>> unconnected = new HashMap<>();
+  private final Map<List<String>, Set<String>> unconnectedStoresByRoute = new HashMap<>();
 
   /** The components with routes. */
-  private final Set<String> servers = new HashSet<>();
+  private final Set<String> componentsWithRoutes = new HashSet<>();
 
   /** By component and route: those with calls that were not followed. */
-  private final Set<List<String>> unfollowed = new HashSet<>();
+  private final Set<List<String>> routesWithUnfollowedCalls = new HashSet<>();
 
   /** By component and route: those that may call a service without a known connection. */
-  private final Set<List<String>> withUnknownReceiver = new HashSet<>();
+  private final Set<List<String>> routesWithUnknownReceiver = new HashSet<>();
 
   /** The components that a followed handler uses. */
   private final Set<String> usedInCode;
@@ -64,24 +70,27 @@ final class Unexplained {
             .map(Edge::target)
             .collect(Collectors.toSet());
     for (DetectedWiring detected : design.wiring()) {
+      // A public entry is only an address, not work that the code defines.
       if (detected.wiring() instanceof Wiring.Entry entry
           && entry.kind() != Wiring.EntryKind.PUBLIC) {
-        work.computeIfAbsent(entry.handler(), unused -> new HashSet<>()).add(entry.function());
+        workByComponent
+            .computeIfAbsent(entry.handler(), unused -> new HashSet<>())
+            .add(entry.function());
         if (entry.kind() == Wiring.EntryKind.ROUTE) {
-          servers.add(entry.handler());
+          componentsWithRoutes.add(entry.handler());
         }
       } else if (detected.wiring() instanceof Wiring.Need need) {
-        if (need.target().startsWith(TECHNOLOGY)
+        if (need.target().startsWith(TECHNOLOGY_PREFIX)
             && graph.targets(need.source(), need.target()).isEmpty()) {
-          unconnected
+          unconnectedStoresByRoute
               .computeIfAbsent(List.of(need.source(), need.route()), unused -> new HashSet<>())
-              .addAll(storesOfKind(design, need.target().substring(TECHNOLOGY.length())));
+              .addAll(storesOfKind(design, need.target().substring(TECHNOLOGY_PREFIX.length())));
         }
         if (need.basis() == Wiring.Basis.UNFOLLOWED) {
-          unfollowed.add(List.of(need.source(), need.route()));
+          routesWithUnfollowedCalls.add(List.of(need.source(), need.route()));
         }
         if (List.of(Wiring.Need.ANY_SERVICE, Wiring.Need.ANYWHERE).contains(need.target())) {
-          withUnknownReceiver.add(List.of(need.source(), need.route()));
+          routesWithUnknownReceiver.add(List.of(need.source(), need.route()));
         }
       }
     }
@@ -120,12 +129,13 @@ final class Unexplained {
 
   private boolean isMereConnection(Step caller, String target, List<Step> steps) {
     String source = caller.component();
-    Set<String> routes = work.getOrDefault(source, Set.of());
+    Set<String> routes = workByComponent.getOrDefault(source, Set.of());
     // Nothing calls a worker. It shares a module or a start order with what is called.
     if (isWorker(target) && hasOnlyConnection(source, target)) {
       return graph.edgesFrom(source).stream()
           .noneMatch(it -> it.target().equals(target) && it.type() == EdgeType.QUEUED);
     }
+    // Without known handlers, nothing shows that the connection is unused.
     if (routes.isEmpty() || caller.isPassed()) {
       return false;
     }
@@ -135,22 +145,26 @@ final class Unexplained {
     if (usedInCode.contains(target) && isSharedLine(source, target)) {
       return true;
     }
-    Set<String> reached =
+    Set<String> reachedRoutes =
         steps.stream()
             .filter(it -> it.component().equals(source))
+            // A step without a known route may run any route of the component.
             .flatMap(it -> routes.contains(it.route()) ? Stream.of(it.route()) : routes.stream())
             .collect(Collectors.toSet());
-    if (reached.stream().anyMatch(it -> unfollowed.contains(List.of(source, it)))) {
+    // A call that was not followed may be the one that uses the connection.
+    if (reachedRoutes.stream()
+        .anyMatch(it -> routesWithUnfollowedCalls.contains(List.of(source, it)))) {
       return false;
     }
     ComponentType type = typeOf(target);
     if (type == ComponentType.EXTERNAL_SERVICE) {
       // The client of a provider is not described, so its calls are among those not followed.
-      return routes.stream().anyMatch(it -> unfollowed.contains(List.of(source, it)));
+      return routes.stream()
+          .anyMatch(it -> routesWithUnfollowedCalls.contains(List.of(source, it)));
     }
     // Frameworks use stores without a call, so a setting counts unless others show such calls.
-    return CALLED.contains(type)
-        ? !reached.containsAll(routes) || isStartOrder(source, target)
+    return CALLED_TYPES.contains(type)
+        ? !reachedRoutes.containsAll(routes) || isStartOrder(source, target)
         : type.keepsState() && usedInCode.contains(target) && isOnlyInDeployment(source, target);
   }
 
@@ -159,17 +173,18 @@ final class Unexplained {
    * service has a store that none of them explains.
    */
   private boolean isUnlikelyGuess(String source, String target, List<Step> steps) {
-    Set<String> reached =
+    Set<String> reachedRoutes =
         steps.stream()
             .filter(it -> it.component().equals(source))
             .map(Step::route)
             .collect(Collectors.toSet());
     List<Edge> edges = graph.edgesFrom(source);
     boolean isGuess =
-        !reached.contains("")
+        // An empty route stands for all the work of the service, which includes the call.
+        !reachedRoutes.contains("")
             && edges.stream()
                 .filter(it -> it.target().equals(target))
-                .filter(it -> it.route().isEmpty() || reached.contains(it.route()))
+                .filter(it -> it.route().isEmpty() || reachedRoutes.contains(it.route()))
                 .map(Edge::basis)
                 .collect(Collectors.toSet())
                 .equals(Set.of(Wiring.Basis.UNFOLLOWED));
@@ -178,13 +193,14 @@ final class Unexplained {
             || edges.stream()
                 .map(Edge::target)
                 .distinct()
-                .anyMatch(it -> QUERIED.contains(typeOf(it)) && hasOnlyConnection(source, it)));
+                .anyMatch(
+                    it -> QUERIED_TYPES.contains(typeOf(it)) && hasOnlyConnection(source, it)));
   }
 
   private boolean isWorker(String component) {
     return typeOf(component) == ComponentType.SERVICE
-        && !servers.contains(component)
-        && work.containsKey(component)
+        && !componentsWithRoutes.contains(component)
+        && workByComponent.containsKey(component)
         && ServiceName.of(component).isWorker();
   }
 
@@ -205,13 +221,13 @@ final class Unexplained {
    * A line in shared code or shared settings gives an address to all, whether they use it or not.
    */
   private boolean isSharedLine(String source, String target) {
-    Set<SourceLocation> ofOthers =
+    Set<SourceLocation> linesOfOtherUsers =
         graph.usesOf(target).stream()
             .filter(it -> !it.source().equals(source))
             .flatMap(it -> it.places().stream())
             .collect(Collectors.toSet());
     return links(source, target)
-        .allMatch(it -> !it.places().isEmpty() && ofOthers.containsAll(it.places()));
+        .allMatch(it -> !it.places().isEmpty() && linesOfOtherUsers.containsAll(it.places()));
   }
 
   private boolean hasOnlyConnection(String source, String target) {
@@ -253,7 +269,8 @@ final class Unexplained {
 
   /** Whether the work at a step may need more than its edges show. */
   boolean mayNeedMore(Step step) {
-    return !step.isPassed() && unfollowed.contains(List.of(step.component(), step.route()));
+    return !step.isPassed()
+        && routesWithUnfollowedCalls.contains(List.of(step.component(), step.route()));
   }
 
   /**
@@ -263,30 +280,30 @@ final class Unexplained {
    *     messages
    */
   Set<String> behindUnfollowedCalls(List<Step> steps, boolean maySend) {
-    Deque<String> open = new ArrayDeque<>();
+    Deque<String> pending = new ArrayDeque<>();
     for (Step step : steps) {
       List<String> key = List.of(step.component(), step.route());
-      open.addAll(unconnected.getOrDefault(key, Set.of()));
-      if (unfollowed.contains(key)) {
-        open.add(step.component());
+      pending.addAll(unconnectedStoresByRoute.getOrDefault(key, Set.of()));
+      if (routesWithUnfollowedCalls.contains(key)) {
+        pending.add(step.component());
         if (maySend) {
-          otherUsersOfBrokers(step.component()).forEach(open::add);
+          otherUsersOfBrokers(step.component()).forEach(pending::add);
         }
       }
-      if (withUnknownReceiver.contains(key)) {
-        open.addAll(servers);
+      if (routesWithUnknownReceiver.contains(key)) {
+        pending.addAll(componentsWithRoutes);
       }
     }
-    Set<String> found = new HashSet<>();
-    while (!open.isEmpty()) {
-      String component = open.remove();
-      if (found.add(component)) {
+    Set<String> reachable = new HashSet<>();
+    while (!pending.isEmpty()) {
+      String component = pending.remove();
+      if (reachable.add(component)) {
         // The messages of other routes say nothing about where this one leads.
         graph.edgesFrom(component).stream()
             .filter(it -> it.type() != EdgeType.QUEUED || (maySend && it.route().isEmpty()))
-            .forEach(it -> open.add(it.target()));
+            .forEach(it -> pending.add(it.target()));
       }
     }
-    return found;
+    return reachable;
   }
 }

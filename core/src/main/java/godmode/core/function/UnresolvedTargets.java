@@ -19,16 +19,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Code can show that it uses a database or sends a message, while the settings that say where are
- * outside the repository. Then none of the components that fit can be ruled out.
+ * Finds the components that code may mean when its target cannot be resolved. Code can show that it
+ * uses a database or sends a message, while the settings that say where are outside the repository.
+ * Then none of the components that fit can be ruled out.
  */
 final class UnresolvedTargets {
-  private static final String TECHNOLOGY = "technology:";
+
+  /** Starts a target that names only a kind of component, as in {@code technology:redis}. */
+  private static final String TECHNOLOGY_PREFIX = "technology:";
 
   private final DependencyGraph graph;
 
   /** By component and route; the route is empty for all its work. */
-  private final Map<List<String>, Set<String>> candidates = new HashMap<>();
+  private final Map<List<String>, Set<String>> candidatesByRoute = new HashMap<>();
 
   UnresolvedTargets(Design design) {
     this.graph = DependencyGraph.of(design);
@@ -38,7 +41,7 @@ final class UnresolvedTargets {
       }
     }
     List<MessagePath> paths = MessagePath.allOf(design);
-    List<ChannelEnd> unreached =
+    List<ChannelEnd> consumersWithoutProducer =
         paths.stream()
             .filter(it -> it.sends().isEmpty())
             .flatMap(it -> it.receiver().stream())
@@ -48,17 +51,21 @@ final class UnresolvedTargets {
         add(
             path.producer(),
             send.handler().trigger().function(),
-            unreached.stream().filter(it -> mayReach(send, it)).map(it -> it.handler().owner()));
+            consumersWithoutProducer.stream()
+                .filter(it -> mayReach(send, it))
+                .map(it -> it.handler().owner()));
       }
     }
   }
 
   private boolean isUnresolved(Wiring.Need need, Design design) {
-    return need.target().startsWith(TECHNOLOGY)
+    // Calls of any service and unfollowed calls are handled by Unexplained. A service with an
+    // in-memory database needs no other one.
+    return need.target().startsWith(TECHNOLOGY_PREFIX)
         && !need.target().equals(Wiring.Need.ANY_SERVICE)
         && need.basis() != Wiring.Basis.UNFOLLOWED
         && graph.targets(need.source(), need.target()).isEmpty()
-        && !(need.target().equals(TECHNOLOGY + ComponentType.DATABASE.word())
+        && !(need.target().equals(TECHNOLOGY_PREFIX + ComponentType.DATABASE.word())
             && hasOwnDatabase(need.source(), design));
   }
 
@@ -70,19 +77,21 @@ final class UnresolvedTargets {
   }
 
   private static boolean mayReach(ChannelEnd send, ChannelEnd consumer) {
+    // If both channel names were known and matched, the two would already form one path.
     return send.broker().component().equals(consumer.broker().component())
         && (send.name().isEmpty() || consumer.name().isEmpty());
   }
 
   private void add(String component, String route, Stream<String> targets) {
     targets.forEach(
-        candidates.computeIfAbsent(List.of(component, route), unused -> new HashSet<>())::add);
+        candidatesByRoute.computeIfAbsent(List.of(component, route), unused -> new HashSet<>())
+            ::add);
   }
 
   /** The components that the work at these steps may mean. */
   Stream<String> of(List<Step> steps) {
     return steps.stream()
         .flatMap(it -> Stream.of(List.of(it.component(), ""), List.of(it.component(), it.route())))
-        .flatMap(it -> candidates.getOrDefault(it, Set.of()).stream());
+        .flatMap(it -> candidatesByRoute.getOrDefault(it, Set.of()).stream());
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 public final class UserFunctions {
   private UserFunctions() {}
 
+  /** The key and value under which the design caches the functions. */
   private record All(List<UserFunction> functions) {}
 
   /** Those that have members in this deployment, the most important first. */
@@ -33,13 +34,13 @@ public final class UserFunctions {
     List<List<String>> covers = design.functions().stream().map(DeclaredFunction::covers).toList();
     return design.functions().stream()
         .map(
-            it ->
+            declaration ->
                 new UserFunction(
-                    it.name(),
-                    it.covers(),
-                    Cover.ownMembers(it.covers(), covers, detected),
-                    it.promise(),
-                    it.answers()))
+                    declaration.name(),
+                    declaration.covers(),
+                    Cover.ownMembers(declaration.covers(), covers, detected),
+                    declaration.promise(),
+                    declaration.answers()))
         .toList();
   }
 }

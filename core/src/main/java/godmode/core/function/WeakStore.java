@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * A store that can lose the work of a function although it survives a restart, or that may be more
  * than the cache for which its product is known.
  *
+ * @param store the id of the component
  * @param certain whether evidence shows the weakness, and that the function keeps work there
  */
 public record WeakStore(
@@ -43,6 +44,7 @@ public record WeakStore(
       return List.of();
     }
     return needs.stream()
+        // Neither an optional part nor the issuer of tokens keeps the function's work.
         .filter(it -> it.effect() != ComponentNeed.Effect.DEGRADED && !it.isForTokens())
         .flatMap(
             need ->
@@ -55,6 +57,7 @@ public record WeakStore(
 
   private static Stream<WeakStore> of(Design design, Cluster store, ComponentNeed need) {
     StoreAnalysis analysis = FailureModel.of(design, store);
+    // A cache may lose its data by design.
     if (analysis.isCache() || StoreRole.corrected(store).equals(Optional.of(StoreRole.CACHE))) {
       return Stream.empty();
     }
@@ -62,30 +65,32 @@ public record WeakStore(
         need.certain()
             && StoreRole.isCertain(design, store)
             && !StoreRole.isDisposable(design, store);
-    Optional<WeakStore> evicts =
+    Optional<WeakStore> eviction =
         Eviction.of(store).map(it -> new WeakStore(store.id(), Weakness.EVICTS, keepsWork, it));
-    Optional<WeakStore> crashes =
+    Optional<WeakStore> crash =
         OrdinaryLosses.ofAllData(analysis)
             .or(() -> OrdinaryLosses.inFailoverOrCrash(analysis))
             .filter(it -> !new FunctionBehavior.StoreLoss(store.id(), it).isDismissedIn(design))
             .map(
-                it ->
+                loss ->
                     new WeakStore(
-                        store.id(), Weakness.CRASH, keepsWork && it.certain(), it.evidence()));
+                        store.id(), Weakness.CRASH, keepsWork && loss.certain(), loss.evidence()));
     Optional<WeakStore> onlyCopy =
         design.derived(Backups.class, it -> new Backups(Recoveries.of(it))).all().stream()
+            // Recoveries with a known way of making backups are left out.
             .filter(it -> it.component().equals(store.id()) && it.made().isEmpty())
             .filter(unused -> analysis.isOnOneHost() || analysis.members().is(1))
             .findFirst()
             .map(
-                it ->
+                recovery ->
                     new WeakStore(
                         store.id(),
                         Weakness.ONLY_COPY,
-                        keepsWork && it.backup() == StoreRecovery.Backup.NONE,
-                        it.evidence()));
-    return Stream.of(evicts, crashes, onlyCopy).flatMap(Optional::stream);
+                        keepsWork && recovery.backup() == StoreRecovery.Backup.NONE,
+                        recovery.evidence()));
+    return Stream.of(eviction, crash, onlyCopy).flatMap(Optional::stream);
   }
 
+  /** The key and value under which the design caches the recoveries of its stores. */
   private record Backups(List<StoreRecovery> all) {}
 }

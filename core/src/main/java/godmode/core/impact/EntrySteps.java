@@ -14,17 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 
-/** Finds what single entry points need, with the answers about the functions they belong to. */
+/**
+ * Finds the components that entry points need. Where the design record has answers about what a
+ * function needs, these apply to the entry points of that function.
+ */
 final class EntrySteps {
 
   private final Design design;
-  private final Reach plain;
+  private final Reach reachWithoutAnswers;
   private final Map<String, DeclaredNeeds> answersByEntry = new HashMap<>();
-  private final Map<DeclaredNeeds, Reach> reaches = new HashMap<>();
+  private final Map<DeclaredNeeds, Reach> reachesByAnswers = new HashMap<>();
 
   EntrySteps(Design design, List<SystemFunction> entries) {
     this.design = design;
-    this.plain = new Reach(design);
+    this.reachWithoutAnswers = new Reach(design);
     List<List<String>> covers = design.functions().stream().map(DeclaredFunction::covers).toList();
     for (DeclaredFunction function : design.functions()) {
       if (!function.answers().byComponent().isEmpty()) {
@@ -36,26 +39,31 @@ final class EntrySteps {
 
   /** The most harmful step to each component. */
   Map<String, Step> from(List<SystemFunction> entries) {
-    Map<String, Step> worst =
+    Map<String, Step> worstStepByComponent =
         new LinkedHashMap<>(
-            plain.from(
+            reachWithoutAnswers.from(
                 entries.stream().filter(it -> !answersByEntry.containsKey(it.name())).toList()));
     for (SystemFunction entry : entries) {
-      DeclaredNeeds needs = answersByEntry.get(entry.name());
-      if (needs != null) {
-        answered(entry, needs)
-            .forEach((id, step) -> worst.merge(id, step, BinaryOperator.maxBy(Step.BY_HARM)));
+      DeclaredNeeds answers = answersByEntry.get(entry.name());
+      if (answers != null) {
+        stepsWithAnswers(entry, answers)
+            .forEach(
+                (id, step) ->
+                    worstStepByComponent.merge(id, step, BinaryOperator.maxBy(Step.BY_HARM)));
       }
     }
-    return worst;
+    return worstStepByComponent;
   }
 
-  /** An answer about a part of a function does not say which of its entry points that is. */
-  private Map<String, Step> answered(SystemFunction entry, DeclaredNeeds needs) {
+  /**
+   * Returns the steps of one entry point. An answer that only a part of a function stops does not
+   * say which entry point that is, so it adds only an uncertain step.
+   */
+  private Map<String, Step> stepsWithAnswers(SystemFunction entry, DeclaredNeeds answers) {
     Map<String, Step> steps =
-        reaches.computeIfAbsent(needs, it -> new Reach(design, it)).from(List.of(entry));
-    for (Step step : new AnsweredSteps(design, needs).confirmed(List.copyOf(steps.values()))) {
-      if (needs.outcome(step.component()).orElseThrow() == DeclaredNeeds.Outcome.STOPS_IN_PART) {
+        reachesByAnswers.computeIfAbsent(answers, it -> new Reach(design, it)).from(List.of(entry));
+    for (Step step : new AnsweredSteps(design, answers).confirmed(List.copyOf(steps.values()))) {
+      if (answers.outcome(step.component()).orElseThrow() == DeclaredNeeds.Outcome.STOPS_IN_PART) {
         steps.putIfAbsent(step.component(), step.doubted());
       } else {
         steps.put(step.component(), step);

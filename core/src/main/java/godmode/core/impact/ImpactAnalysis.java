@@ -28,33 +28,38 @@ public final class ImpactAnalysis {
   private final DependencyGraph graph;
   private final Outages outages;
   private final List<Fault> faults;
-  private final List<SystemFunction> all;
-  private final Map<String, Map<String, Step>> needs = new LinkedHashMap<>();
-  private final Map<String, Map<String, Step>> neededBy = new HashMap<>();
-  private final Map<String, Step> neededByAny;
-  private final Map<Fault, Map<String, Optional<Outage>>> known = new EnumMap<>(Fault.class);
+  private final List<SystemFunction> allFunctions;
+
+  /** For each function, the most harmful step to each component that it needs. */
+  private final Map<String, Map<String, Step>> stepsByFunction = new LinkedHashMap<>();
+
+  /** The same steps, by component and then by function. */
+  private final Map<String, Map<String, Step>> stepsByComponent = new HashMap<>();
+
+  private final Map<String, Step> worstStepByComponent;
+  private final Map<Fault, Map<String, Optional<Outage>>> outageCache = new EnumMap<>(Fault.class);
 
   public ImpactAnalysis(Design design) {
     this.graph = DependencyGraph.of(design);
     this.outages = new Outages(design);
     this.faults = outages.faults();
-    this.all = graph.functions();
-    EntrySteps reach = new EntrySteps(design, all);
+    this.allFunctions = graph.functions();
+    EntrySteps entrySteps = new EntrySteps(design, allFunctions);
     for (SystemFunction function : functions()) {
-      Map<String, Step> steps = reach.from(List.of(function));
-      needs.put(function.name(), steps);
+      Map<String, Step> steps = entrySteps.from(List.of(function));
+      stepsByFunction.put(function.name(), steps);
       steps.forEach(
           (id, step) ->
-              neededBy
+              stepsByComponent
                   .computeIfAbsent(id, unused -> new LinkedHashMap<>())
                   .put(function.name(), step));
     }
-    this.neededByAny = reach.from(all);
+    this.worstStepByComponent = entrySteps.from(allFunctions);
   }
 
   /** The functions whose impact is computed. */
   public List<SystemFunction> functions() {
-    return all.subList(0, Math.min(all.size(), FUNCTIONS_MAX));
+    return allFunctions.subList(0, Math.min(allFunctions.size(), FUNCTIONS_MAX));
   }
 
   /** The faults that can hit the deployment as a whole. */
@@ -64,17 +69,17 @@ public final class ImpactAnalysis {
 
   /** The functions that need a component, by name, each with its way there. */
   public Map<String, Step> neededBy(String component) {
-    return neededBy.getOrDefault(component, Map.of());
+    return stepsByComponent.getOrDefault(component, Map.of());
   }
 
   /** The most harmful way to a component from any function, also from one beyond the limit. */
   public Optional<Step> worstNeed(String component) {
-    return Optional.ofNullable(neededByAny.get(component));
+    return Optional.ofNullable(worstStepByComponent.get(component));
   }
 
   /** The outage of a component or shared part; empty if it keeps serving. */
   public Optional<Outage> outage(String component, Fault fault) {
-    return known
+    return outageCache
         .computeIfAbsent(fault, unused -> new HashMap<>())
         .computeIfAbsent(component, id -> graph.node(id).flatMap(it -> outages.of(it, fault)));
   }
@@ -82,11 +87,11 @@ public final class ImpactAnalysis {
   /** For each function: the components that it needs, and then one row for each fault. */
   public List<Impact> impact() {
     List<Impact> rows = new ArrayList<>();
-    needs.forEach(
+    stepsByFunction.forEach(
         (function, steps) -> {
           steps.values().stream()
               .limit(COMPONENTS_MAX)
-              .forEach(step -> rows.add(down(function, step)));
+              .forEach(step -> rows.add(impactWhenDown(function, step)));
           faults.forEach(fault -> rows.add(under(fault, function, steps.values())));
         });
     return rows;
@@ -95,21 +100,21 @@ public final class ImpactAnalysis {
   /** Sentences on what the limits leave out. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>();
-    if (all.size() > FUNCTIONS_MAX) {
+    if (allFunctions.size() > FUNCTIONS_MAX) {
       notes.add(
           "The impact is computed for the first "
               + FUNCTIONS_MAX
               + " of "
-              + all.size()
+              + allFunctions.size()
               + " functions.");
     }
-    if (needs.values().stream().anyMatch(it -> it.size() > COMPONENTS_MAX)) {
+    if (stepsByFunction.values().stream().anyMatch(it -> it.size() > COMPONENTS_MAX)) {
       notes.add("Only the nearest " + COMPONENTS_MAX + " components of each function are listed.");
     }
     return notes;
   }
 
-  private Impact down(String function, Step step) {
+  private Impact impactWhenDown(String function, Step step) {
     Recovery recovery =
         outage(step.component(), Fault.MEMBER).map(Outage::recovery).orElse(Recovery.UNKNOWN);
     return new Impact(
@@ -132,7 +137,7 @@ public final class ImpactAnalysis {
     };
   }
 
-  /** A component that a function needs, and that the fault takes. */
+  /** A component that a function needs and that the fault stops. */
   private record Hit(Step step, Outage outage) {
     static final Comparator<Hit> BY_HARM =
         Comparator.comparing(Hit::effect)
@@ -155,7 +160,7 @@ public final class ImpactAnalysis {
 
   /** The effect of a fault on a function that comes to these places. */
   public Impact under(Fault fault, String function, Collection<Step> steps) {
-    Optional<Fault> asked = Optional.of(fault);
+    Optional<Fault> givenFault = Optional.of(fault);
     return steps.stream()
         .flatMap(step -> outage(step.component(), fault).map(it -> new Hit(step, it)).stream())
         .max(Hit.BY_HARM)
@@ -163,7 +168,7 @@ public final class ImpactAnalysis {
             hit ->
                 new Impact(
                     function,
-                    asked,
+                    givenFault,
                     hit.step.component(),
                     hit.effect(),
                     hit.certain(),
@@ -175,7 +180,7 @@ public final class ImpactAnalysis {
             () ->
                 new Impact(
                     function,
-                    asked,
+                    givenFault,
                     "",
                     Impact.Effect.WORKS,
                     true,

@@ -26,13 +26,13 @@ final class OutageFixes {
 
   private final RuleSubject service;
   private final Orchestrator platform;
-  private final FailureOutcome outage;
+  private final FailureOutcome outcome;
 
-  private OutageFixes(RuleSubject service, Orchestrator platform, FailureOutcome outage) {
+  private OutageFixes(RuleSubject service, Orchestrator platform, FailureOutcome outcome) {
 
     this.service = service;
     this.platform = platform;
-    this.outage = outage;
+    this.outcome = outcome;
   }
 
   /** What a fix must achieve. */
@@ -42,27 +42,34 @@ final class OutageFixes {
   }
 
   static Fix of(
-      Design design, RuleSubject service, Orchestrator platform, FailureOutcome outage, Goal goal) {
-    return FixCompletion.of(new OutageFixes(service, platform, outage).fix(goal), service, design);
+      Design design,
+      RuleSubject service,
+      Orchestrator platform,
+      FailureOutcome outcome,
+      Goal goal) {
+    return FixCompletion.of(new OutageFixes(service, platform, outcome).fix(goal), service, design);
   }
 
   private Fix fix(Goal goal) {
-    if (outage.writes() != Writes.STOP) {
+    // If the outage is not certain to stop the service, a fact is missing.
+    if (outcome.writes() != Writes.STOP) {
       return Fix.needsDecision("Check what is unknown about " + id() + " in the running system.");
     }
-    if (platform == Orchestrator.COMPOSE && outage.fault() != Fault.MEMBER) {
+    // Compose runs everything on one host, so only a crash of the container can be fixed there.
+    if (platform == Orchestrator.COMPOSE && outcome.fault() != Fault.MEMBER) {
       return Fix.needsDecision(
           "Run the system on several hosts, or prepare a second host and rehearse the move to it.");
     }
     if (goal == Goal.SHORTER_OUTAGE
         && platform == Orchestrator.COMPOSE
-        && is(Attributes.RESTARTS, false)) {
+        && hasValue(Attributes.RESTARTS, false)) {
       return Fix.of(
           "Set restart: unless-stopped for " + id() + ", so that it is back soon after a crash.");
     }
-    if (is(Attributes.CLAIM_ACCESS, VolumeAccess.ONE_NODE)
+    // Replicas on other nodes cannot mount a volume that is bound to one node.
+    if (hasValue(Attributes.CLAIM_ACCESS, VolumeAccess.ONE_NODE)
         || (FailureModel.holdsState(service)
-            && !is(Attributes.CLAIM_ACCESS, VolumeAccess.ANY_NODE))) {
+            && !hasValue(Attributes.CLAIM_ACCESS, VolumeAccess.ANY_NODE))) {
       return Fix.needsDecision(
               "Move the files of "
                   + id()
@@ -75,37 +82,38 @@ final class OutageFixes {
     if (platform == Orchestrator.MANAGED || platform == Orchestrator.MACHINES) {
       return Fix.needsDecision("Run " + id() + " in at least 2 zones.");
     }
-    if (outage.causes().contains(Cause.UPDATE)) {
+    if (outcome.causes().contains(Cause.UPDATE)) {
       return rollingUpdate();
     }
-    if (outage.causes().contains(Cause.SINGLE_MEMBER)) {
-      return replicas();
+    if (outcome.causes().contains(Cause.SINGLE_MEMBER)) {
+      return addReplicas();
     }
-    if (outage.causes().contains(Cause.DRAIN) && platform == Orchestrator.KUBERNETES) {
-      return budget();
+    if (outcome.causes().contains(Cause.DRAIN) && platform == Orchestrator.KUBERNETES) {
+      return disruptionBudget();
     }
-    if (is(Attributes.NODE_SPREAD, SpreadConstraint.PINNED)) {
+    if (hasValue(Attributes.NODE_SPREAD, SpreadConstraint.PINNED)) {
       return Fix.needsDecision(
           "Remove the constraint that keeps " + id() + " on one node, if it needs nothing there.");
     }
-    return outage.fault() == Fault.ZONE ? overZones() : overNodes();
+    return outcome.fault() == Fault.ZONE ? spreadOverZones() : spreadOverNodes();
   }
 
-  private Fix replicas() {
-    if (is(Attributes.CONTROLLER, Controller.NONE)) {
+  private Fix addReplicas() {
+    // A bare pod has no controller that could run replicas.
+    if (hasValue(Attributes.CONTROLLER, Controller.NONE)) {
       return Fix.needsDecision("Replace the pod " + id() + " by a Deployment with 2 replicas.");
     }
     Fact<Integer> minimum = service.fact(Attributes.FEWEST_MEMBERS);
-    boolean isScaled = minimum.value().isPresent();
+    boolean hasAutoscaler = minimum.value().isPresent();
     String action =
-        isScaled
+        hasAutoscaler
             ? "Raise the minimum of the autoscaler of " + id() + " to 2"
-            : "Run 2 " + instances() + " of " + id();
+            : "Run 2 " + instanceNoun() + " of " + id();
     Optional<String> obstacle = obstacle();
     if (obstacle.isPresent()) {
       return Fix.needsDecision(action + ", " + obstacle.get() + ".");
     }
-    return isScaled
+    return hasAutoscaler
         ? Fix.of(action + ".").changing(minimum, 2)
         : Fix.needsSteps(
                 action + ", if several can run at once.",
@@ -115,47 +123,52 @@ final class OutageFixes {
 
   /** What must be settled before a second replica helps, and does no harm. */
   private Optional<String> obstacle() {
+    // Compose replicas cannot publish the same host port.
     if (platform == Orchestrator.COMPOSE) {
       return Optional.of("behind a proxy");
     }
-    if (is(Attributes.NODE_SPREAD, SpreadConstraint.PINNED) && outage.fault() != Fault.MEMBER) {
+    if (hasValue(Attributes.NODE_SPREAD, SpreadConstraint.PINNED)
+        && outcome.fault() != Fault.MEMBER) {
       return Optional.of("and remove the constraint that keeps it on one node");
     }
+    // Each replica would run the scheduled jobs.
     if (!service.fact(Attributes.EMBEDDED_SCHEDULER).isAbsent()) {
       return Optional.of("after moving its scheduler to a process of its own");
     }
     // Recreate is how a workload says that it must not run twice.
     return platform == Orchestrator.KUBERNETES
-            && is(Attributes.CONTROLLER, Controller.REPLICA_SET)
-            && is(Attributes.STOPPED_PER_UPDATE, 1)
+            && hasValue(Attributes.CONTROLLER, Controller.REPLICA_SET)
+            && hasValue(Attributes.STOPPED_PER_UPDATE, 1)
         ? Optional.of("if two can run at once: its update strategy avoids that")
         : Optional.empty();
   }
 
-  private String instances() {
-    boolean isEcs = is(Attributes.MANAGED_SERVICE, "Amazon ECS");
+  private String instanceNoun() {
+    boolean isEcs = hasValue(Attributes.MANAGED_SERVICE, "Amazon ECS");
     return isEcs ? "tasks" : "replicas";
   }
 
   private Fix rollingUpdate() {
-    if (is(Attributes.CONTROLLER, Controller.STATEFUL_SET)
-        || is(Attributes.CONTROLLER, Controller.NONE)) {
-      return outage.causes().contains(Cause.SINGLE_MEMBER)
-          ? replicas()
+    // Neither a StatefulSet nor a bare pod can start a new pod before the old one stops.
+    if (hasValue(Attributes.CONTROLLER, Controller.STATEFUL_SET)
+        || hasValue(Attributes.CONTROLLER, Controller.NONE)) {
+      return outcome.causes().contains(Cause.SINGLE_MEMBER)
+          ? addReplicas()
           : Fix.of("Update one pod of " + id() + " at a time.");
     }
-    String how =
+    String updateSetting =
         switch (platform) {
           case KUBERNETES -> "strategy.type: RollingUpdate with maxUnavailable: 0 and maxSurge: 1";
           case SWARM -> "deploy.update_config.order: start-first";
+          // The remaining platform with rolling updates is a container service such as ECS.
           default -> "a minimum healthy percent of 100 and a maximum percent of 200";
         };
     return Fix.needsDecision(
-        "Set " + how + " for " + id() + ", if its old and new version can run at once.");
+        "Set " + updateSetting + " for " + id() + ", if its old and new version can run at once.");
   }
 
-  private Fix budget() {
-    Fact<Integer> limit = service.fact(Attributes.MAX_UNAVAILABLE);
+  private Fix disruptionBudget() {
+    Fact<Integer> maxUnavailable = service.fact(Attributes.MAX_UNAVAILABLE);
     boolean hasBudget =
         Stream.of(
                 Attributes.MAX_UNAVAILABLE, Attributes.MIN_AVAILABLE, Attributes.DRAINED_OF_FEWEST)
@@ -168,16 +181,16 @@ final class OutageFixes {
                 : "Add a PodDisruptionBudget for " + id() + " with maxUnavailable: 1.")
         .changing(
             new Fix.Change(
-                limit.attribute(),
+                maxUnavailable.attribute(),
                 "1",
-                hasBudget ? places(limit) : places(service.fact(Attributes.CONTROLLER))));
+                hasBudget ? places(maxUnavailable) : places(service.fact(Attributes.CONTROLLER))));
   }
 
   private static List<SourceLocation> places(Fact<?> fact) {
     return fact.origins().stream().flatMap(origin -> origin.place().stream()).toList();
   }
 
-  private Fix overNodes() {
+  private Fix spreadOverNodes() {
     return switch (platform) {
       case KUBERNETES ->
           Fix.needsSteps(
@@ -191,34 +204,34 @@ final class OutageFixes {
       default ->
           Fix.needsDecision(
               "Keep the "
-                  + instances()
+                  + instanceNoun()
                   + " of "
                   + id()
                   + " on different hosts; on ECS with EC2, add a distinctInstance placement constraint.");
     };
   }
 
-  private Fix overZones() {
-    boolean isConfined = is(Attributes.ZONES, 1);
+  private Fix spreadOverZones() {
+    boolean isInOneZone = hasValue(Attributes.ZONES, 1);
     if (platform == Orchestrator.KUBERNETES) {
       return Fix.needsSteps(
-          (isConfined
+          (isInOneZone
                   ? "Let " + id() + " run in several zones, and spread its replicas"
                   : "Spread the replicas of " + id())
               + " with a topologySpreadConstraint on topology.kubernetes.io/zone (maxSkew: 1, DoNotSchedule).",
           "Make sure that at least 2 zones have nodes for it.");
     }
     return Fix.needsDecision(
-        platform == Orchestrator.CONTAINER_SERVICE && isConfined
+        platform == Orchestrator.CONTAINER_SERVICE && isInOneZone
             ? "Give "
                 + id()
                 + " subnets in at least 2 zones, and run at least 2 "
-                + instances()
+                + instanceNoun()
                 + "."
-            : "Keep " + instances() + " of " + id() + " in at least 2 zones.");
+            : "Keep " + instanceNoun() + " of " + id() + " in at least 2 zones.");
   }
 
-  private <T> boolean is(Attribute<T> attribute, T value) {
+  private <T> boolean hasValue(Attribute<T> attribute, T value) {
     return service.fact(attribute).value().filter(value::equals).isPresent();
   }
 

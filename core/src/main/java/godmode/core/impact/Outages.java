@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes which components of one deployment stop serving under a fault. */
 public final class Outages {
-  private static final List<Fault> OF_DEPLOYMENTS =
+  private static final List<Fault> DEPLOYMENT_FAULTS =
       List.of(Fault.MEMBER, Fault.NODE, Fault.ZONE, Fault.MAINTENANCE);
 
   private final Design design;
-  private final Map<String, Component> components = new HashMap<>();
+  private final Map<String, Component> analysesById = new HashMap<>();
 
   public Outages(Design design) {
     this.design = design;
@@ -38,9 +38,10 @@ public final class Outages {
 
   /** The faults that can hit this deployment as a whole. */
   public synchronized List<Fault> faults() {
-    List<Component> all = DependencyGraph.of(design).nodes().stream().map(this::component).toList();
-    return OF_DEPLOYMENTS.stream()
-        .filter(fault -> all.stream().anyMatch(it -> it.placed.isExposedTo(fault)))
+    List<Component> analyses =
+        DependencyGraph.of(design).nodes().stream().map(this::component).toList();
+    return DEPLOYMENT_FAULTS.stream()
+        .filter(fault -> analyses.stream().anyMatch(it -> it.placement.isExposedTo(fault)))
         .toList();
   }
 
@@ -57,43 +58,48 @@ public final class Outages {
   }
 
   private Component component(RuleSubject subject) {
-    Component known = components.computeIfAbsent(subject.id(), id -> new Component(subject));
-    return known.subject.facts().equals(subject.facts()) ? known : new Component(subject);
+    Component cached = analysesById.computeIfAbsent(subject.id(), id -> new Component(subject));
+    // A caller may pass a variant with the same id and other facts, which the cache must not
+    // answer.
+    return cached.subject.facts().equals(subject.facts()) ? cached : new Component(subject);
   }
 
   /** The analyses of one subject. */
   private final class Component {
     final RuleSubject subject;
-    final ServiceAnalysis placed;
+    final ServiceAnalysis placement;
     final Map<Fault, Optional<Outage>> outages = new EnumMap<>(Fault.class);
     private @Nullable StoreAnalysis store;
 
     Component(RuleSubject subject) {
       this.subject = subject;
-      this.placed = new ServiceAnalysis(design, subject);
+      this.placement = new ServiceAnalysis(design, subject);
     }
 
     Optional<Outage> outage(Fault fault) {
-      if (!placed.isDeployed()) {
+      if (!placement.isDeployed()) {
         return Optional.empty();
       }
       return outcome(fault)
           .filter(it -> it.writes() == Writes.STOP || it.writes() == Writes.UNKNOWN)
           .map(
-              it ->
+              failure ->
                   new Outage(
-                      likelihood(it),
-                      RecoveryEstimate.of(design, subject, it),
-                      because(it),
-                      fix(it, OutageFixes.Goal.SHORTER_OUTAGE),
-                      evidence(it)));
+                      likelihood(failure),
+                      RecoveryEstimate.of(design, subject, failure),
+                      because(failure),
+                      fix(failure, OutageFixes.Goal.SHORTER_OUTAGE),
+                      evidence(failure)));
     }
 
     private Optional<FailureOutcome> outcome(Fault fault) {
-      return FailureModel.holdsState(subject) ? asStore(fault) : placed.outcome(fault);
+      return FailureModel.holdsState(subject) ? asStore(fault) : placement.outcome(fault);
     }
 
-    /** The definition stands in where only defaults decide. */
+    /**
+     * Returns the evidence of an outcome. If only defaults decide it, the first line that defines
+     * the subject stands in.
+     */
     private List<SourceLocation> evidence(FailureOutcome outcome) {
       return outcome.evidence().isEmpty()
           ? subject.facts().all().stream()
@@ -117,6 +123,7 @@ public final class Outages {
      */
     private Optional<FailureOutcome> asStore(Fault fault) {
       Optional<FailureOutcome> outcome = store().outcome(fault);
+      // A serverless store has no placement to fall back on.
       if (outcome.isPresent() || store().replication().family().is(ReplicationFamily.SERVERLESS)) {
         return outcome;
       }
@@ -125,23 +132,27 @@ public final class Outages {
           .flatMap(store()::outcome)
           .filter(it -> it.writes() == Writes.STOP && it.certain())
           .map(it -> it.under(Fault.ZONE))
-          .or(() -> placed.outcome(fault));
+          .or(() -> placement.outcome(fault));
     }
 
     private Fix fix(FailureOutcome outcome, OutageFixes.Goal goal) {
-      Orchestrator platform = placed.platform().orElse(Orchestrator.MACHINES);
+      Orchestrator platform = placement.platform().orElse(Orchestrator.MACHINES);
+      // Replication does not help a Compose project that loses its only host.
       boolean isHostLost = platform == Orchestrator.COMPOSE && outcome.fault() != Fault.MEMBER;
-      boolean replicates =
+      boolean isReplicatedStore =
           subject instanceof Cluster
               || (FailureModel.holdsState(subject)
                   && !outcome.causes().contains(Cause.SINGLE_MEMBER));
-      return replicates && !isHostLost && outcome.writes() == Writes.STOP
+      return isReplicatedStore && !isHostLost && outcome.writes() == Writes.STOP
           ? Remedies.availability(design, store(), outcome)
           : OutageFixes.of(design, subject, platform, outcome, goal);
     }
   }
 
-  /** The further clauses about a single member concern its data. */
+  /**
+   * Returns the reason for an outage. For a single member only the first clause is kept, because
+   * the further ones concern its data.
+   */
   private static String because(FailureOutcome outcome) {
     return outcome.causes().contains(Cause.SINGLE_MEMBER)
         ? outcome.because().split("; ", 2)[0]

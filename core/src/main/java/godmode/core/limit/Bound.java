@@ -20,15 +20,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A limit that is in effect: one link of a chain. It comes from a {@link Limit}, or from a fact of
- * a component.
+ * A limit that is in effect: one link in the chain of limits that a request passes. It comes from a
+ * {@link Limit}, or from a fact of a component.
  *
+ * @param owner the component that the program belongs to
  * @param program its name in a chain: {@code nginx}
- * @param setting the name of what holds it; empty if users cannot change it
+ * @param setting the name of the setting that holds it; empty if users cannot change it
  */
 public record Bound(
     String owner, String program, Kind kind, Value value, String setting, Source source) {
-  private static final long SECOND = 1000;
+  private static final long MILLIS_PER_SECOND = 1000;
 
   /** What a bound is read from. */
   public sealed interface Source {}
@@ -120,7 +121,7 @@ public record Bound(
   /** A time as chains show it: {@code 60 s} or {@code 1500 ms}. */
   public static String words(Duration time) {
     long amount = time.toMillis();
-    return amount % SECOND == 0 ? amount / SECOND + " s" : amount + " ms";
+    return amount % MILLIS_PER_SECOND == 0 ? amount / MILLIS_PER_SECOND + " s" : amount + " ms";
   }
 
   /** Its value with the unit. */
@@ -135,9 +136,12 @@ public record Bound(
 
   /** A new amount as the product accepts it. */
   public String spelled(long amount) {
-    Unit plain = kind.isDuration() ? Unit.SECONDS : Unit.NUMBER;
-    long seconds = (amount + SECOND - 1) / SECOND;
-    return switch (source instanceof OfLimit stated ? stated.limit().setting().unit() : plain) {
+    Unit defaultUnit = kind.isDuration() ? Unit.SECONDS : Unit.NUMBER;
+    // Rounds up, so that the new limit is never shorter than the amount.
+    long seconds = (amount + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND;
+    return switch (source instanceof OfLimit stated
+        ? stated.limit().setting().unit()
+        : defaultUnit) {
       case NUMBER, MILLISECONDS -> String.valueOf(amount);
       case RETRIES -> String.valueOf(amount - 1);
       case SECONDS -> String.valueOf(seconds);
@@ -150,24 +154,29 @@ public record Bound(
    * grace period of a platform has a known place in any case.
    */
   public Optional<Fix> changedBy(Fix fix, long amount) {
-    if (source instanceof OfFact bound) {
-      return Optional.of(fix.changing(bound.fact(), spelled(amount)));
+    if (source instanceof OfFact factSource) {
+      return Optional.of(fix.changing(factSource.fact(), spelled(amount)));
     }
-    Limit.Setting written = ((OfLimit) source).limit().setting();
-    if (written.text().isEmpty() && !(kind == Kind.GRACE_PERIOD && isOfPlatform())) {
+    Limit.Setting limitSetting = ((OfLimit) source).limit().setting();
+    if (limitSetting.text().isEmpty() && !(kind == Kind.GRACE_PERIOD && isOfPlatform())) {
       return Optional.empty();
     }
     Optional<Limit.Setting> overflow = overflow();
     if (overflow.isEmpty()) {
-      return Optional.of(fix.changing(change(written, spelled(amount))));
+      return Optional.of(fix.changing(change(limitSetting, spelled(amount))));
     }
-    Limit.Setting further = overflow.get();
-    if (!further.text().isEmpty()) {
+    Limit.Setting overflowSetting = overflow.get();
+    // The amount includes the overflow, so the pool gets all of it and the overflow becomes 0.
+    if (!overflowSetting.text().isEmpty()) {
       return Optional.of(
-          fix.changing(change(written, spelled(amount))).changing(change(further, "0")));
+          fix.changing(change(limitSetting, spelled(amount)))
+              .changing(change(overflowSetting, "0")));
     }
-    return further.at().equals(written.at())
-        ? Optional.of(fix.changing(change(written, spelled(amount) + ", " + further.name() + "=0")))
+    // A default overflow can be set only where it can be added as a keyword argument.
+    return overflowSetting.at().equals(limitSetting.at())
+        ? Optional.of(
+            fix.changing(
+                change(limitSetting, spelled(amount) + ", " + overflowSetting.name() + "=0")))
         : Optional.empty();
   }
 
@@ -194,25 +203,27 @@ public record Bound(
 
   /** Its line in a finding, with the label that a stated limit gets. */
   public List<SupportingFact> evidence(String detector) {
-    if (source instanceof OfFact bound) {
-      return SupportingFact.of(bound.fact());
+    if (source instanceof OfFact factSource) {
+      return SupportingFact.of(factSource.fact());
     }
-    SourceLocation at = ((OfLimit) source).limit().setting().at();
+    SourceLocation location = ((OfLimit) source).limit().setting().at();
     InferenceLevel level = value.isWritten() ? InferenceLevel.STATED : InferenceLevel.DEFAULT;
     String names = name() + overflow().map(it -> " + " + it.name()).orElse("");
     String text = program + " " + names + " = " + markedWords();
-    return List.of(new SupportingFact(text, new FactOrigin.Detected(at, detector, level, setting)));
+    return List.of(
+        new SupportingFact(text, new FactOrigin.Detected(location, detector, level, setting)));
   }
 
   /** Why it is unknown; empty if it is known. */
   public List<MissingFact> missing() {
-    if (source instanceof OfFact bound) {
-      return MissingFact.among(List.of(bound.fact()));
+    if (source instanceof OfFact factSource) {
+      return MissingFact.among(List.of(factSource.fact()));
     }
-    SourceLocation at = ((OfLimit) source).limit().setting().at();
+    SourceLocation location = ((OfLimit) source).limit().setting().at();
     return isKnown()
         ? List.of()
-        : List.of(new MissingFact(owner, attribute(), "its value at " + at + " cannot be read"));
+        : List.of(
+            new MissingFact(owner, attribute(), "its value at " + location + " cannot be read"));
   }
 
   private String name() {
