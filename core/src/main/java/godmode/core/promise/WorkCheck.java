@@ -26,7 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether the work of a function can be lost, or take effect twice. */
+/**
+ * Checks whether the work of a function can be lost, or take effect twice. Each result is a {@link
+ * Provision}: what the files provide for that promise, with a status and a fix. Statuses are
+ * ordered worst first, so the minimum is the one to report.
+ */
 final class WorkCheck {
   private final Design design;
   private final FunctionBehavior behavior;
@@ -36,20 +40,23 @@ final class WorkCheck {
     this.behavior = behavior;
   }
 
+  /** Returns the worst known way to lose work, or else what is unknown about it. */
   Provision loss() {
     if (behavior.canLose().equals(Optional.of(false))) {
       return Provision.of(
           Requirement.Status.MET,
           "No crash or restart loses data of its stores or one of its messages.");
     }
-    Stream<Provision> ofMessages =
+    Stream<Provision> messageLosses =
         behavior.deliveries().stream()
+            // A notification only tells somebody about the work, so its loss does not lose the
+            // work.
             .filter(it -> !it.isNotification())
             .flatMap(
                 delivery -> delivery.whole().losses().stream().map(cause -> lost(delivery, cause)));
     return Stream.of(
             behavior.storeLosses().stream().map(this::lost),
-            ofMessages,
+            messageLosses,
             behavior.weakStores().stream().filter(WeakStore::certain).map(this::lost))
         .flatMap(it -> it)
         .min(Comparator.comparing(Provision::status))
@@ -59,12 +66,12 @@ final class WorkCheck {
   }
 
   /** The files do not show which data is the work of the function, so this is at most a risk. */
-  private Provision lost(WeakStore weak) {
-    String store = weak.store();
-    return switch (weak.weakness()) {
+  private Provision lost(WeakStore weakStore) {
+    String store = weakStore.store();
+    return switch (weakStore.weakness()) {
       case EVICTS ->
           risk(
-              weak,
+              weakStore,
               "Work that is kept in " + store + " can be lost when it is full and evicts keys.",
               Fix.needsDecision("Keep work on a server whose maxmemory-policy is noeviction."));
       case CRASH -> {
@@ -74,7 +81,7 @@ final class WorkCheck {
                 .or(() -> OrdinaryLosses.inFailoverOrCrash(analysis))
                 .orElseThrow();
         yield risk(
-            weak,
+            weakStore,
             "Work that is kept in "
                 + store
                 + " can be lost if it "
@@ -84,11 +91,11 @@ final class WorkCheck {
       }
       case ONLY_COPY ->
           risk(
-              weak,
+              weakStore,
               "The data of "
                   + store
                   + " is in one place, and "
-                  + (weak.certain() ? "it has no backup." : "no backup of it was found."),
+                  + (weakStore.certain() ? "it has no backup." : "no backup of it was found."),
               Fix.needsDecision(
                   "Back up "
                       + store
@@ -96,42 +103,45 @@ final class WorkCheck {
     };
   }
 
-  private static Provision risk(WeakStore weak, String have, Fix change) {
+  private static Provision risk(WeakStore weakStore, String provided, Fix change) {
     return new Provision(
-        weak.certain() ? Requirement.Status.AT_RISK : Requirement.Status.UNKNOWN,
-        have,
+        weakStore.certain() ? Requirement.Status.AT_RISK : Requirement.Status.UNKNOWN,
+        provided,
         Optional.of(change),
-        weak.evidence());
+        weakStore.evidence());
   }
 
   private Provision lost(FunctionBehavior.StoreLoss loss) {
     FailureOutcome outcome = loss.outcome();
-    Optional<ErasureAtStart> erased = design.service(loss.store()).flatMap(ErasureAtStart::of);
-    if (erased.isPresent()) {
-      String have =
+    Optional<ErasureAtStart> erasureAtStart =
+        design.service(loss.store()).flatMap(ErasureAtStart::of);
+    if (erasureAtStart.isPresent()) {
+      String provided =
           "Whenever it restarts, " + loss.store() + " loses its data: " + outcome.because() + ".";
-      return Provision.gap(true, have, erased.get().fix(), outcome.evidence());
+      return Provision.gap(true, provided, erasureAtStart.get().fix(), outcome.evidence());
     }
     StoreAnalysis store = FailureModel.of(design, design.cluster(loss.store()).orElseThrow());
     boolean isCertain =
         outcome.certain() && behavior.need(loss.store()).filter(ComponentNeed::certain).isPresent();
     String condition =
         FaultDescription.of(store, outcome.fault()).map(it -> " if " + it.condition()).orElse("");
-    String data = outcome.loss() == Loss.ALL ? "data" : "latest writes";
+    String lostData = outcome.loss() == Loss.ALL ? "data" : "latest writes";
     return Provision.gap(
         isCertain,
-        "The " + data + " of " + loss.store() + " can be lost" + condition + ".",
+        "The " + lostData + " of " + loss.store() + " can be lost" + condition + ".",
         Remedies.durability(design, store, outcome),
         outcome.evidence());
   }
 
   private Provision lost(Delivery delivery, DeliveryCause cause) {
-    boolean isEarly = cause.hazard() == Hazard.SENT_BEFORE_COMMIT;
-    boolean isCertain = isItsOwn(delivery) && !isEarly;
+    boolean isSentBeforeCommit = cause.hazard() == Hazard.SENT_BEFORE_COMMIT;
+    // The gap is only a risk if the path is not the function's own, or if the harm depends on a
+    // race with the commit.
+    boolean isCertain = isOwnDelivery(delivery) && !isSentBeforeCommit;
     return Provision.gap(
         isCertain,
-        aMessage(delivery)
-            + (isEarly
+        describeMessage(delivery)
+            + (isSentBeforeCommit
                 ? " is sent before "
                     + cause.component()
                     + " has stored its data, so its consumer may not find that data."
@@ -140,13 +150,13 @@ final class WorkCheck {
         cause.evidence());
   }
 
-  private static String aMessage(Delivery delivery) {
+  private static String describeMessage(Delivery delivery) {
     String channel = delivery.path().channel();
     return channel.isEmpty() ? "A message" : "A message on " + channel;
   }
 
   /** Whether one of the function's own handlers sends on a path, or receives from it. */
-  private boolean isItsOwn(Delivery delivery) {
+  private boolean isOwnDelivery(Delivery delivery) {
     return delivery.path().ends().stream()
         .map(ChannelEnd::handler)
         .anyMatch(
@@ -162,9 +172,9 @@ final class WorkCheck {
             delivery ->
                 delivery.whole().unknowns().stream()
                     .map(
-                        it ->
+                        unknown ->
                             Provision.unknown(
-                                    "It is unknown " + it.what() + ".",
+                                    "It is unknown " + unknown.what() + ".",
                                     "Review a folder that holds the producer, the broker and the consumer, or check this yourself.")
                                 .at(delivery.evidence())))
         .findFirst();
@@ -173,6 +183,8 @@ final class WorkCheck {
   private Provision unknownOfStores() {
     List<String> stores =
         behavior.needs().stream()
+            // The work succeeds without an optional store, so it is not kept there. Nor is it kept
+            // in a cache or an internal store.
             .filter(it -> it.effect() != ComponentNeed.Effect.DEGRADED)
             .flatMap(it -> design.cluster(it.component()).stream())
             .filter(
@@ -224,20 +236,20 @@ final class WorkCheck {
 
   private Provision repeated(Delivery delivery) {
     DeliveryCause repeat = delivery.whole().repeats().get(0);
-    String twice = aMessage(delivery) + " can arrive twice";
+    String arrivesTwice = describeMessage(delivery) + " can arrive twice";
     return delivery
         .harmOfRepeat()
         .map(
             harm ->
                 Provision.gap(
-                    isItsOwn(delivery),
-                    twice + ", and " + harm.when() + ".",
+                    isOwnDelivery(delivery),
+                    arrivesTwice + ", and " + harm.when() + ".",
                     Fix.needsDecision(harm.change() + "."),
                     harm.evidence()))
         .orElseGet(
             () ->
                 Provision.unknown(
-                        twice + ", and the files do not show whether that does harm.",
+                        arrivesTwice + ", and the files do not show whether that does harm.",
                         repeat.change() + ".")
                     .at(repeat.evidence()));
   }

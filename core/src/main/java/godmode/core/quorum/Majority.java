@@ -12,7 +12,7 @@ public final class Majority {
 
   /** How many of n voters must agree. */
   public static int of(int voters) {
-    atLeastOne(voters);
+    requireAtLeastOne(voters);
     return voters / 2 + 1;
   }
 
@@ -26,7 +26,7 @@ public final class Majority {
     return 2 * tolerates(voters) + 1;
   }
 
-  private static void atLeastOne(int voters) {
+  private static void requireAtLeastOne(int voters) {
     if (voters < 1) {
       throw new IllegalArgumentException("a group has at least one voter, not " + voters);
     }

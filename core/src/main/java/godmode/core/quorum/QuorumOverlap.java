@@ -13,7 +13,7 @@ public final class QuorumOverlap {
   }
 
   /** The smallest group that shares a node with every group of that size out of n. */
-  public static int smallestFor(int nodes, int other) {
-    return Math.max(1, nodes - other + 1);
+  public static int smallestFor(int nodes, int otherGroupSize) {
+    return Math.max(1, nodes - otherGroupSize + 1);
   }
 }

@@ -18,7 +18,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Computes what a deletion leaves of each store of record. */
+/**
+ * Computes how each store of record, which holds data that cannot be made again, is backed up, and
+ * what a deletion leaves of it.
+ */
 public final class Recoveries {
   private static final String NONE_FOUND = "none found in this repository";
 
@@ -26,34 +29,37 @@ public final class Recoveries {
 
   /** The stores first, then the applications that keep files. */
   public static List<StoreRecovery> of(Design design) {
-    List<StoreRecovery> all = new ArrayList<>();
+    List<StoreRecovery> recoveries = new ArrayList<>();
     for (Cluster store : design.clusters()) {
-      List<Precaution.Backup> methods = methods(design, store);
+      List<Precaution.Backup> backups = backupsOf(design, store);
+      // The design record says that this store needs no backup, and none is made.
       if (store.fact(Attributes.NO_BACKUP).value().equals(Optional.of("not-needed"))
-          && methods.stream().noneMatch(Precaution.Backup::isMade)) {
+          && backups.stream().noneMatch(Precaution.Backup::isMade)) {
         continue;
       }
       if (StoresOfRecord.includes(
-          design, store, methods.stream().anyMatch(Precaution.Backup::isMade))) {
-        all.add(recovery(design, store, methods));
-      } else if (methods.stream().allMatch(it -> it.mode() == Mode.UNUSED)
+          design, store, backups.stream().anyMatch(Precaution.Backup::isMade))) {
+        recoveries.add(recovery(design, store, backups));
+      } else if (backups.stream().allMatch(it -> it.mode() == Mode.UNUSED)
+          // The store has no known users and no backup in use, but may be a bucket with the
+          // product's data.
           && StoresOfRecord.mayHoldProductData(design, store)) {
-        all.add(recovery(design, store, methods));
+        recoveries.add(recovery(design, store, backups));
       }
     }
     for (Service service : StoresOfRecord.applications(design)) {
-      all.add(recovery(design, service, methods(design, service)));
+      recoveries.add(recovery(design, service, backupsOf(design, service)));
     }
-    return List.copyOf(all);
+    return List.copyOf(recoveries);
   }
 
   private static StoreRecovery recovery(
-      Design design, RuleSubject store, List<Precaution.Backup> methods) {
+      Design design, RuleSubject store, List<Precaution.Backup> backups) {
     List<Installation> installations = design.installationsOf(store.component());
     Optional<Fate> deletion = WorstDeletion.of(installations);
-    Optional<Precaution.Backup> best = methods.stream().findFirst();
+    Optional<Precaution.Backup> bestBackup = backups.stream().findFirst();
     StoreRecovery.Backup backup =
-        switch (best.map(Precaution.Backup::mode).orElse(Mode.UNUSED)) {
+        switch (bestBackup.map(Precaution.Backup::mode).orElse(Mode.UNUSED)) {
           case CONTINUOUS -> StoreRecovery.Backup.CONTINUOUS;
           case PERIODIC -> StoreRecovery.Backup.PERIODIC;
           case OFF -> StoreRecovery.Backup.NONE;
@@ -65,13 +71,17 @@ public final class Recoveries {
         deletion
             .filter(it -> it.outcome() == Outcome.REFUSED || it.outcome() == Outcome.KEPT)
             .isPresent(),
-        best.map(Precaution.Backup::because).orElse(NONE_FOUND),
-        best.map(Precaution.Backup::at).or(() -> definition(store, installations)).stream()
+        bestBackup.map(Precaution.Backup::because).orElse(NONE_FOUND),
+        bestBackup.map(Precaution.Backup::at).or(() -> definition(store, installations)).stream()
             .toList(),
-        methods,
+        backups,
         deletion);
   }
 
+  /**
+   * Returns the place to cite for a store: its volume, or else its installation, or else the line
+   * that shows its platform.
+   */
   private static Optional<SourceLocation> definition(
       RuleSubject store, List<Installation> installations) {
     return installations.stream()
@@ -84,48 +94,54 @@ public final class Recoveries {
                     .filter(it -> !it.hasOnlyPrecautions())
                     .map(Installation::at)
                     .findFirst())
-        .or(() -> place(store.fact(Attributes.ORCHESTRATOR)));
+        .or(() -> firstLocation(store.fact(Attributes.ORCHESTRATOR)));
   }
 
-  private static List<Precaution.Backup> methods(Design design, RuleSubject store) {
-    List<Precaution.Backup> methods = new ArrayList<>();
+  /**
+   * Returns the backups that detectors found and the design record names, the most useful first.
+   */
+  private static List<Precaution.Backup> backupsOf(Design design, RuleSubject store) {
+    List<Precaution.Backup> backups = new ArrayList<>();
     for (Installation installation : design.installationsOf(store.component())) {
       for (Precaution precaution : installation.precautions()) {
         if (precaution instanceof Precaution.Backup backup) {
-          methods.add(backup);
+          backups.add(backup);
         }
       }
     }
-    if (methods.isEmpty()) {
-      undescribed(design, store).ifPresent(methods::add);
+    if (backups.isEmpty()) {
+      backupFromFact(design, store).ifPresent(backups::add);
     }
-    Fact<String> named = store.fact(Attributes.NAMED_BACKUP);
-    named
+    Fact<String> namedBackup = store.fact(Attributes.NAMED_BACKUP);
+    namedBackup
         .value()
         .filter(it -> !it.isBlank())
         .flatMap(
-            by ->
-                place(named)
+            backupName ->
+                firstLocation(namedBackup)
                     .or(() -> definition(store, design.installationsOf(store.component())))
                     .map(
-                        at ->
+                        location ->
                             Precaution.Backup.of(
-                                Mode.PERIODIC, by, "the design record names a backup", at)))
-        .ifPresent(methods::add);
-    Fact<String> none = store.fact(Attributes.NO_BACKUP);
-    if (none.value().isPresent()
-        && methods.stream().noneMatch(it -> it.isMade() || it.mode() == Mode.OFF)) {
+                                Mode.PERIODIC,
+                                backupName,
+                                "the design record names a backup",
+                                location)))
+        .ifPresent(backups::add);
+    Fact<String> noBackupAnswer = store.fact(Attributes.NO_BACKUP);
+    if (noBackupAnswer.value().isPresent()
+        && backups.stream().noneMatch(it -> it.isMade() || it.mode() == Mode.OFF)) {
       // The answer settles whether a script that nothing is known to run makes a backup.
-      methods.removeIf(it -> it.mode() == Mode.UNKNOWN);
-      place(none)
+      backups.removeIf(it -> it.mode() == Mode.UNKNOWN);
+      firstLocation(noBackupAnswer)
           .or(() -> definition(store, design.installationsOf(store.component())))
           .ifPresent(
-              at ->
-                  methods.add(
+              location ->
+                  backups.add(
                       Precaution.Backup.of(
-                          Mode.OFF, "", "the design record says that there is none", at)));
+                          Mode.OFF, "", "the design record says that there is none", location)));
     }
-    return methods.stream()
+    return backups.stream()
         .distinct()
         .sorted(
             Comparator.comparing(Precaution.Backup::mode)
@@ -134,22 +150,26 @@ public final class Recoveries {
   }
 
   /** What a single fact says, where no detector has described the backups. */
-  private static Optional<Precaution.Backup> undescribed(Design design, RuleSubject store) {
+  private static Optional<Precaution.Backup> backupFromFact(Design design, RuleSubject store) {
     Fact<Boolean> fact = store.fact(Attributes.BACKUPS);
-    String by = store.fact(Attributes.MANAGED_SERVICE).value().orElse("");
+    String managedService = store.fact(Attributes.MANAGED_SERVICE).value().orElse("");
     if (fact instanceof Fact.Unknown<Boolean> unknown && !fact.isAbsent()) {
       return definition(store, design.installationsOf(store.component()))
-          .map(at -> Precaution.Backup.of(Mode.UNKNOWN, by, unknown.why(), at));
+          .map(
+              location ->
+                  Precaution.Backup.of(Mode.UNKNOWN, managedService, unknown.why(), location));
     }
-    Mode mode = fact.value().map(it -> it ? Mode.PERIODIC : Mode.OFF).orElse(Mode.UNKNOWN);
+    Mode mode =
+        fact.value().map(isEnabled -> isEnabled ? Mode.PERIODIC : Mode.OFF).orElse(Mode.UNKNOWN);
     String because =
         fact.value()
-            .map(it -> it ? "backups are configured" : "backups are switched off")
+            .map(isEnabled -> isEnabled ? "backups are configured" : "backups are switched off")
             .orElse("the files disagree about its backups");
-    return place(fact).map(at -> Precaution.Backup.of(mode, by, because, at));
+    return firstLocation(fact)
+        .map(location -> Precaution.Backup.of(mode, managedService, because, location));
   }
 
-  private static Optional<SourceLocation> place(Fact<?> fact) {
+  private static Optional<SourceLocation> firstLocation(Fact<?> fact) {
     return fact.origins().stream().flatMap(it -> it.place().stream()).findFirst();
   }
 }

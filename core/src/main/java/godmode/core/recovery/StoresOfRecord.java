@@ -28,25 +28,37 @@ final class StoresOfRecord {
   private static final Set<ComponentType> APPLICATIONS =
       EnumSet.of(ComponentType.SERVICE, ComponentType.WEB_APP, ComponentType.AUTH_SERVER);
 
-  /** People say in the name of a volume or its path that its contents can be made again. */
+  /**
+   * Matches a word in the name or path of a volume which says that its contents can be made again,
+   * as in {@code /var/cache/nginx}.
+   */
   private static final Pattern REPLACEABLE =
       Pattern.compile(
           "(?i)(?<![a-z])(caches?|scratch|te?mp|logs?|transcodes?|certs?|node_modules|static|models?"
               + "|themes?|plugins?|providers|extensions|sockets?|acme|letsencrypt|certbot|ssl|tls)(?![a-z])");
 
-  /** A search index is derived from other data. */
+  /**
+   * Matches a word for a search index, as in {@code solr-data}. An index is derived from other
+   * data.
+   */
   private static final Pattern INDEX =
       Pattern.compile(
           "(?i)(?<![a-z])(index(es)?|indices|lucene|solr|typesense|meili(search)?)(?![a-z])");
 
-  /** The words for buckets that serve the operation of a system, or hold copies. */
+  /**
+   * Matches a word for a bucket that serves the operation of a system or holds copies, as in {@code
+   * shop-access-logs}.
+   */
   private static final Pattern OPERATIONAL =
       Pattern.compile(
           "(?i)(?<![a-z])((access|audit|flow)?logs?|logging|cloudtrail|audit|firehose|athena|(tf)?state|terraform"
               + "|art[ie]facts?|builds?|(code)?pipeline|deploy(ments?)?|releases?|lambdas?|functions?|config|certificates?"
               + "|backups?|snapshots?|dumps?|replica|velero|(web)?site|www|frontend|assets|sitemaps?|redirects?)(bucket)?(?![a-z])");
 
-  /** A bucket is named after a host in order to serve or redirect its site. */
+  /**
+   * Matches a host name such as {@code www.example.org}. A bucket is named after a host in order to
+   * serve or redirect its site.
+   */
   private static final Pattern HOST = Pattern.compile(".*\\.(com|org|net|io|gov|edu|[a-z]{2})");
 
   private StoresOfRecord() {}
@@ -66,6 +78,7 @@ final class StoresOfRecord {
             design.installationsOf(store.id()).stream()
                 .flatMap(it -> it.storage().stream())
                 .map(it -> it.id().name()))
+        // Splits camel case, so that the patterns find "Logs" in "AccessLogsBucket".
         .map(name -> name.replaceAll("(?<=[a-z])(?=[A-Z])", "-"))
         .noneMatch(name -> OPERATIONAL.matcher(name).find() || REPLACEABLE.matcher(name).find());
   }
@@ -89,21 +102,25 @@ final class StoresOfRecord {
                             || store.type() == ComponentType.OBJECT_STORE);
     return isDeployed
         && isRecord
-        && (isBackedUp || !isOnlyVisited(design, store))
+        && (isBackedUp || !isOnlyWebsiteAddress(design, store))
         && design.internalStoreReason(store).isEmpty()
         && !FailureModel.of(design, store).isCache();
   }
 
   /** The address of a site is no sign that anything keeps data in the bucket with its name. */
-  private static boolean isOnlyVisited(Design design, Cluster store) {
+  private static boolean isOnlyWebsiteAddress(Design design, Cluster store) {
     return store.type() == ComponentType.OBJECT_STORE
         && store.fact(Attributes.MANAGED_SERVICE).value().isPresent()
         && HOST.matcher(store.id()).matches()
         && design.linksTo(store.id()).stream().allMatch(it -> it.kind() == ConnectionKind.CALL);
   }
 
-  /** The applications with files. Of those that mount the same volume, the most used one counts. */
+  /**
+   * Returns the applications that keep files. Of those that mount the same volumes, the one with
+   * the most callers counts.
+   */
   static List<Service> applications(Design design) {
+    // The key is the list of data volumes, or the id of a service that has none.
     Map<Object, Service> byVolumes = new LinkedHashMap<>();
     for (Service service : design.services()) {
       if (includes(design, service)) {
@@ -131,11 +148,14 @@ final class StoresOfRecord {
   private static boolean keepsFiles(Installation installation) {
     return installation.precautions().stream()
             .anyMatch(
-                it ->
-                    it instanceof Precaution.Backup backup
+                precaution ->
+                    precaution instanceof Precaution.Backup backup
                         && backup.mode() == Precaution.Mode.UNUSED)
         || installation.storage().stream()
             .map(it -> it.id().name() + " " + it.mountPath())
-            .anyMatch(it -> !REPLACEABLE.matcher(it).find() && !INDEX.matcher(it).find());
+            .anyMatch(
+                volumeNameAndPath ->
+                    !REPLACEABLE.matcher(volumeNameAndPath).find()
+                        && !INDEX.matcher(volumeNameAndPath).find());
   }
 }

@@ -22,6 +22,7 @@ final class WorstDeletion {
   static Optional<Fate> of(List<Installation> installations) {
     return installations.stream()
         .flatMap(it -> it.storage().stream())
+        // A resource that the files do not certainly declare is not theirs to delete.
         .filter(it -> it.presence() == Resource.Presence.DECLARED)
         .flatMap(it -> it.deletion().stream())
         .flatMap(WorstDeletion::fates)
@@ -37,6 +38,8 @@ final class WorstDeletion {
       return refusal.stream();
     }
     List<Fate> fates = new ArrayList<>();
+    // Without owners, a resource that survives its own removal shows no tool that manages it, so it
+    // adds no fate.
     if (!deletion.owners().isEmpty() || deletion.onRemoval().outcome() != Outcome.KEPT) {
       fates.add(deletion.onRemoval());
     }
@@ -48,8 +51,8 @@ final class WorstDeletion {
     deletion
         .enclosure()
         .ifPresent(
-            it ->
-                fates(it.deletion())
+            enclosure ->
+                fates(enclosure.deletion())
                     .filter(fate -> fate.outcome() != Outcome.KEPT)
                     .forEach(fates::add));
     return fates.stream();

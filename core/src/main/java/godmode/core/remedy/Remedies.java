@@ -29,11 +29,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The changes that remove the causes of a bad outcome. Their wording for each product is in {@code
- * remedies.tsv}; this class selects the rows and fills in the numbers.
+ * Proposes the changes that remove the causes of a bad outcome. Their wording for each product is
+ * in {@code remedies.tsv}, where a topic such as {@code single-member} names a row. This class
+ * selects the rows and fills in the numbers.
  */
 public final class Remedies {
-  private static final Set<Cause> OF_LOSS =
+  private static final Set<Cause> DATA_LOSS_CAUSES =
       EnumSet.of(
           Cause.VOLATILE_STORAGE,
           Cause.LOCAL_STORAGE,
@@ -43,20 +44,23 @@ public final class Remedies {
           Cause.UNFLUSHED);
 
   /** Causes that lose only the latest writes. */
-  private static final Set<Cause> OF_RECENT_LOSS =
+  private static final Set<Cause> RECENT_LOSS_CAUSES =
       EnumSet.of(Cause.ASYNCHRONOUS, Cause.UNFENCED, Cause.UNFLUSHED);
 
   private final Design design;
   private final StoreAnalysis analysis;
   private final RuleSubject store;
-  private final int failures;
+  private final int failuresToSurvive;
+
+  /** The unit of those failures, such as a node or a zone. */
   private final FailureDomain domain;
 
-  public Remedies(Design design, StoreAnalysis analysis, int failures, FailureDomain domain) {
+  public Remedies(
+      Design design, StoreAnalysis analysis, int failuresToSurvive, FailureDomain domain) {
     this.design = design;
     this.analysis = analysis;
     this.store = analysis.subject();
-    this.failures = failures;
+    this.failuresToSurvive = failuresToSurvive;
     this.domain = domain;
   }
 
@@ -73,47 +77,54 @@ public final class Remedies {
   }
 
   public Fix availability(Set<Cause> causes) {
+    // With one member, a second one comes before any other remedy.
     if (causes.contains(Cause.SINGLE_MEMBER)) {
       return fix(List.of("single-member"));
     }
-    List<String> topics = topics(causes.stream().filter(it -> !OF_LOSS.contains(it)));
+    List<String> topics = topics(causes.stream().filter(it -> !DATA_LOSS_CAUSES.contains(it)));
+    // If only causes of data loss remain, those that lose everything also explain why writes stop.
     if (topics.isEmpty()) {
-      topics = topics(causes.stream().filter(it -> !OF_RECENT_LOSS.contains(it)));
+      topics = topics(causes.stream().filter(it -> !RECENT_LOSS_CAUSES.contains(it)));
     }
     return fix(topics.isEmpty() ? List.of("more-members") : topics);
   }
 
   /**
-   * How the store would keep its data.
+   * Returns how the store would keep its data.
    *
-   * @param recent whether the latest writes must be kept, too
+   * @param keepsLatestWrites whether the latest writes must be kept, too
    */
-  public Fix durability(Set<Cause> causes, boolean recent) {
+  public Fix durability(Set<Cause> causes, boolean keepsLatestWrites) {
     boolean survivesRestart =
         analysis.outcome(Fault.RESTART).filter(it -> it.loss() == Loss.ALL).isEmpty();
-    if (causes.contains(Cause.SHARED_PLACEMENT) && survivesRestart && !recent) {
+    // The storage is persistent, so the data is lost only because all copies fail together.
+    if (causes.contains(Cause.SHARED_PLACEMENT) && survivesRestart && !keepsLatestWrites) {
       return fix(topics(Stream.of(Cause.SHARED_PLACEMENT)));
     }
     List<String> topics =
         topics(
             causes.stream()
-                .filter(OF_LOSS::contains)
-                .filter(it -> recent || !OF_RECENT_LOSS.contains(it)));
+                .filter(DATA_LOSS_CAUSES::contains)
+                .filter(it -> keepsLatestWrites || !RECENT_LOSS_CAUSES.contains(it)));
     return topics.isEmpty() ? availability(causes) : fix(topics);
   }
 
+  /** Returns how reads would see every acknowledged write. */
   public Fix freshness(Set<Cause> causes, boolean readsStale) {
-    List<String> topics = new ArrayList<>(topics(causes.stream().filter(OF_LOSS::contains)));
+    List<String> topics =
+        new ArrayList<>(topics(causes.stream().filter(DATA_LOSS_CAUSES::contains)));
     if (readsStale) {
       topics.add("stale-reads");
     }
     return topics.isEmpty() ? availability(causes) : fix(topics);
   }
 
+  /** Returns how only one side of a partition would accept writes. */
   public Fix fencing() {
     return fix(List.of("unfenced"));
   }
 
+  /** Returns how both sides of a partition would keep serving. */
   public Fix twoSides() {
     return fix(List.of("two-sides"));
   }
@@ -129,18 +140,20 @@ public final class Remedies {
 
   private Stream<String> topics(Cause cause) {
     return switch (cause) {
-      case VOLATILE_STORAGE -> Stream.of(storage());
-      case ASYNCHRONOUS -> acknowledgments().stream();
+      case VOLATILE_STORAGE -> Stream.of(storageTopic());
+      case ASYNCHRONOUS -> acknowledgmentTopics().stream();
       case TOO_FEW_COPIES -> Stream.of(hasSpareCopies() ? "too-many-acks" : "too-few-copies");
       case SHARED_PLACEMENT -> Stream.of(analysis.isOnOneHost() ? "one-host" : "shared-" + domain);
       default -> Stream.of(cause.toString());
     };
   }
 
-  private String storage() {
+  private String storageTopic() {
     if (analysis.storage().is(Storage.MEMORY)) {
       return "memory";
     }
+    // RabbitMQ, for example, keeps its data under the host name, and so starts empty under a new
+    // one.
     if (store.fact(Attributes.STABLE_HOSTNAME).value().equals(Optional.of(false))) {
       return "unstable-hostname";
     }
@@ -153,32 +166,34 @@ public final class Remedies {
   /** Whether a write could wait for two copies and the failures would still be tolerated. */
   private boolean hasSpareCopies() {
     return store.fact(Attributes.MIN_INSYNC_REPLICAS).value().isPresent()
-        && analysis.replication().copies().matches(copies -> copies - lostOf(copies) >= 2);
+        && analysis.replication().copies().matches(copies -> copies - lostCopies(copies) >= 2);
   }
 
   /** How many copies of an item the failures take, if the copies are spread evenly. */
-  private int lostOf(int copies) {
+  private int lostCopies(int copies) {
     Optional<Integer> zones = store.fact(Attributes.ZONES).value().filter(count -> count > 1);
     return domain == FailureDomain.ZONE && zones.isPresent()
-        ? failures * ((copies + zones.get() - 1) / zones.get())
-        : failures;
+        ? failuresToSurvive * ((copies + zones.get() - 1) / zones.get())
+        : failuresToSurvive;
   }
 
   /** Of 3 copies in 2 zones, one zone holds 2, and its loss would stop writes that need 2. */
   private int copiesForTwoAcknowledgments() {
-    int copies = failures + 2;
+    int copies = failuresToSurvive + 2;
     boolean hasTwoZones = store.fact(Attributes.ZONES).value().equals(Optional.of(2));
     return hasTwoZones ? copies + copies % 2 : copies;
   }
 
-  private List<String> acknowledgments() {
+  private List<String> acknowledgmentTopics() {
     List<String> topics = new ArrayList<>();
     if (store.fact(Attributes.UNCLEAN_LEADER_ELECTION).value().orElse(false)) {
       topics.add("unclean-election");
     }
-    if (!hastyClients().isEmpty()) {
+    if (!clientsNotWaitingForReplicas().isEmpty()) {
       topics.add("hasty-clients");
     }
+    // The general advice applies if one in-sync replica suffices, or if nothing more specific was
+    // found.
     if (store.fact(Attributes.MIN_INSYNC_REPLICAS).value().equals(Optional.of(1))
         || topics.isEmpty()) {
       topics.add("asynchronous");
@@ -186,7 +201,7 @@ public final class Remedies {
     return topics;
   }
 
-  private List<String> hastyClients() {
+  private List<String> clientsNotWaitingForReplicas() {
     return design.linksTo(store.id()).stream()
         .filter(
             link ->
@@ -205,46 +220,55 @@ public final class Remedies {
   private Fix fix(List<String> topics) {
     String product =
         design.cluster(store.id()).flatMap(Cluster::technology).map(Technology::id).orElse("");
-    List<String> names =
+    // A provider's service has other settings than the product, and so its own rows.
+    List<String> productNames =
         store.isManaged() ? List.of("managed-" + product, "managed") : List.of(product);
-    List<RemedyTable.Row> rows = topics.stream().map(it -> RemedyTable.row(it, names)).toList();
+    List<RemedyTable.Row> rows =
+        topics.stream().map(it -> RemedyTable.row(it, productNames)).toList();
     String action =
-        rows.stream().map(it -> filled(it.action())).distinct().collect(Collectors.joining(" "));
+        rows.stream()
+            .map(it -> fillPlaceholders(it.action()))
+            .distinct()
+            .collect(Collectors.joining(" "));
     Fix fix = Fix.needsDecision(action);
     for (EditKind kind : rows.stream().flatMap(row -> row.edits().stream()).distinct().toList()) {
-      fix = fix.making(kind, store, values(kind));
+      fix = fix.making(kind, store, editParameters(kind));
     }
     return FixCompletion.of(fix, store, design);
   }
 
-  private Map<String, String> values(EditKind kind) {
+  private Map<String, String> editParameters(EditKind kind) {
     return Map.of(
         "copies",
-        filled("{copies}"),
+        fillPlaceholders("{copies}"),
         "acks",
-        kind == EditKind.REQUIRE_MORE_COPIES ? "2" : filled("{acks}"),
+        // The edit that requires more copies asks for two, the fewest with which a write survives
+        // the loss of one.
+        kind == EditKind.REQUIRE_MORE_COPIES ? "2" : fillPlaceholders("{acks}"),
         "entity",
         "brokers --entity-default",
         "members",
         analysis.members().value().map(String::valueOf).orElse("as many"));
   }
 
-  private String filled(String text) {
+  private String fillPlaceholders(String text) {
     int copies = analysis.replication().copies().value().orElse(0);
-    return text.replace("{voters}", Integer.toString(2 * failures + 1))
+    return text.replace("{voters}", Integer.toString(2 * failuresToSurvive + 1))
         .replace("{copies}", Integer.toString(copiesForTwoAcknowledgments()))
-        .replace("{acks}", Integer.toString(copies - lostOf(copies)))
-        .replace("{min-isr}", key(Attributes.MIN_INSYNC_REPLICAS, "min.insync.replicas"))
-        .replace("{factor}", key(Attributes.REPLICATION_FACTOR, "default.replication.factor"))
+        .replace("{acks}", Integer.toString(copies - lostCopies(copies)))
+        .replace("{min-isr}", settingName(Attributes.MIN_INSYNC_REPLICAS, "min.insync.replicas"))
         .replace(
-            "{unclean}", key(Attributes.UNCLEAN_LEADER_ELECTION, "unclean.leader.election.enable"))
-        .replace("{clients}", SharedPhrases.list(hastyClients()))
+            "{factor}", settingName(Attributes.REPLICATION_FACTOR, "default.replication.factor"))
+        .replace(
+            "{unclean}",
+            settingName(Attributes.UNCLEAN_LEADER_ELECTION, "unclean.leader.election.enable"))
+        .replace("{clients}", SharedPhrases.list(clientsNotWaitingForReplicas()))
         .replace(
             "{directory}",
             store.fact(Attributes.DATA_DIRECTORY).value().orElse("its data directory"));
   }
 
-  private String key(Attribute<?> attribute, String otherwise) {
-    return store.fact(attribute).key().orElse(otherwise);
+  private String settingName(Attribute<?> attribute, String defaultName) {
+    return store.fact(attribute).key().orElse(defaultName);
   }
 }

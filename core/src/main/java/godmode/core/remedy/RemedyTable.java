@@ -15,29 +15,34 @@ final class RemedyTable {
   private static final List<Row> ROWS = read();
 
   /**
-   * @param products catalog ids; empty for every product
-   * @param edits what the action does to the store
+   * One line of the table, whose columns are these components.
+   *
+   * @param topic the cause that the row removes, such as {@code single-member}
+   * @param products catalog ids; empty for every product, which the file writes as {@code *}
+   * @param action the advice, with placeholders such as <code>{copies}</code>
+   * @param edits what the action does to the store; the column may be missing
    */
   record Row(String topic, List<String> products, String action, List<EditKind> edits) {}
 
   private RemedyTable() {}
 
   /** The first row of a topic for one of the names of a product. */
-  static Row row(String topic, List<String> names) {
+  static Row row(String topic, List<String> productNames) {
     return ROWS.stream()
         .filter(row -> row.topic().equals(topic))
-        .filter(row -> row.products().isEmpty() || !Collections.disjoint(row.products(), names))
+        .filter(
+            row -> row.products().isEmpty() || !Collections.disjoint(row.products(), productNames))
         .findFirst()
-        .orElseGet(() -> row("other", names));
+        .orElseGet(() -> row("other", productNames));
   }
 
-  private static List<EditKind> kinds(String cell) {
+  private static List<EditKind> parseEditKinds(String cell) {
     return Stream.of(cell.split(" ", -1)).map(word -> EditKind.ofWord(word).orElseThrow()).toList();
   }
 
   private static List<Row> read() {
-    try (InputStream in = RemedyTable.class.getResourceAsStream("remedies.tsv")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+    try (InputStream stream = RemedyTable.class.getResourceAsStream("remedies.tsv")) {
+      return new String(Objects.requireNonNull(stream).readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> !line.startsWith("#"))
           .map(line -> line.split("\t", -1))
@@ -47,7 +52,7 @@ final class RemedyTable {
                       cells[0],
                       cells[1].equals("*") ? List.of() : List.of(cells[1].split(" ", -1)),
                       cells[2],
-                      cells.length > 3 ? kinds(cells[3]) : List.of()))
+                      cells.length > 3 ? parseEditKinds(cells[3]) : List.of()))
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

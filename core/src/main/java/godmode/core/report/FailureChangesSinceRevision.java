@@ -31,7 +31,7 @@ public record FailureChangesSinceRevision(
   }
 
   /** The same changes with these notes. */
-  public FailureChangesSinceRevision withNotes(List<String> others) {
-    return new FailureChangesSinceRevision(revision, changes, system, unread, others);
+  public FailureChangesSinceRevision withNotes(List<String> newNotes) {
+    return new FailureChangesSinceRevision(revision, changes, system, unread, newNotes);
   }
 }

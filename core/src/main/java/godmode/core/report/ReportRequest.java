@@ -73,18 +73,18 @@ public record ReportRequest(
   }
 
   /** A copy with only these parts. */
-  public ReportRequest forParts(List<ReviewSection> wanted) {
-    return copy(copy -> copy.parts = wanted);
+  public ReportRequest forParts(List<ReviewSection> newParts) {
+    return copy(copy -> copy.parts = newParts);
   }
 
   /** A copy with another style. */
-  public ReportRequest in(TextStyle wanted) {
-    return copy(copy -> copy.style = wanted);
+  public ReportRequest in(TextStyle newStyle) {
+    return copy(copy -> copy.style = newStyle);
   }
 
   /** A copy with the legal values of open decisions. */
-  public ReportRequest with(AllowedDecisionValues known) {
-    return copy(copy -> copy.legalValues = known);
+  public ReportRequest with(AllowedDecisionValues allowedValues) {
+    return copy(copy -> copy.legalValues = allowedValues);
   }
 
   /** A copy with the number of files that were read. */
@@ -93,28 +93,28 @@ public record ReportRequest(
   }
 
   /** A copy with the files that the session wrote. */
-  public ReportRequest withArtifacts(List<String> written) {
-    return copy(copy -> copy.artifacts = written);
+  public ReportRequest withArtifacts(List<String> writtenFiles) {
+    return copy(copy -> copy.artifacts = writtenFiles);
   }
 
   /** A copy with another gate. */
-  public ReportRequest withGate(MergeGate wanted) {
-    return copy(copy -> copy.gate = wanted);
+  public ReportRequest withGate(MergeGate newGate) {
+    return copy(copy -> copy.gate = newGate);
   }
 
   /** A copy with the changes since a revision. */
-  public ReportRequest withChanges(Optional<FailureChangesSinceRevision> found) {
-    return copy(copy -> copy.changes = found);
+  public ReportRequest withChanges(Optional<FailureChangesSinceRevision> newChanges) {
+    return copy(copy -> copy.changes = newChanges);
   }
 
   /** A copy with what applying the changes does. */
-  public ReportRequest withTransitions(Transitions found) {
-    return copy(copy -> copy.transitions = found);
+  public ReportRequest withTransitions(Transitions newTransitions) {
+    return copy(copy -> copy.transitions = newTransitions);
   }
 
   /** A copy with the width of the terminal. */
-  public ReportRequest withColumns(int terminal) {
-    return copy(copy -> copy.columns = terminal);
+  public ReportRequest withColumns(int terminalWidth) {
+    return copy(copy -> copy.columns = terminalWidth);
   }
 
   /** A copy with the path of the reviewed directory in its repository. */
@@ -133,8 +133,8 @@ public record ReportRequest(
   }
 
   /** A copy with or without reasons, counterexamples and the checklist. */
-  public ReportRequest withExplanation(boolean wanted) {
-    return copy(copy -> copy.explained = wanted);
+  public ReportRequest withExplanation(boolean isExplained) {
+    return copy(copy -> copy.explained = isExplained);
   }
 
   /** A copy with the exit code of the run. */
@@ -148,8 +148,10 @@ public record ReportRequest(
   }
 
   /** A place relative to the root of the repository, as CI systems need it. */
-  public SourceLocation inRepository(SourceLocation at) {
-    return below.isEmpty() ? at : new SourceLocation(below + at.file(), at.line(), at.column());
+  public SourceLocation inRepository(SourceLocation location) {
+    return below.isEmpty()
+        ? location
+        : new SourceLocation(below + location.file(), location.line(), location.column());
   }
 
   /** Whether this part was asked for by its flag. */
@@ -200,6 +202,7 @@ public record ReportRequest(
         copy.fixes);
   }
 
+  /** The components of this request in mutable form, so that a method can change one of them. */
   private final class Copy {
     List<ReviewSection> parts = parts();
     TextStyle style = style();

@@ -27,12 +27,13 @@ import java.util.stream.Collectors;
  */
 public record ConsistencyRequirement(String needed, Status status, List<String> onlyWithin) {
   private static final String EVENTUAL = "eventual";
-  private static final int STORES_NAMED = 2;
+  private static final int MAX_NAMED_STORES = 2;
 
   public ConsistencyRequirement {
     onlyWithin = List.copyOf(onlyWithin);
   }
 
+  /** The consistency level that one class of data needs. */
   private record Need(String data, String level) {}
 
   /** Empty if nobody decided on a level. Brokers have delivery guarantees instead. */
@@ -44,12 +45,13 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
             .map(it -> new Need(it.data(), it.level()))
             .toList();
     if (needs.isEmpty()) {
-      needs = ofData(review);
+      needs = needsOfDataClasses(review);
     }
     Set<String> levels = needs.stream().map(Need::level).collect(Collectors.toSet());
     List<String> onlyWithin = onlyWithin(needs, review.designs());
     return needs.stream()
         .map(need -> status(need, review.designs()))
+        // Status is ordered worst first.
         .min(Comparator.naturalOrder())
         .map(
             status ->
@@ -59,40 +61,43 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
 
   /** Work that spans stores, such as a saga, shows states in between, whatever each store does. */
   private static List<String> onlyWithin(List<Need> needs, List<Design> designs) {
-    Set<String> data =
+    Set<String> strictDataClasses =
         needs.stream()
             .filter(need -> !need.level().equals(EVENTUAL))
             .map(Need::data)
             .collect(Collectors.toSet());
     return ReviewedStore.all(designs).stream()
         .filter(ReviewedStore::isInScope)
-        .filter(store -> data.contains(store.cluster().dataClass()) && hasPeers(store))
+        .filter(
+            store ->
+                strictDataClasses.contains(store.cluster().dataClass())
+                    && hasOtherApplicationStores(store))
         .map(ReviewedStore::id)
         .toList();
   }
 
-  private static boolean hasPeers(ReviewedStore store) {
+  private static boolean hasOtherApplicationStores(ReviewedStore store) {
     Design design = store.design();
     return design.clusters().stream()
         .filter(other -> other.type().keepsState() && !other.id().equals(store.id()))
         .anyMatch(other -> design.internalStoreReason(other).isEmpty());
   }
 
-  private static List<Need> ofData(Review review) {
+  private static List<Need> needsOfDataClasses(Review review) {
     List<Need> needs = new ArrayList<>();
-    for (String data : review.declared().keys("data")) {
+    for (String dataClass : review.declared().keys("data")) {
       List<Cluster> stores =
           review.designs().stream()
               .flatMap(design -> design.clusters().stream())
-              .filter(store -> store.dataClass().equals(data))
+              .filter(store -> store.dataClass().equals(dataClass))
               .toList();
-      boolean brokers =
+      boolean isOnlyInBrokers =
           !stores.isEmpty() && stores.stream().allMatch(it -> it.type() == ComponentType.BROKER);
       review
           .declared()
-          .text(DesignRecordKey.of(Attributes.READS.record(), data))
-          .filter(unused -> !brokers)
-          .ifPresent(reads -> needs.add(new Need(data, level(reads))));
+          .text(DesignRecordKey.of(Attributes.READS.record(), dataClass))
+          .filter(unused -> !isOnlyInBrokers)
+          .ifPresent(reads -> needs.add(new Need(dataClass, level(reads))));
     }
     return needs;
   }
@@ -107,18 +112,19 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
   }
 
   private static Status status(Need need, List<Design> designs) {
+    // Every store provides at least eventual consistency.
     if (need.level().equals(EVENTUAL)) {
       return Status.MET;
     }
     RequirementEnvironments environments = new RequirementEnvironments(designs);
-    List<Status> stores = new ArrayList<>();
+    List<Status> storeStatuses = new ArrayList<>();
     for (Design design : designs) {
       design.clusters().stream()
           .filter(
               store -> store.dataClass().equals(need.data()) && environments.covers(design, store))
-          .forEach(store -> stores.add(new StoreRequirements(design, store).readStatus()));
+          .forEach(store -> storeStatuses.add(new StoreRequirements(design, store).readStatus()));
     }
-    Status worst = stores.stream().min(Comparator.naturalOrder()).orElse(Status.UNKNOWN);
+    Status worst = storeStatuses.stream().min(Comparator.naturalOrder()).orElse(Status.UNKNOWN);
     // Clients can build the levels in between on top of a store that lags.
     return worst.isGap() && !need.level().equals("linearizable") ? Status.NOT_CHECKED : worst;
   }
@@ -142,7 +148,7 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
               : "mixed ("
                   + needed
                   + (onlyWithin.size() == 1 ? " within " : " within each of ")
-                  + SharedPhrases.some(onlyWithin, STORES_NAMED)
+                  + SharedPhrases.some(onlyWithin, MAX_NAMED_STORES)
                   + ", not verified across stores)";
       case BROKEN, AT_RISK ->
           (needed.equals("mixed") ? "up to linearizable" : needed) + " needed, eventual provided";

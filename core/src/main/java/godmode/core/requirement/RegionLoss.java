@@ -29,44 +29,55 @@ final class RegionLoss {
 
   static Optional<FaultDescription> of(StoreAnalysis store) {
     Fact<Integer> regions = store.subject().fact(Attributes.REGIONS);
-    Optional<FailureOutcome> member = store.outcome(Fault.MEMBER);
+    Optional<FailureOutcome> memberLoss = store.outcome(Fault.MEMBER);
     Optional<Integer> members = store.members().value();
-    if (regions.value().isEmpty() || members.isEmpty() || member.isEmpty()) {
+    if (regions.value().isEmpty() || members.isEmpty() || memberLoss.isEmpty()) {
       return Optional.empty();
     }
-    int all = members.get();
-    int spread = Math.min(regions.value().get(), all);
-    int lost = (all + spread - 1) / spread;
+    int memberCount = members.get();
+    int usedRegions = Math.min(regions.value().get(), memberCount);
+    int lostMembers = (memberCount + usedRegions - 1) / usedRegions;
     return Optional.of(
         new FaultDescription(
             "a region is lost",
-            outcome(store, member.get(), all, lost, regions),
+            outcome(store, memberLoss.get(), memberCount, lostMembers, regions),
             !store.replication().copies().is(1)));
   }
 
+  /**
+   * Starts from the outcome of losing one member, and makes it worse by what the region takes with
+   * it.
+   */
   private static FailureOutcome outcome(
-      StoreAnalysis store, FailureOutcome member, int all, int lost, Fact<Integer> regions) {
+      StoreAnalysis store,
+      FailureOutcome memberLoss,
+      int memberCount,
+      int lostMembers,
+      Fact<Integer> regions) {
     List<Fact<?>> facts = new ArrayList<>(List.of(regions));
     facts.addAll(store.members().facts());
-    Writes writes = member.writes();
-    Reads reads = member.reads();
-    Loss loss = member.loss();
-    Set<Cause> causes = new HashSet<>(member.causes());
-    String because = "one region holds " + lost + " of its " + all + " members";
-    if (lost == all) {
+    Writes writes = memberLoss.writes();
+    Reads reads = memberLoss.reads();
+    Loss loss = memberLoss.loss();
+    Set<Cause> causes = new HashSet<>(memberLoss.causes());
+    String because = "one region holds " + lostMembers + " of its " + memberCount + " members";
+    if (lostMembers == memberCount) {
       writes = Writes.STOP;
       reads = Reads.STOP;
       loss = Loss.ALL;
-      causes = Set.of(all == 1 ? Cause.SINGLE_MEMBER : Cause.SHARED_PLACEMENT);
-      because = all == 1 ? "its only member is in one region" : "all its members are in one region";
+      causes = Set.of(memberCount == 1 ? Cause.SINGLE_MEMBER : Cause.SHARED_PLACEMENT);
+      because =
+          memberCount == 1
+              ? "its only member is in one region"
+              : "all its members are in one region";
     } else if (regions.value().equals(Optional.of(2)) && isArbitrated(store)) {
       writes = Writes.STOP;
       reads = Reads.UNKNOWN;
       causes.add(Cause.SHARED_PLACEMENT);
       because += ", and a safe failover needs a majority, which two regions cannot both hold";
-    } else if (lost > 1) {
+    } else if (lostMembers > 1) {
       DerivedValue<Integer> tolerated = store.margins().tolerated();
-      if (tolerated.matches(spare -> spare < lost)) {
+      if (tolerated.matches(spare -> spare < lostMembers)) {
         writes = Writes.STOP;
         reads = Reads.UNKNOWN;
         causes.add(Cause.SHARED_PLACEMENT);
@@ -76,20 +87,24 @@ final class RegionLoss {
       }
     }
     // A write that two members acknowledge may never have left the region.
-    if (lost > 1
+    if (lostMembers > 1
         && loss == Loss.NONE
-        && !store.replication().acknowledgments().matches(n -> n > lost)) {
+        && !store
+            .replication()
+            .acknowledgments()
+            .matches(acknowledgingCopies -> acknowledgingCopies > lostMembers)) {
       loss = Loss.RECENT;
       causes.add(Cause.SHARED_PLACEMENT);
     }
     return new FailureOutcome(
+        // There is no fault for a region; a zone is the nearest one.
         Fault.ZONE,
         writes,
         reads,
         loss,
         true,
-        writes == Writes.CONTINUE ? member.pauseSeconds() : OptionalLong.empty(),
-        member.affects(),
+        writes == Writes.CONTINUE ? memberLoss.pauseSeconds() : OptionalLong.empty(),
+        memberLoss.affects(),
         because,
         store.members().evidence(),
         causes,

@@ -116,18 +116,18 @@ public record Requirement(
   }
 
   private RuleOutcome violation(Severity severity, String verb) {
-    List<SupportingFact> grounds =
+    List<SupportingFact> supportingFacts =
         Stream.concat(facts.stream(), Stream.of(promise))
             .flatMap(fact -> SupportingFact.of(fact).stream())
-            .sorted(Comparator.comparing(this::rank))
+            .sorted(Comparator.comparing(this::positionInEvidence))
             .toList();
     return RuleOutcome.violated(severity, "%s %s %s", label(), verb, need)
         .because(have + " The design record requires it in '" + path + "'.")
         .fix(change.orElseThrow())
-        .withEvidence(grounds);
+        .withEvidence(supportingFacts);
   }
 
-  private int rank(SupportingFact fact) {
+  private int positionInEvidence(SupportingFact fact) {
     int index = fact.origin().place().map(evidence::indexOf).orElse(-1);
     return index < 0 ? evidence.size() : index;
   }

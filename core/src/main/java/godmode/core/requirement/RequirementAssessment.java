@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /**
  * What the files provide for one need.
  *
- * @param have as sentences
+ * @param have what the store does, as sentences for the report
  * @param scenarios the outcomes that decide the status, the most telling first
  */
 record RequirementAssessment(Status status, String have, List<FaultDescription> scenarios) {
@@ -35,6 +35,7 @@ record RequirementAssessment(Status status, String have, List<FaultDescription> 
     List<FaultDescription> gaps =
         scenarios.stream()
             .filter(isGap)
+            // Certain gaps come first, and among them those that lose all data.
             .sorted(
                 Comparator.comparing((FaultDescription it) -> !it.outcome().certain())
                     .thenComparing(it -> it.outcome().loss() != Loss.ALL))
@@ -62,7 +63,7 @@ record RequirementAssessment(Status status, String have, List<FaultDescription> 
     return new RequirementAssessment(Status.UNKNOWN, have, List.of());
   }
 
-  /** The same with one more sentence. */
+  /** Returns a copy with one more sentence. */
   RequirementAssessment and(String sentence) {
     return new RequirementAssessment(status, have + " " + sentence, scenarios);
   }

@@ -36,10 +36,11 @@ public record ReviewedStore(
     return List.copyOf(stores.values());
   }
 
-  private static ReviewedStore of(List<Design> inScope, Design otherwise, String id) {
-    Design design = inScope.isEmpty() ? otherwise : inScope.get(0);
+  private static ReviewedStore of(List<Design> designsInScope, Design fallback, String id) {
+    Design design = designsInScope.isEmpty() ? fallback : designsInScope.get(0);
     Cluster cluster = design.cluster(id).orElseThrow();
-    return new ReviewedStore(design, cluster, FailureModel.of(design, cluster), !inScope.isEmpty());
+    return new ReviewedStore(
+        design, cluster, FailureModel.of(design, cluster), !designsInScope.isEmpty());
   }
 
   public String id() {
@@ -56,6 +57,7 @@ public record ReviewedStore(
     return analysis.isCache() && cluster.declared().get(Attributes.CACHE_ONLY).value().isEmpty();
   }
 
+  /** Whether the store is only planned, and not deployed yet. */
   public boolean isPlanned() {
     return RequirementEnvironments.isPlanned(cluster);
   }
@@ -82,6 +84,9 @@ public record ReviewedStore(
 
   /** {@code 3 members}; empty if the number is unknown. */
   public Optional<String> size() {
-    return analysis.members().value().map(n -> SharedPhrases.count(n, "member"));
+    return analysis
+        .members()
+        .value()
+        .map(memberCount -> SharedPhrases.count(memberCount, "member"));
   }
 }

@@ -31,6 +31,8 @@ final class StoreRequirementChecker {
   private final FailureDomain domain;
 
   /**
+   * Creates a checker for one store.
+   *
    * @param domain the largest unit whose loss the design has to cover
    */
   StoreRequirementChecker(StoreAnalysis store, FailureDomain domain) {
@@ -44,6 +46,7 @@ final class StoreRequirementChecker {
 
   /** The loss of one unit of the domain; empty if the files do not show such units. */
   private Optional<FaultDescription> domainLoss() {
+    // A single host is in one zone and one region, so their loss is the loss of that host.
     if (domain.compareTo(FailureDomain.NODE) > 0 && store.isOnOneHost()) {
       return FaultDescription.of(store, Fault.NODE);
     }
@@ -56,123 +59,140 @@ final class StoreRequirementChecker {
     };
   }
 
-  private List<FaultDescription> withDomain(Fault... faults) {
+  private List<FaultDescription> scenariosWithDomainLoss(Fault... faults) {
     return Stream.concat(scenarios(faults).stream(), domainLoss().stream()).distinct().toList();
   }
 
-  private RequirementAssessment unplaced() {
+  private RequirementAssessment unknownPlacement() {
     return RequirementAssessment.unknown(
         "The files do not show in which " + domain + "s its members run.");
   }
 
+  /** Assesses whether writes continue, and the data stays, after so many failures. */
   RequirementAssessment tolerance(int failures) {
     return RequirementAssessment.of(
-        withDomain(Fault.MEMBER),
+        scenariosWithDomainLoss(Fault.MEMBER),
         FaultDescription::explained,
         it -> it.stopsWrites() || it.outcome().loss() == Loss.ALL,
         it -> it.outcome().writes() == Writes.UNKNOWN,
-        () -> domainLoss().map(it -> survived(it, failures)).orElseGet(this::unplaced));
+        () ->
+            domainLoss()
+                .map(it -> afterSurvivingOne(it, failures))
+                .orElseGet(this::unknownPlacement));
   }
 
-  private RequirementAssessment survived(FaultDescription one, int failures) {
+  private RequirementAssessment afterSurvivingOne(FaultDescription singleFailure, int failures) {
     DerivedValue<Integer> tolerated = store.margins().tolerated();
     if (failures == 1) {
-      return RequirementAssessment.explaining(Status.MET, one);
+      return RequirementAssessment.explaining(Status.MET, singleFailure);
     }
     if (!tolerated.isKnown()) {
       return RequirementAssessment.unknown(
           "The files do not show how many of its members may fail.");
     }
-    int spare = tolerated.value().orElseThrow();
-    String have = "Writes continue with at most " + SharedPhrases.count(spare, "member") + " down.";
-    if (spare < failures) {
-      return new RequirementAssessment(Status.BROKEN, have, List.of(one));
+    int toleratedCount = tolerated.value().orElseThrow();
+    String provided =
+        "Writes continue with at most " + SharedPhrases.count(toleratedCount, "member") + " down.";
+    if (toleratedCount < failures) {
+      return new RequirementAssessment(Status.BROKEN, provided, List.of(singleFailure));
     }
-    boolean apart =
+    // The number of tolerated members only carries over to nodes if no node can hold two of them.
+    boolean isOneMemberPerUnit =
         domain == FailureDomain.MEMBER
             || (domain == FailureDomain.NODE
                 && store.margins().spread().is(SpreadStrictness.REQUIRED));
-    return apart
-        ? new RequirementAssessment(Status.MET, have, List.of(one))
+    return isOneMemberPerUnit
+        ? new RequirementAssessment(Status.MET, provided, List.of(singleFailure))
         : RequirementAssessment.unknown(
-            have + " godmode computes the loss of one " + domain + " only.");
+            provided + " godmode computes the loss of one " + domain + " only.");
   }
 
+  /** Assesses whether the store loses no more writes than the recovery point objective allows. */
   RequirementAssessment dataLoss(Duration rpo) {
-    List<FaultDescription> all =
-        withDomain(Fault.MEMBER, Fault.RESTART, Fault.PARTITION, Fault.MAINTENANCE);
-    boolean backups = store.subject().fact(Attributes.BACKUPS).value().orElse(false);
+    List<FaultDescription> scenarios =
+        scenariosWithDomainLoss(Fault.MEMBER, Fault.RESTART, Fault.PARTITION, Fault.MAINTENANCE);
+    boolean hasBackups = store.subject().fact(Attributes.BACKUPS).value().orElse(false);
     return RequirementAssessment.of(
-        all,
+        scenarios,
         FaultDescription::explainedLoss,
-        it -> rpo.isZero() ? it.losesData() : it.outcome().loss() == Loss.ALL && !backups,
+        // An RPO above zero accepts the loss of the latest writes, and a total loss if a backup
+        // exists.
+        it -> rpo.isZero() ? it.losesData() : it.outcome().loss() == Loss.ALL && !hasBackups,
         it -> it.outcome().loss() == Loss.UNKNOWN,
         () ->
-            all.stream()
+            scenarios.stream()
                 .filter(FaultDescription::losesData)
                 .findFirst()
                 .map(
-                    it ->
+                    scenario ->
                         new RequirementAssessment(
-                                Status.NOT_CHECKED, it.explainedLoss(), List.of(it))
+                                Status.NOT_CHECKED, scenario.explainedLoss(), List.of(scenario))
                             .and("godmode does not compute how far back the loss reaches."))
-                .orElseGet(() -> domainLoss().isEmpty() ? unplaced() : lossless(all, rpo)));
+                .orElseGet(
+                    () -> domainLoss().isEmpty() ? unknownPlacement() : lossless(scenarios, rpo)));
   }
 
-  private RequirementAssessment lossless(List<FaultDescription> all, Duration rpo) {
-    List<FaultDescription> telling =
-        all.stream()
+  private RequirementAssessment lossless(List<FaultDescription> scenarios, Duration rpo) {
+    // The restart comes first, because its evidence shows where the data is kept.
+    List<FaultDescription> restartFirst =
+        scenarios.stream()
             .sorted(Comparator.comparing(it -> it.outcome().fault() != Fault.RESTART))
             .toList();
+    // Regional storage keeps further copies, even of a single member.
     if (store.members().is(1) && !store.storage().is(Storage.REGIONAL)) {
-      return singleCopy(telling, rpo);
+      return singleCopy(restartFirst, rpo);
     }
     return new RequirementAssessment(
         Status.MET,
         "No acknowledged write is lost if "
             + SharedPhrases.alternatives(
-                all.stream()
+                scenarios.stream()
                     .filter(it -> it.outcome().fault() != Fault.MAINTENANCE)
                     .map(FaultDescription::condition)
                     .toList())
             + ".",
-        telling);
+        restartFirst);
   }
 
   /** One disk meets an RPO of zero only if each write reaches it, and only while it exists. */
   private RequirementAssessment singleCopy(List<FaultDescription> scenarios, Duration rpo) {
-    boolean needsFlush = rpo.isZero() && !store.flushesEachWrite().is(true);
-    boolean losesDisk = domain.compareTo(FailureDomain.NODE) > 0;
-    String flush =
+    boolean mayLoseUnflushedWrites = rpo.isZero() && !store.flushesEachWrite().is(true);
+    // A network disk outlives its node, but not its zone or region.
+    boolean mayLoseDisk = domain.compareTo(FailureDomain.NODE) > 0;
+    String flushCaveat =
         store.flushesEachWrite().is(false)
             ? " It can acknowledge a write before it is on disk, so a crash of the machine can lose the latest writes."
             : " godmode did not determine whether each write is on disk before it is acknowledged.";
     return new RequirementAssessment(
-        needsFlush || losesDisk ? Status.NOT_CHECKED : Status.MET,
+        mayLoseUnflushedWrites || mayLoseDisk ? Status.NOT_CHECKED : Status.MET,
         "Its data is on a disk that outlasts a restart."
-            + (needsFlush ? flush : "")
+            + (mayLoseUnflushedWrites ? flushCaveat : "")
             + " With one copy, only a backup covers the loss of its disk.",
         scenarios);
   }
 
+  /** Assesses whether writes resume within the recovery time objective. */
   RequirementAssessment recovery(Duration rto) {
-    List<FaultDescription> all = withDomain(Fault.MEMBER);
+    List<FaultDescription> scenarios = scenariosWithDomainLoss(Fault.MEMBER);
     Predicate<FaultDescription> isSlow =
-        it ->
-            it.stopsWrites()
+        scenario ->
+            scenario.stopsWrites()
                 ? rto.compareTo(MANUAL_RECOVERY) < 0
-                : it.outcome().pauseSeconds().orElse(0) > rto.toSeconds();
+                : scenario.outcome().pauseSeconds().orElse(0) > rto.toSeconds();
     return RequirementAssessment.of(
-        all,
+        scenarios,
         FaultDescription::explained,
         isSlow,
         it -> it.outcome().writes() == Writes.UNKNOWN,
-        () -> recovered(all));
+        () -> withoutSlowRecovery(scenarios));
   }
 
-  private static RequirementAssessment recovered(List<FaultDescription> all) {
+  private static RequirementAssessment withoutSlowRecovery(List<FaultDescription> scenarios) {
     FaultDescription slowest =
-        all.stream().filter(FaultDescription::stopsWrites).findFirst().orElse(all.get(0));
+        scenarios.stream()
+            .filter(FaultDescription::stopsWrites)
+            .findFirst()
+            .orElse(scenarios.get(0));
     return slowest.outcome().pauseSeconds().isPresent() && !slowest.stopsWrites()
         ? RequirementAssessment.explaining(Status.MET, slowest)
         : new RequirementAssessment(
@@ -183,36 +203,38 @@ final class StoreRequirementChecker {
 
   /** Whether every read returns the latest acknowledged write. */
   RequirementAssessment latestReads(ComponentType type) {
-    List<FaultDescription> all = scenarios(Fault.PARTITION, Fault.MEMBER);
+    List<FaultDescription> scenarios = scenarios(Fault.PARTITION, Fault.MEMBER);
     if (type == ComponentType.SEARCH) {
       return new RequirementAssessment(
           Status.NOT_CHECKED,
           "A search sees a write only after the index is refreshed, which clients control.",
           List.of());
     }
-    if (store.members().is(1) && !all.isEmpty()) {
+    if (store.members().is(1) && !scenarios.isEmpty()) {
       return new RequirementAssessment(
-          Status.MET, "It has one member, so no replica can lag.", all);
+          Status.MET, "It has one member, so no replica can lag.", scenarios);
     }
     // Consumers of a broker wait for messages; only a lost one makes them miss a write.
     Predicate<FaultDescription> isStale =
         it -> it.outcome().reads() == Reads.STALE && type != ComponentType.BROKER;
     boolean hasPrimary = store.replication().family().is(ReplicationFamily.PRIMARY_REPLICA);
     return RequirementAssessment.of(
-        all,
+        scenarios,
         FaultDescription::explained,
+        // With a primary, clients can avoid stale reads by reading from it, so a stale replica is
+        // no gap.
         it -> it.losesData() || (isStale.test(it) && !hasPrimary),
         it -> it.outcome().reads() == Reads.UNKNOWN || it.outcome().loss() == Loss.UNKNOWN,
         () ->
-            all.stream().anyMatch(isStale)
+            scenarios.stream().anyMatch(isStale)
                 ? new RequirementAssessment(
                     Status.NOT_CHECKED,
                     "Only reads from the current primary are sure to be up to date. godmode does not check where clients read.",
-                    all)
+                    scenarios)
                 : new RequirementAssessment(
                     Status.MET,
                     "Neither a failed member nor a partition makes reads miss an acknowledged write.",
-                    all));
+                    scenarios));
   }
 
   /** Whether at most one side of a partition accepts writes. */
@@ -232,13 +254,14 @@ final class StoreRequirementChecker {
   /** Whether both sides of a partition keep answering. A cache needs to answer reads only. */
   RequirementAssessment twoServingSides(FaultDescription partition) {
     Writes writes = partition.outcome().writes();
-    boolean serves =
+    boolean servesBothSides =
         writes == Writes.SPLIT
             || (writes == Writes.CONTINUE
                 && store.replication().family().is(ReplicationFamily.LEADERLESS))
             || (store.isCache() && partition.outcome().reads() != Reads.STOP);
-    if (serves || writes == Writes.UNKNOWN) {
-      return RequirementAssessment.explaining(serves ? Status.MET : Status.UNKNOWN, partition);
+    if (servesBothSides || writes == Writes.UNKNOWN) {
+      return RequirementAssessment.explaining(
+          servesBothSides ? Status.MET : Status.UNKNOWN, partition);
     }
     return new RequirementAssessment(
         Status.AT_RISK,

@@ -26,26 +26,27 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The requirements of one store in one environment. Each is empty if the record has no such need.
+ * Compares one store in one environment with the needs in the design record. Each method returns
+ * one requirement, which is empty if the record has no such need.
  */
 public final class StoreRequirements {
   private final Design design;
   private final Cluster store;
   private final StoreAnalysis analysis;
   private final FailureDomain domain;
-  private final StoreRequirementChecker assessor;
+  private final StoreRequirementChecker checker;
 
   public StoreRequirements(Design design, Cluster store) {
     this.design = design;
     this.store = store;
     this.analysis = FailureModel.of(design, store);
-    FailureDomain declared =
+    FailureDomain declaredDomain =
         design.fact(Attributes.SURVIVES_DOMAIN).value().orElse(FailureDomain.MEMBER);
-    // The record's "node" has always meant a container where Compose runs everything on one host.
-    boolean isContainer = declared == FailureDomain.NODE && analysis.isOnOneHost();
-    boolean mayStop = store.fact(Attributes.SURVIVES).value().equals(Optional.of(0));
-    this.domain = isContainer || mayStop ? FailureDomain.MEMBER : declared;
-    this.assessor = new StoreRequirementChecker(analysis, domain);
+    // Where Compose runs everything on one host, the record's "node" means a container.
+    boolean isContainer = declaredDomain == FailureDomain.NODE && analysis.isOnOneHost();
+    boolean needsNoFaultTolerance = store.fact(Attributes.SURVIVES).value().equals(Optional.of(0));
+    this.domain = isContainer || needsNoFaultTolerance ? FailureDomain.MEMBER : declaredDomain;
+    this.checker = new StoreRequirementChecker(analysis, domain);
   }
 
   /** All of them. */
@@ -55,7 +56,7 @@ public final class StoreRequirements {
         .toList();
   }
 
-  /** What people decided; the default of a product is no promise. */
+  /** Returns the value that people decided. The default of a product is no promise. */
   private <T> Optional<T> promised(Attribute<T> attribute) {
     Fact<T> fact = store.fact(attribute);
     boolean isDefault =
@@ -73,34 +74,36 @@ public final class StoreRequirements {
   }
 
   /**
-   * The number for the data class, or else for the system. The latter leaves out caches, and stores
-   * whose single copy was accepted.
+   * Returns how many failures the store must survive: the number for its data class, or else that
+   * for the system. The latter does not apply to caches, internal stores, and stores whose single
+   * copy was accepted.
    */
-  private Optional<Fact<Integer>> failures() {
+  private Optional<Fact<Integer>> failuresToSurvive() {
     if (promised(Attributes.SURVIVES).isPresent()) {
       return Optional.of(store.fact(Attributes.SURVIVES));
     }
-    boolean exempt =
+    boolean isExemptFromSystemNeed =
         analysis.isCache()
             || design.internalStoreReason(store).isPresent()
             || promised(Attributes.PARTITION).equals(Optional.of(PartitionChoice.SINGLE_COPY));
-    return Optional.of(design.fact(Attributes.SURVIVES_FAILURES)).filter(unused -> !exempt);
+    return Optional.of(design.fact(Attributes.SURVIVES_FAILURES))
+        .filter(unused -> !isExemptFromSystemNeed);
   }
 
   private Remedies remedies() {
-    int failures = failures().flatMap(Fact::value).orElse(1);
+    int failures = failuresToSurvive().flatMap(Fact::value).orElse(1);
     return new Remedies(design, analysis, Math.max(1, failures), domain);
   }
 
   public Optional<Requirement> faultTolerance() {
-    Optional<Fact<Integer>> promise = failures();
+    Optional<Fact<Integer>> promise = failuresToSurvive();
     int failures = promise.flatMap(Fact::value).orElse(0);
     if (failures == 0) {
       return Optional.empty();
     }
-    RequirementAssessment assessment = assessor.tolerance(failures);
+    RequirementAssessment assessment = checker.tolerance(failures);
     return Optional.of(
-        row(
+        requirement(
             Kind.FAULT_TOLERANCE,
             promise.orElseThrow(),
             "survive the loss of " + SharedPhrases.count(failures, domain.toString()),
@@ -112,19 +115,19 @@ public final class StoreRequirements {
     return promised(Attributes.RPO)
         .map(
             rpo -> {
-              RequirementAssessment loss = assessor.dataLoss(rpo);
+              RequirementAssessment loss = checker.dataLoss(rpo);
               RequirementAssessment assessment =
                   FaultDescription.caveat(store)
                       .filter(unused -> loss.status() == Status.MET)
                       .map(loss::and)
                       .orElse(loss);
-              String time = SharedPhrases.duration(rpo);
-              return row(
+              String rpoText = SharedPhrases.duration(rpo);
+              return requirement(
                   Kind.RPO,
                   store.fact(Attributes.RPO),
                   rpo.isZero()
                       ? "keep every acknowledged write (RPO 0s)"
-                      : "keep all writes older than " + time + " (RPO)",
+                      : "keep all writes older than " + rpoText + " (RPO)",
                   assessment,
                   () -> remedies().durability(assessment.causes(), rpo.isZero()));
             });
@@ -134,8 +137,8 @@ public final class StoreRequirements {
     return promised(Attributes.RTO)
         .map(
             rto -> {
-              RequirementAssessment assessment = assessor.recovery(rto);
-              return row(
+              RequirementAssessment assessment = checker.recovery(rto);
+              return requirement(
                   Kind.RTO,
                   store.fact(Attributes.RTO),
                   "recover from a failure within " + SharedPhrases.duration(rto) + " (RTO)",
@@ -155,12 +158,12 @@ public final class StoreRequirements {
 
   /** Whether reads return the latest write, whatever the record asks for. */
   Status readStatus() {
-    return assessor.latestReads(store.type()).status();
+    return checker.latestReads(store.type()).status();
   }
 
   private Requirement latestReads() {
-    RequirementAssessment assessment = assessor.latestReads(store.type());
-    return row(
+    RequirementAssessment assessment = checker.latestReads(store.type());
+    return requirement(
         Kind.READS,
         store.fact(Attributes.READS),
         store.type() == ComponentType.BROKER
@@ -171,15 +174,16 @@ public final class StoreRequirements {
   }
 
   private Requirement boundedReads(String reads) {
-    RequirementAssessment latest = assessor.latestReads(store.type());
+    RequirementAssessment latest = checker.latestReads(store.type());
     RequirementAssessment assessment =
         latest.status().isGap()
             ? new RequirementAssessment(Status.NOT_CHECKED, latest.have(), latest.scenarios())
                 .and("Only the running system shows the replication lag.")
             : latest;
-    return row(
+    return requirement(
         Kind.READS,
         store.fact(Attributes.READS),
+        // The value is a word and a duration, such as "within 5s".
         "return data that is at most " + reads.substring(reads.indexOf(' ') + 1) + " old",
         assessment,
         () -> remedies().freshness(assessment.causes(), assessment.readsStale()));
@@ -191,23 +195,23 @@ public final class StoreRequirements {
     return choice
         .flatMap(unused -> FaultDescription.of(analysis, Fault.PARTITION))
         .map(
-            split ->
+            partitionScenario ->
                 choice.get() == PartitionChoice.REFUSE
-                    ? row(
+                    ? requirement(
                         Kind.PARTITION,
                         store.fact(Attributes.PARTITION),
                         "limit writes to one side of a partition (CP)",
-                        assessor.oneWritableSide(split),
+                        checker.oneWritableSide(partitionScenario),
                         () -> remedies().fencing())
-                    : row(
+                    : requirement(
                         Kind.PARTITION,
                         store.fact(Attributes.PARTITION),
                         "serve both sides of a partition (AP)",
-                        assessor.twoServingSides(split),
+                        checker.twoServingSides(partitionScenario),
                         () -> remedies().twoSides()));
   }
 
-  private Requirement row(
+  private Requirement requirement(
       Kind kind,
       Fact<?> promise,
       String need,
@@ -225,6 +229,7 @@ public final class StoreRequirements {
         assessment.status().isGap() ? Optional.of(change.get()) : Optional.empty(),
         DesignRecordKey.of(promise.attribute().record(), store.dataClass()),
         promise,
+        // Only the first scenario is described in the text, so only its evidence is cited.
         outcomes.stream().limit(1).flatMap(it -> it.evidence().stream()).toList(),
         outcomes.stream().limit(1).flatMap(it -> it.facts().stream()).toList());
   }

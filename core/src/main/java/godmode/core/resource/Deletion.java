@@ -30,8 +30,8 @@ public record Deletion(
     this(onRemoval, onReplacement, owners, enclosure, Optional.empty());
   }
 
-  public Deletion withVeto(Optional<Fate> fate) {
-    return new Deletion(onRemoval, onReplacement, owners, enclosure, fate);
+  public Deletion withVeto(Optional<Fate> newVeto) {
+    return new Deletion(onRemoval, onReplacement, owners, enclosure, newVeto);
   }
 
   /**
