@@ -3,8 +3,10 @@ package godmode.core.resource;
 import godmode.core.fact.SourceLocation;
 
 /**
- * A field of a resource or a setting of a server. One that only the other revision has is unset.
+ * A field of a resource or a setting of a server. A field that exists only in the other revision
+ * counts as unset.
  *
- * @param name as the user writes it: {@code storage_encrypted}
+ * @param name the name as the user writes it: {@code storage_encrypted}
+ * @param rule what a change of the field does
  */
 public record Field(String name, FieldValue value, FieldRule rule, SourceLocation at) {}

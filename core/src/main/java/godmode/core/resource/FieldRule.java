@@ -3,13 +3,14 @@ package godmode.core.resource;
 import java.util.List;
 
 /**
- * What a change of a field does.
+ * What a change of a field does to a running resource.
  *
  * @param isKeptWhenUnset whether the platform keeps or chooses a value if none is written. Removing
  *     the field then changes nothing, and adding it cannot be judged.
  * @param because one clause that is added to the message; may be empty
  * @param steps the safe way to make the change, as full sentences
- * @param onlyFrom the compared old values from which a change has that behavior; empty for all
+ * @param onlyFrom the old values ({@link FieldValue#compared}) from which a change has that
+ *     behavior; empty for all
  */
 public record FieldRule(
     Behavior behavior,
@@ -26,7 +27,8 @@ public record FieldRule(
     INTERRUPT,
     /** The platform deletes the object and creates a new one. */
     REPLACE,
-    /** It does so in cases that the files do not show. */
+
+    /** The platform replaces the object in some cases, which the files do not show. */
     MAY_REPLACE,
     /** It can put the data at risk, and the files do not show whether it does. */
     UNKNOWN,
@@ -35,7 +37,8 @@ public record FieldRule(
     START_EMPTY,
     /** The server ignores its data and then overwrites it. */
     OVERWRITE,
-    /** It can alter anything that is stated about the installation, as hidden values can. */
+
+    /** The change can alter any fact about the installation, as a change of hidden values can. */
     UNPREDICTABLE
   }
 
@@ -68,8 +71,8 @@ public record FieldRule(
     this(behavior, trigger, isKeptWhenUnset, because, steps, List.of());
   }
 
-  public FieldRule withBehavior(Behavior other) {
-    return new FieldRule(other, trigger, isKeptWhenUnset, because, steps, onlyFrom);
+  public FieldRule withBehavior(Behavior newBehavior) {
+    return new FieldRule(newBehavior, trigger, isKeptWhenUnset, because, steps, onlyFrom);
   }
 
   public FieldRule onlyFrom(List<String> oldValues) {

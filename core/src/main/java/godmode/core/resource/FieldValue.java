@@ -4,12 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * The value of a field.
+ * The value of a field, in the forms needed to compare two revisions and to describe the change.
  *
- * @param shown for a sentence, such as {@code 10Gi}; empty if it is secret, long or unknown
- * @param compared equal for equal values, such as the number of bytes; never printed
- * @param isKnown if not, {@code compared} only tells whether the expression has changed
- * @param ends what is known of a text that is not known in full
+ * @param shown the text for a sentence, such as {@code 10Gi}; empty if it is secret, long or
+ *     unknown
+ * @param compared a normal form that is equal for equal values, such as the number of bytes; never
+ *     printed
+ * @param isKnown whether the value is known; if not, {@code compared} only tells whether the
+ *     expression has changed
+ * @param ends the known start and end of a text that is not known in full
  */
 public record FieldValue(String shown, String compared, boolean isKnown, Ends ends) {
   /** How a text starts and ends; empty where that is unknown. Never printed. */
@@ -49,7 +52,7 @@ public record FieldValue(String shown, String compared, boolean isKnown, Ends en
     return unknown(expression, Ends.UNKNOWN);
   }
 
-  /** The same for a text of which only the middle is unknown. */
+  /** An unknown text whose start or end is known. */
   public static FieldValue unknown(String expression, Ends ends) {
     return new FieldValue("", digest(expression), false, ends);
   }

@@ -4,15 +4,19 @@ import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 
-/** What keeps the data of a store from being lost by mistake, or could. */
+/**
+ * A measure that protects the data of a store from accidental loss: a backup, or advice to add a
+ * protection.
+ */
 public sealed interface Precaution {
+
   /**
    * One way in which a store is backed up, or could be. A text is empty if it is not known.
    *
-   * @param by what makes it: {@code Amazon RDS}, {@code the CronJob nightly}
-   * @param schedule {@code daily}, or a cron expression
-   * @param retention {@code 7 days}
-   * @param location {@code the vault main}
+   * @param by what makes the backup: {@code Amazon RDS}, {@code the CronJob nightly}
+   * @param schedule how often it is made: {@code daily}, or a cron expression
+   * @param retention how long it is kept: {@code 7 days}
+   * @param location where it is kept: {@code the vault main}
    * @param because one clause, with the settings: {@code backup_retention_period = 0}
    * @param at the line that decides its mode
    */
@@ -48,7 +52,7 @@ public sealed interface Precaution {
     UNUSED
   }
 
-  /** What a backup has in common with the data, the least first. */
+  /** How well a backup is separated from the data, the best first. */
   enum Separation {
     SEPARATE,
     UNKNOWN,

@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An object that a platform keeps from one deployment to the next.
+ * An object that a platform keeps from one deployment to the next, such as a volume or a cloud
+ * database.
  *
- * @param label for a sentence: {@code the volume orders-data}
- * @param formerIds ids under which the platform finds it, too, as after a {@code moved} block
- * @param fields those that are set and are not simply changed in place
- * @param deletion what happens to its data without it; empty if it holds none
+ * @param label the name for a sentence: {@code the volume orders-data}
+ * @param formerIds further ids under which the platform finds it, as after a {@code moved} block
+ * @param fields the fields that are set and are not simply changed in place
+ * @param deletion what happens to its data when it is deleted; empty if it holds none
  * @param keepsIdentity how to keep its data when it gets another id, as full sentences
- * @param mountPath where its owner sees it, if that can use several for different purposes; else
- *     empty
+ * @param mountPath where its owner mounts it, if the owner can use several for different purposes;
+ *     else empty
  * @param isPrefilled whether it starts with data: from a backup, a snapshot or an existing volume
  * @param isTransferable whether a command can give it another scope, as a state migration does
  * @param lacksOwnData whether it is a store that is set up to hold no data of its own, as a replica
@@ -76,13 +77,13 @@ public record Resource(
         at);
   }
 
-  public Resource with(List<Field> set) {
+  public Resource with(List<Field> newFields) {
     return new Resource(
         id,
         label,
         presence,
         formerIds,
-        set,
+        newFields,
         deletion,
         keepsIdentity,
         mountPath,
@@ -109,14 +110,14 @@ public record Resource(
   }
 
   /** The same object, as one that holds data. */
-  public Resource holdingData(Deletion withoutIt, List<String> stepsToKeepIdentity) {
+  public Resource holdingData(Deletion effectOfDeletion, List<String> stepsToKeepIdentity) {
     return new Resource(
         id,
         label,
         presence,
         formerIds,
         fields,
-        Optional.of(withoutIt),
+        Optional.of(effectOfDeletion),
         stepsToKeepIdentity,
         mountPath,
         isPrefilled,
@@ -173,7 +174,7 @@ public record Resource(
         at);
   }
 
-  public Resource lackingOwnData(boolean lacksIt) {
+  public Resource lackingOwnData(boolean hasNoOwnData) {
     return new Resource(
         id,
         label,
@@ -185,7 +186,7 @@ public record Resource(
         mountPath,
         isPrefilled,
         isTransferable,
-        lacksIt,
+        hasNoOwnData,
         at);
   }
 

@@ -9,7 +9,11 @@ package godmode.core.resource;
  * @param name such as {@code shop_orders-data} or {@code module.db.aws_db_instance.this[0]}
  */
 public record ResourceId(String type, String scope, String name) {
-  /** The scope of an object whose files leave it to whoever applies them. */
+
+  /**
+   * The scope of an object whose scope is chosen at deployment, such as a manifest without a
+   * namespace.
+   */
   public static final String UNKNOWN_SCOPE = "?";
 
   public boolean hasUnknownScope() {

@@ -8,16 +8,16 @@ import java.util.TreeMap;
 /**
  * The program that reads the data of a store.
  *
- * @param product catalog id
- * @param facts what decides whether it finds and accepts existing data, by the names that the
- *     product's upgrade guide uses. One that is missing is not set.
+ * @param product the catalog id of the product
+ * @param facts the values that decide whether it finds and accepts existing data, by the names that
+ *     the product's upgrade guide uses. A missing entry is not set.
  * @param at where its image or version is written
  */
 public record Server(String product, Map<String, Fact> facts, SourceLocation at) {
   /** What the program is called; a product can have several, such as MySQL and MariaDB. */
   public static final String NAME = "name";
 
-  /** As far as the files fix it: {@code 15} or {@code 15.4}. */
+  /** The version, as precisely as the files pin it: {@code 15} or {@code 15.4}. */
   public static final String VERSION = "version";
 
   /** The data directory in the container. */
@@ -44,7 +44,7 @@ public record Server(String product, Map<String, Fact> facts, SourceLocation at)
   /**
    * One thing that is known of a server.
    *
-   * @param spelling of its name in the files
+   * @param spelling how the files spell the name of the fact
    */
   public record Fact(String spelling, FieldValue value, SourceLocation at) {}
 

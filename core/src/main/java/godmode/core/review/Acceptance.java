@@ -50,23 +50,23 @@ public record Acceptance(
   }
 
   /** Whether it matches the finding, also if it has the former name of a component. */
-  boolean covers(Finding finding, FormerNames former) {
-    return names(finding, former)
-        && (path.isEmpty() || finding.places().stream().anyMatch(this::isAt));
+  boolean covers(Finding finding, FormerNames formerNames) {
+    return matchesIgnoringPath(finding, formerNames)
+        && (path.isEmpty() || finding.places().stream().anyMatch(this::matchesLocation));
   }
 
   /** Whether it matches the finding in everything but the file. */
   public boolean misses(Finding finding) {
-    return names(finding, FormerNames.NONE) && !covers(finding);
+    return matchesIgnoringPath(finding, FormerNames.NONE) && !covers(finding);
   }
 
-  private boolean names(Finding finding, FormerNames former) {
+  private boolean matchesIgnoringPath(Finding finding, FormerNames formerNames) {
     return rule.equals(finding.rule())
-        && component.map(it -> former.matches(it, finding.component())).orElse(true)
-        && subject.map(it -> former.matches(it, finding.subject())).orElse(true);
+        && component.map(it -> formerNames.matches(it, finding.component())).orElse(true)
+        && subject.map(it -> formerNames.matches(it, finding.subject())).orElse(true);
   }
 
-  private boolean isAt(SourceLocation place) {
+  private boolean matchesLocation(SourceLocation place) {
     if (line.isPresent()) {
       return path.filter(place.file()::equals).isPresent() && line.get() == place.line();
     }
@@ -80,12 +80,12 @@ public record Acceptance(
    * @param folder where the reviewed directory is, ending with {@code /}; empty at the root
    */
   public Acceptance below(String folder) {
-    Optional<String> inside =
-        path.map(written -> FilePattern.of(written).text())
+    Optional<String> relativePath =
+        path.map(pattern -> FilePattern.of(pattern).text())
             .filter(text -> !folder.isEmpty() && text.startsWith(folder))
             .map(text -> text.substring(folder.length()));
-    return inside.isEmpty()
+    return relativePath.isEmpty()
         ? this
-        : new Acceptance(rule, component, subject, inside, line, because, owner, until, at);
+        : new Acceptance(rule, component, subject, relativePath, line, because, owner, until, at);
   }
 }

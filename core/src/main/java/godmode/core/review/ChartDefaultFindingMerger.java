@@ -18,39 +18,47 @@ import java.util.stream.Stream;
 final class ChartDefaultFindingMerger {
   private ChartDefaultFindingMerger() {}
 
-  /** The findings in their order, those of one rule about one value joined into the first. */
-  static List<Finding> once(List<Finding> findings, ChartValueOrigins charts) {
+  /**
+   * Joins the findings of one rule about one chart value into the first of them, and keeps the
+   * order.
+   */
+  static List<Finding> once(List<Finding> findings, ChartValueOrigins valueOrigins) {
     Map<Object, List<Finding>> byCause = new LinkedHashMap<>();
     // Other environments override the value that a template line prints; that is the same cause.
     Map<Object, Object> firstValueOfLine = new HashMap<>();
     for (Finding finding : findings) {
-      Optional<SupportingFact> value = value(finding, charts);
+      Optional<SupportingFact> valueFact = firstChartValueFact(finding, valueOrigins);
       Object cause =
-          value
+          valueFact
               .map(SupportingFact::origin)
               .map(
                   origin ->
                       firstValueOfLine.computeIfAbsent(
                           List.of(finding.rule(), finding.severity(), origin.placeOfUse()),
-                          line -> List.of(finding.rule(), finding.severity(), origin.place())))
+                          unused -> List.of(finding.rule(), finding.severity(), origin.place())))
               .orElse(finding);
       byCause
           .computeIfAbsent(cause, unused -> new ArrayList<>())
           .add(
-              value
-                  .map(it -> finding.restingOn(prepend(it, finding.supportingFacts())))
+              valueFact
+                  .map(fact -> finding.restingOn(prepend(fact, finding.supportingFacts())))
                   .orElse(finding));
     }
     return byCause.values().stream().map(ChartDefaultFindingMerger::join).toList();
   }
 
-  /** The first fact that a value supplies. Sizes and versions are circumstances, unless first. */
-  private static Optional<SupportingFact> value(Finding finding, ChartValueOrigins charts) {
+  /**
+   * The first supporting fact that comes from a value of a published chart. A size or a version
+   * only describes the circumstances, so it counts only if it is the finding's first fact.
+   */
+  private static Optional<SupportingFact> firstChartValueFact(
+      Finding finding, ChartValueOrigins valueOrigins) {
     for (SupportingFact fact : finding.supportingFacts()) {
-      boolean circumstance = fact.isOf(Attributes.MEMBERS) || fact.isOf(Attributes.VERSION);
-      if ((!circumstance || fact.equals(finding.supportingFacts().get(0)))
+      boolean isCircumstance = fact.isOf(Attributes.MEMBERS) || fact.isOf(Attributes.VERSION);
+      // A value is written in one place and printed by a template in another.
+      if ((!isCircumstance || fact.equals(finding.supportingFacts().get(0)))
           && fact.origin() instanceof FactOrigin.Detected detected
-          && charts.isPublished(detected.at())
+          && valueOrigins.isPublished(detected.at())
           && !detected.place().equals(detected.placeOfUse())) {
         return Optional.of(fact);
       }
@@ -58,21 +66,24 @@ final class ChartDefaultFindingMerger {
     return Optional.empty();
   }
 
-  private static Finding join(List<Finding> alike) {
-    Finding joined = alike.get(0);
-    for (Finding other : alike.subList(1, alike.size())) {
+  private static Finding join(List<Finding> sameCause) {
+    Finding joined = sameCause.get(0);
+    for (Finding finding : sameCause.subList(1, sameCause.size())) {
       joined =
           joined
-              .alsoIn(other.environments())
+              .alsoIn(finding.environments())
               .restingOn(
-                  Stream.concat(joined.supportingFacts().stream(), other.supportingFacts().stream())
+                  Stream.concat(
+                          joined.supportingFacts().stream(), finding.supportingFacts().stream())
                       .distinct()
                       .toList());
     }
-    List<String> others = alike.stream().map(Finding::subject).distinct().skip(1).toList();
-    return others.isEmpty()
+    List<String> otherSubjects =
+        sameCause.stream().map(Finding::subject).distinct().skip(1).toList();
+    return otherSubjects.isEmpty()
         ? joined
-        : joined.explainedFurther("The same value affects " + String.join(", ", others) + ".");
+        : joined.explainedFurther(
+            "The same value affects " + String.join(", ", otherSubjects) + ".");
   }
 
   private static List<SupportingFact> prepend(SupportingFact first, List<SupportingFact> rest) {

@@ -23,6 +23,8 @@ final class Checklist {
   private Checklist() {}
 
   /**
+   * Builds one row for each item of the checklist.
+   *
    * @param requirements the judgements of {@link RequirementRule}s
    */
   static List<ChecklistRow> of(
@@ -30,50 +32,55 @@ final class Checklist {
     List<ChecklistRow> rows = new ArrayList<>();
     for (ChecklistItem item : ChecklistItem.values()) {
       rows.add(
-          broken(item, requirements)
+          brokenRequirementRow(item, requirements)
               .orElseGet(
                   () ->
                       row(
                           item,
-                          judgements.stream().filter(j -> j.item() == item).toList(),
+                          judgements.stream().filter(result -> result.item() == item).toList(),
                           findings)));
     }
     return rows;
   }
 
   /** A broken requirement fails its item even if its finding was accepted or downgraded. */
-  private static Optional<ChecklistRow> broken(ChecklistItem item, List<RuleResult> requirements) {
-    List<RuleResult> broken =
+  private static Optional<ChecklistRow> brokenRequirementRow(
+      ChecklistItem item, List<RuleResult> requirements) {
+    List<RuleResult> violations =
         requirements.stream()
             .filter(it -> it.item() == item && it.outcome() instanceof RuleOutcome.Violated)
             .toList();
-    return broken.stream()
+    return violations.stream()
         .findFirst()
         .map(
             first ->
                 new ChecklistRow(
                     item,
                     ChecklistRow.Status.FAIL,
-                    ((RuleOutcome.Violated) first.outcome()).what() + more(broken.size() - 1),
-                    rules(broken)));
+                    ((RuleOutcome.Violated) first.outcome()).what()
+                        + andMore(violations.size() - 1),
+                    rules(violations)));
   }
 
-  /** Worst first: a failure outweighs an open decision, and that a pass. */
+  /**
+   * The row with the worst status: a failure outweighs an open decision, which outweighs a pass.
+   */
   private static ChecklistRow row(
       ChecklistItem item, List<RuleResult> judgements, FindingMerger findings) {
     List<Finding> failing =
         findings.findings().stream()
-            .filter(f -> f.item() == item && f.severity().atLeast(Severity.WARNING))
+            .filter(
+                finding -> finding.item() == item && finding.severity().atLeast(Severity.WARNING))
             .toList();
     if (!failing.isEmpty()) {
       return new ChecklistRow(
           item,
           ChecklistRow.Status.FAIL,
-          failing.get(0).what() + more(failing.size() - 1),
+          failing.get(0).what() + andMore(failing.size() - 1),
           sorted(failing.stream().map(Finding::rule)));
     }
     List<RuleResult> waiting =
-        judgements.stream().filter(j -> waitsForDecision(j.outcome())).toList();
+        judgements.stream().filter(result -> waitsForDecision(result.outcome())).toList();
     if (!waiting.isEmpty()) {
       return new ChecklistRow(
           item,
@@ -81,6 +88,7 @@ final class Checklist {
           "not decided: " + String.join("; ", undecided(waiting)),
           rules(waiting));
     }
+    // Other rules may pass, but the item is unanswered while no function has a promise.
     if (item == ChecklistItem.OPERATION_CONSISTENCY && lacksPromise(judgements)) {
       return new ChecklistRow(
           item,
@@ -90,7 +98,7 @@ final class Checklist {
     }
     List<RuleResult> holding =
         judgements.stream()
-            .filter(j -> j.answers() && j.outcome() instanceof RuleOutcome.Holds)
+            .filter(result -> result.answers() && result.outcome() instanceof RuleOutcome.Holds)
             .toList();
     if (!holding.isEmpty()) {
       return new ChecklistRow(item, ChecklistRow.Status.PASS, reasons(holding), rules(holding));
@@ -107,63 +115,68 @@ final class Checklist {
     return subjects.stream().anyMatch(DeclaredFunction.class::isInstance)
         && subjects.stream()
             .noneMatch(
-                it ->
-                    it instanceof BusinessOperation
-                        || (it instanceof DeclaredFunction function
+                subject ->
+                    subject instanceof BusinessOperation
+                        || (subject instanceof DeclaredFunction function
                             && !function.promise().equals(FunctionPromise.NONE)));
   }
 
   private static ChecklistRow notApplicable(
       ChecklistItem item, List<RuleResult> judgements, FindingMerger findings) {
     List<AcceptedFinding> accepted =
-        findings.accepted().stream().filter(a -> a.finding().item() == item).toList();
+        findings.accepted().stream().filter(entry -> entry.finding().item() == item).toList();
     if (!accepted.isEmpty()) {
       return new ChecklistRow(
           item,
           ChecklistRow.Status.PASS,
           "accepted: " + accepted.get(0).acceptance().because(),
-          sorted(accepted.stream().map(a -> a.finding().rule())));
+          sorted(accepted.stream().map(entry -> entry.finding().rule())));
     }
     return new ChecklistRow(
-        item, ChecklistRow.Status.NOT_APPLICABLE, because(judgements), rules(judgements));
+        item, ChecklistRow.Status.NOT_APPLICABLE, whyNotApplicable(judgements), rules(judgements));
   }
 
   /**
-   * Why nothing is asked of an item. Where several rules are about single parts, each has reasons
-   * of its own, and one of them would explain nothing.
+   * Why an item does not apply. If several rules judge single parts, each has its own reason, and
+   * quoting one would mislead, so they are summarized.
    */
-  private static String because(List<RuleResult> judgements) {
+  private static String whyNotApplicable(List<RuleResult> judgements) {
     List<RuleResult> reasons =
         judgements.stream()
             .filter(result -> result.outcome() instanceof RuleOutcome.NotApplicable)
-            .sorted(Comparator.comparing(Checklist::remoteness))
+            .sorted(Comparator.comparing(Checklist::relevanceRank))
             .toList();
+    // No rule passed, failed or was inapplicable, so the remaining results lacked facts.
     if (reasons.isEmpty() && !judgements.isEmpty()) {
       return "what it rests on could not be read";
     }
-    if (reasons.stream().allMatch(reason -> !reason.answers() && isOfWhole(reason))) {
+    // Rules that only search the whole design for hazards have no reason that explains the item.
+    if (reasons.stream().allMatch(reason -> !reason.answers() && isAboutWholeDesign(reason))) {
       return "nothing of the kind was found";
     }
-    RuleResult first = reasons.get(0);
-    List<RuleResult> like =
-        reasons.stream().filter(reason -> remoteness(reason) == remoteness(first)).toList();
-    List<String> rules = rules(like);
-    if (!isOfWhole(first) && rules.size() > 1) {
-      List<String> parts = like.stream().map(reason -> reason.subject().id()).distinct().toList();
-      return "none of its " + rules.size() + " rules applies to " + some(parts);
+    RuleResult mostRelevant = reasons.get(0);
+    List<RuleResult> equallyRelevant =
+        reasons.stream()
+            .filter(reason -> relevanceRank(reason) == relevanceRank(mostRelevant))
+            .toList();
+    List<String> rules = rules(equallyRelevant);
+    if (!isAboutWholeDesign(mostRelevant) && rules.size() > 1) {
+      List<String> parts =
+          equallyRelevant.stream().map(reason -> reason.subject().id()).distinct().toList();
+      return "none of its " + rules.size() + " rules applies to " + abbreviatedList(parts);
     }
-    return ((RuleOutcome.NotApplicable) first.outcome()).because();
+    return ((RuleOutcome.NotApplicable) mostRelevant.outcome()).because();
   }
 
   /**
-   * How little a judgement tells about the item: rules that answer it come first, and what is said
-   * of the system as a whole before what is said of one of its parts.
+   * Ranks a judgement, the most relevant lowest: rules that answer the item come first, and then a
+   * judgement of the whole system comes before one of a part.
    */
-  private static int remoteness(RuleResult result) {
-    return (result.answers() ? 0 : 2) + (isOfWhole(result) ? 0 : 1);
+  private static int relevanceRank(RuleResult result) {
+    return (result.answers() ? 0 : 2) + (isAboutWholeDesign(result) ? 0 : 1);
   }
 
-  private static boolean isOfWhole(RuleResult result) {
+  private static boolean isAboutWholeDesign(RuleResult result) {
     return result.subject() instanceof Design;
   }
 
@@ -173,15 +186,15 @@ final class Checklist {
       List<RuleResult> requirements,
       List<UncheckedPart> unchecked) {
     if (has(rows, ChecklistRow.Status.FAIL)
-        || findings.stream().anyMatch(f -> f.severity() == Severity.ERROR)) {
+        || findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
       return Verdict.NEEDS_REVISION;
     }
     if (has(rows, ChecklistRow.Status.OPEN)) {
       return Verdict.OPEN_QUESTIONS;
     }
-    boolean isUnknown =
+    boolean hasUndecidedRequirement =
         requirements.stream().anyMatch(it -> it.outcome() instanceof RuleOutcome.Undecided);
-    return unchecked.isEmpty() && !isUnknown ? Verdict.SOUND : Verdict.INCOMPLETE;
+    return unchecked.isEmpty() && !hasUndecidedRequirement ? Verdict.SOUND : Verdict.INCOMPLETE;
   }
 
   private static boolean has(List<ChecklistRow> rows, ChecklistRow.Status status) {
@@ -194,35 +207,37 @@ final class Checklist {
 
   /** What is not decided, and for what: {@code reads, partition of orders-db, stock and 2 more}. */
   private static List<String> undecided(List<RuleResult> waiting) {
-    Map<String, Set<String>> ownersOf = new LinkedHashMap<>();
+    Map<String, Set<String>> ownersByAttribute = new LinkedHashMap<>();
     waiting.stream()
         .flatMap(
-            j ->
-                j.outcome() instanceof RuleOutcome.Undecided undecided
+            result ->
+                result.outcome() instanceof RuleOutcome.Undecided undecided
                     ? undecided.missing().stream()
                     : Stream.empty())
         .filter(missing -> missing.attribute().isDecision())
         .forEach(
             missing ->
-                ownersOf
+                ownersByAttribute
                     .computeIfAbsent(missing.attribute().name(), name -> new LinkedHashSet<>())
                     .add(missing.owner()));
-    Map<Set<String>, List<String>> attributesOf = new LinkedHashMap<>();
-    ownersOf.forEach(
+    Map<Set<String>, List<String>> attributesByOwners = new LinkedHashMap<>();
+    ownersByAttribute.forEach(
         (attribute, owners) ->
-            attributesOf.computeIfAbsent(owners, set -> new ArrayList<>()).add(attribute));
+            attributesByOwners.computeIfAbsent(owners, unused -> new ArrayList<>()).add(attribute));
     List<String> clauses = new ArrayList<>();
-    attributesOf.forEach(
+    attributesByOwners.forEach(
         (owners, attributes) ->
-            clauses.add(String.join(", ", attributes) + " of " + some(List.copyOf(owners))));
+            clauses.add(
+                String.join(", ", attributes) + " of " + abbreviatedList(List.copyOf(owners))));
     return clauses;
   }
 
-  private static String some(List<String> owners) {
-    int more = owners.size() - OWNERS_SHOWN;
-    return more < 2
+  private static String abbreviatedList(List<String> owners) {
+    int hiddenCount = owners.size() - OWNERS_SHOWN;
+    // A single further name is about as short as "and 1 more".
+    return hiddenCount < 2
         ? String.join(", ", owners)
-        : String.join(", ", owners.subList(0, OWNERS_SHOWN)) + " and " + more + " more";
+        : String.join(", ", owners.subList(0, OWNERS_SHOWN)) + " and " + hiddenCount + " more";
   }
 
   private static String reasons(List<RuleResult> holding) {
@@ -230,14 +245,17 @@ final class Checklist {
         holding.stream()
             .map(RuleResult::outcome)
             .flatMap(
-                o -> o instanceof RuleOutcome.Holds h ? Stream.of(h.because()) : Stream.empty())
+                outcome ->
+                    outcome instanceof RuleOutcome.Holds holds
+                        ? Stream.of(holds.because())
+                        : Stream.empty())
             .distinct()
             .toList();
-    return reasons.get(0) + more(reasons.size() - 1);
+    return reasons.get(0) + andMore(reasons.size() - 1);
   }
 
-  private static String more(int others) {
-    return others > 0 ? " (and " + others + " more)" : "";
+  private static String andMore(int otherCount) {
+    return otherCount > 0 ? " (and " + otherCount + " more)" : "";
   }
 
   private static List<String> rules(List<RuleResult> judgements) {

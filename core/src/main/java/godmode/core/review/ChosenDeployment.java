@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The deployment that the design record describes. Its decisions bind no other, except those that
- * the configuration calls production.
+ * Selects the deployment that the design record describes. The record's decisions apply to no other
+ * deployment, except those that the configuration calls production.
  */
 public final class ChosenDeployment {
   private ChosenDeployment() {}
@@ -17,14 +17,15 @@ public final class ChosenDeployment {
   public static Optional<Design> of(List<Design> designs) {
     return candidates(designs).stream()
         .filter(
-            it ->
-                it.fact(Attributes.CHOSEN_ENVIRONMENT)
+            design ->
+                design
+                    .fact(Attributes.CHOSEN_ENVIRONMENT)
                     .value()
-                    .equals(Optional.of(it.environment().name())))
+                    .equals(Optional.of(design.environment().name())))
         .findFirst();
   }
 
-  /** Those that the configuration calls production, or else all. */
+  /** The designs that the configuration calls production, or else all. */
   public static List<Design> candidates(List<Design> designs) {
     List<Design> production =
         designs.stream().filter(it -> it.environment().declaredProduction()).toList();
@@ -50,6 +51,8 @@ public final class ChosenDeployment {
     return outcome instanceof RuleOutcome.Violated violation
         && violation.grounds().stream()
             .map(SupportingFact::origin)
-            .anyMatch(it -> it instanceof FactOrigin.Declared || it instanceof FactOrigin.Answered);
+            .anyMatch(
+                origin ->
+                    origin instanceof FactOrigin.Declared || origin instanceof FactOrigin.Answered);
   }
 }

@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  * finding then prints.
  *
  * <pre>{@code
- * return Premises.judge(given -> given.require(store.fact(MEMBERS)) > 1 ? holds(…) : violated(…));
+ * return ConsultedFacts.judge(
+ *     facts -> facts.require(store.fact(MEMBERS)) > 1 ? holds(…) : violated(…));
  * }</pre>
  */
 public final class ConsultedFacts {
@@ -25,7 +26,7 @@ public final class ConsultedFacts {
    * Things that exist only where a file or the design record sets them up, so that finding none is
    * knowledge. Sizes, versions and storage are not among them: they always have some value.
    */
-  private static final Set<Attribute<?>> OPTIONAL =
+  private static final Set<Attribute<?>> OPTIONAL_ATTRIBUTES =
       Set.of(
           Attributes.RPO,
           Attributes.READS,
@@ -57,10 +58,11 @@ public final class ConsultedFacts {
           .withEvidence(facts.required)
           .withFurtherEvidence(facts.consulted)
           .assuming(facts.assumptions);
-    } catch (Undecidable stop) {
-      return stop.missing.isEmpty()
+    } catch (Undecidable undecidable) {
+      // A derived value can be unknown without naming any fact that a user could supply.
+      return undecidable.missing.isEmpty()
           ? RuleOutcome.notApplicable("the files do not show how it is deployed")
-          : new RuleOutcome.Undecided(stop.missing);
+          : new RuleOutcome.Undecided(undecidable.missing);
     }
   }
 
@@ -72,7 +74,7 @@ public final class ConsultedFacts {
 
   /** A value of the failure model, which rests on the facts that it was computed from. */
   public <T> T require(DerivedValue<T> derived) {
-    return open(derived, required);
+    return valueOrStop(derived, required);
   }
 
   /** Requires several facts at once, so that an undecided outcome names all that are missing. */
@@ -92,7 +94,7 @@ public final class ConsultedFacts {
 
   /** Like {@link #require}, for a circumstance at which the finding should not be shown. */
   public <T> T consult(DerivedValue<T> derived) {
-    return open(derived, consulted);
+    return valueOrStop(derived, consulted);
   }
 
   /**
@@ -119,7 +121,7 @@ public final class ConsultedFacts {
    * mentions it. One that is set but unreadable leaves the judgment undecided.
    */
   public <T> Optional<T> optional(Fact<T> fact) {
-    if (!OPTIONAL.contains(fact.attribute()) && !fact.attribute().isSetting()) {
+    if (!OPTIONAL_ATTRIBUTES.contains(fact.attribute()) && !fact.attribute().isSetting()) {
       throw new IllegalArgumentException(fact.attribute() + " must be required or assumed");
     }
     return fact.isAbsent() ? Optional.empty() : Optional.of(consult(fact));
@@ -136,7 +138,7 @@ public final class ConsultedFacts {
     return match.isPresent();
   }
 
-  private static <T> T open(DerivedValue<T> derived, List<SupportingFact> evidence) {
+  private static <T> T valueOrStop(DerivedValue<T> derived, List<SupportingFact> evidence) {
     derived.facts().forEach(fact -> evidence.addAll(SupportingFact.of(fact)));
     return derived.value().orElseThrow(() -> new Undecidable(MissingFact.among(derived.facts())));
   }
@@ -155,6 +157,7 @@ public final class ConsultedFacts {
     private final transient List<MissingFact> missing;
 
     Undecidable(List<MissingFact> missing) {
+      // The exception only steers control flow, so it skips the cost of a stack trace.
       super(null, null, false, false);
       this.missing = missing;
     }

@@ -10,6 +10,7 @@ public interface CounterexampleFinder {
   /** Watches a search, and may end it. */
   @FunctionalInterface
   interface Monitor {
+
     /** Never stops the search. */
     Monitor NOBODY = (states, depth) -> false;
 
@@ -28,6 +29,7 @@ public interface CounterexampleFinder {
    *
    * @param statesMax the maximum number of distinct states
    * @param bytesMax the approximate maximum memory for states
+   * @param watch the monitor that may stop the search early
    */
   record Budget(int statesMax, long bytesMax, Monitor watch) {
     /** A budget limited only by the number of states. */

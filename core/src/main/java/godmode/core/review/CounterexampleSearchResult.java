@@ -4,7 +4,7 @@ import godmode.core.review.CounterexampleFinder.Limit;
 import java.util.List;
 import java.util.function.Function;
 
-/** The result of a search for a counterexample. There is no "probably fine". */
+/** The result of a search for a counterexample. A search that ends early never counts as a pass. */
 public sealed interface CounterexampleSearchResult {
   /** Dispatches on the kind of result. */
   <R> R match(

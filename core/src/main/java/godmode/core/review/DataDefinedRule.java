@@ -6,12 +6,13 @@ import java.util.List;
 
 /** A data-defined rule, which supplies the metadata that other rules declare on their class. */
 public interface DataDefinedRule {
-  /** In kebab-case. */
+
+  /** The name of the rule, in kebab-case. */
   String name();
 
   RuleMetadata metadata();
 
-  /** As Markdown. */
+  /** The documentation of the rule, as Markdown. */
   String page();
 
   /** Whether it has a written page, whose examples are tests. */

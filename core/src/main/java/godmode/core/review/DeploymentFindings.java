@@ -12,13 +12,16 @@ import java.util.Set;
 
 /**
  * Undoes the merging of findings for one deployment. A finding that several deployments share has
- * the places of all, and the fix of the first; here it has its own.
+ * the locations of all of them and the fix of the first. This class restores the locations and the
+ * fix of one deployment.
  */
 final class DeploymentFindings {
   private record Key(String rule, String component, String subject, String what) {}
 
   private final Environment environment;
-  private final Map<Key, RuleOutcome.Violated> own = new HashMap<>();
+  private final Map<Key, RuleOutcome.Violated> ownViolations = new HashMap<>();
+
+  /** The supporting facts that only other deployments have. */
   private final Set<SupportingFact> foreignGrounds = new HashSet<>();
 
   DeploymentFindings(Review review, Environment environment) {
@@ -30,7 +33,7 @@ final class DeploymentFindings {
       }
       if (result.environment().equals(environment)) {
         RuleSubject subject = result.subject();
-        own.putIfAbsent(
+        ownViolations.putIfAbsent(
             new Key(result.rule(), subject.component(), subject.id(), violated.what()), violated);
         ownGrounds.addAll(violated.grounds());
       } else {
@@ -46,7 +49,9 @@ final class DeploymentFindings {
       return Optional.empty();
     }
     RuleOutcome.Violated violated =
-        own.get(new Key(finding.rule(), finding.component(), finding.subject(), finding.what()));
+        ownViolations.get(
+            new Key(finding.rule(), finding.component(), finding.subject(), finding.what()));
+    // A finding of a single environment was not merged, so there is nothing to undo.
     if (violated == null || finding.environments().size() == 1) {
       return Optional.of(finding);
     }

@@ -39,9 +39,10 @@ public enum EvidenceGrade {
     if (!violation.assumptions().isEmpty()) {
       return ASSUMED;
     }
-    Collection<List<SupportingFact>> facts =
+    // One fact is listed once for each of its origins, always with the same text.
+    Collection<List<SupportingFact>> originsPerFact =
         violation.grounds().stream().collect(Collectors.groupingBy(SupportingFact::text)).values();
-    return facts.stream()
+    return originsPerFact.stream()
         .map(origins -> best(origins, subject))
         .max(Comparator.naturalOrder())
         .orElse(DOCUMENTED); // A finding without facts is about something that is absent.
@@ -76,6 +77,7 @@ public enum EvidenceGrade {
         vendor -> vendor.verified() && !isProductGuessed(subject) ? DOCUMENTED : ASSUMED);
   }
 
+  /** Whether the subject's product was only inferred, so that its defaults may not apply. */
   private static boolean isProductGuessed(RuleSubject subject) {
     RuleSubject owner = subject instanceof MessageChannel topic ? topic.broker() : subject;
     List<FactOrigin> origins =

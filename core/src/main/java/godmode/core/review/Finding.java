@@ -82,34 +82,37 @@ public record Finding(
     return remedy.text();
   }
 
-  /** Whether it is about the step from one revision to another, and not about a state. */
+  /** Whether it is about the change from one revision to another, and not about one revision. */
   public boolean isAboutChange() {
     return rule.equals("failure-regression") || rule.equals(Transitions.RULE);
   }
 
   /** This finding with its fingerprint. */
-  Finding marked(String hash) {
-    return with(because, environments, supportingFacts, hash, counterexample);
+  Finding marked(String newFingerprint) {
+    return with(because, environments, supportingFacts, newFingerprint, counterexample);
   }
 
-  /** Whether it holds only where files name no environment, so that its place says enough. */
+  /** Whether it holds only in the default environment, so that reports need not name one. */
   public boolean isOnlyInDefault() {
     return !environments.isEmpty() && environments.stream().allMatch(Environment.DEFAULT::selects);
   }
 
   /** This finding, which holds in further environments. */
-  Finding alsoIn(List<Environment> further) {
+  Finding alsoIn(List<Environment> moreEnvironments) {
     return with(
         because,
-        Stream.concat(environments.stream(), further.stream()).distinct().sorted().toList(),
+        Stream.concat(environments.stream(), moreEnvironments.stream())
+            .distinct()
+            .sorted()
+            .toList(),
         supportingFacts,
         fingerprint,
         counterexample);
   }
 
   /** This finding with a counterexample. */
-  public Finding withCounterexample(Counterexample schedule) {
-    return with(because, environments, supportingFacts, fingerprint, Optional.of(schedule));
+  public Finding withCounterexample(Counterexample execution) {
+    return with(because, environments, supportingFacts, fingerprint, Optional.of(execution));
   }
 
   /** This finding with other evidence. */
@@ -144,10 +147,10 @@ public record Finding(
 
   private Finding with(
       String reason,
-      List<Environment> where,
+      List<Environment> newEnvironments,
       List<SupportingFact> facts,
-      String hash,
-      Optional<Counterexample> schedule) {
+      String newFingerprint,
+      Optional<Counterexample> newCounterexample) {
     return new Finding(
         rule,
         item,
@@ -158,10 +161,10 @@ public record Finding(
         what,
         reason,
         remedy,
-        where,
+        newEnvironments,
         facts,
-        hash,
-        schedule,
+        newFingerprint,
+        newCounterexample,
         path);
   }
 

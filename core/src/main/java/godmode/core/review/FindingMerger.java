@@ -27,7 +27,8 @@ import java.util.TreeSet;
 /**
  * Merges the violations of all environments: equal messages about one subject are one finding.
  *
- * @param accepted those that people accepted, with the acceptance
+ * @param findings the findings that nobody has accepted
+ * @param accepted the accepted findings, each with its acceptance
  */
 record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
   private static final int FINGERPRINT_BYTES = 8;
@@ -43,6 +44,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
   private record Key(
       String rule, String component, String subject, Severity severity, String what) {}
 
+  /** The first violation of a key, with the environments and facts of all its violations. */
   private static final class Merged {
     final RuleResult result;
     final RuleOutcome.Violated violated;
@@ -56,7 +58,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
   }
 
   static FindingMerger of(List<Reviewer.Row> rows, Topology topology, FindingPolicy policy) {
-    Map<Key, Merged> merged = new LinkedHashMap<>();
+    Map<Key, Merged> groupsByKey = new LinkedHashMap<>();
     OverlappingFindingFilter overlaps =
         new OverlappingFindingFilter(rows.stream().map(Reviewer.Row::result).toList());
     for (Reviewer.Row row : rows) {
@@ -64,7 +66,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
           && !overlaps.isReplaced(row.result())) {
         RuleSubject subject = row.result().subject();
         Merged group =
-            merged.computeIfAbsent(
+            groupsByKey.computeIfAbsent(
                 new Key(
                     row.result().rule(),
                     subject.component(),
@@ -78,19 +80,22 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
             .forEach(group.grounds::add);
       }
     }
-    List<Finding> unmarked = new ArrayList<>();
-    merged.forEach((key, group) -> unmarked.add(finding(key, group, topology)));
-    unmarked.removeIf(finding -> isWorseElsewhere(finding, merged.keySet()));
-    unmarked.sort(ORDER);
+    List<Finding> withoutFingerprint = new ArrayList<>();
+    groupsByKey.forEach((key, group) -> withoutFingerprint.add(finding(key, group, topology)));
+    withoutFingerprint.removeIf(finding -> isWorseElsewhere(finding, groupsByKey.keySet()));
+    withoutFingerprint.sort(ORDER);
     List<Finding> findings = new ArrayList<>();
     List<AcceptedFinding> accepted = new ArrayList<>();
-    Map<String, Integer> ties = new HashMap<>();
-    FormerNames former = policy.accepted().isEmpty() ? FormerNames.NONE : FormerNames.of(topology);
-    for (Finding finding : once(unmarked)) {
-      Finding marked = fingerprinted(finding, ties);
-      Optional<Acceptance> acceptance = policy.acceptanceOf(marked, former);
+    Map<String, Integer> countsByIdentity = new HashMap<>();
+    // Former names only serve to match acceptances, so they are not collected without any.
+    FormerNames formerNames =
+        policy.accepted().isEmpty() ? FormerNames.NONE : FormerNames.of(topology);
+    for (Finding finding : mergeSharedCode(withoutFingerprint)) {
+      Finding withFingerprint = fingerprinted(finding, countsByIdentity);
+      Optional<Acceptance> acceptance = policy.acceptanceOf(withFingerprint, formerNames);
       acceptance.ifPresentOrElse(
-          a -> accepted.add(new AcceptedFinding(marked, a)), () -> findings.add(marked));
+          match -> accepted.add(new AcceptedFinding(withFingerprint, match)),
+          () -> findings.add(withFingerprint));
     }
     return new FindingMerger(
         ChartDefaultFindingMerger.once(findings, topology.chartValueOrigins()),
@@ -98,7 +103,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
   }
 
   /** Code that several components run is reported once, with the environments of all of them. */
-  private static Collection<Finding> once(List<Finding> findings) {
+  private static Collection<Finding> mergeSharedCode(List<Finding> findings) {
     Map<Object, Finding> byCause = new LinkedHashMap<>();
     for (Finding finding : findings) {
       Object cause =
@@ -113,6 +118,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
   /** Whether another environment has the same finding with a higher severity. */
   private static boolean isWorseElsewhere(Finding finding, Set<Key> keys) {
     return Arrays.stream(Severity.values())
+        // Severities are declared from the most to the least severe.
         .filter(severity -> severity.compareTo(finding.severity()) < 0)
         .map(
             worse ->
@@ -137,7 +143,9 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
     }
     List<Environment> deployed =
         group.environments.stream()
-            .filter(it -> !it.isForDevelopment() || it.equals(Environment.DEMO))
+            .filter(
+                environment ->
+                    !environment.isForDevelopment() || environment.equals(Environment.DEMO))
             .toList();
     return deployed.isEmpty() ? List.of(Environment.DEFAULT) : deployed;
   }
@@ -153,12 +161,14 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
 
   private static Finding finding(Key key, Merged group, Topology topology) {
     List<SupportingFact> grounds = new ArrayList<>(group.grounds);
+    // A finding needs a location, so the definition of its component stands in.
     if (grounds.stream().noneMatch(fact -> fact.origin().place().isPresent())) {
-      grounds.addAll(sightings(key.component(), topology.of(group.environments.first())));
+      grounds.addAll(definitionSite(key.component(), topology.of(group.environments.first())));
     }
     List<CodeFlowStep> path =
         group.result.subject() instanceof CodeFlow flow ? flow.steps() : group.violated.path();
-    grounds = along(path, grounds);
+    grounds = withPathFirst(path, grounds);
+    // The finding is shown at its first fact, so those with a location come first.
     grounds.sort(Comparator.comparing(fact -> fact.origin().place().isEmpty()));
     return new Finding(
         key.rule(),
@@ -178,12 +188,13 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
   }
 
   /** The steps of a path, then the facts at other places. */
-  private static List<SupportingFact> along(List<CodeFlowStep> path, List<SupportingFact> grounds) {
-    List<SupportingFact> all = new ArrayList<>();
+  private static List<SupportingFact> withPathFirst(
+      List<CodeFlowStep> path, List<SupportingFact> grounds) {
+    List<SupportingFact> facts = new ArrayList<>();
     String detector =
         grounds.stream().map(fact -> fact.origin().label()).findFirst().orElse("java-code");
     for (CodeFlowStep step : path) {
-      all.add(
+      facts.add(
           new SupportingFact(
               step.text(), new FactOrigin.Detected(step.at(), detector, InferenceLevel.INFERRED)));
     }
@@ -192,23 +203,24 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
             fact ->
                 path.stream()
                     .noneMatch(step -> fact.origin().place().filter(step.at()::equals).isPresent()))
-        .forEach(all::add);
-    return all;
+        .forEach(facts::add);
+    return facts;
   }
 
   /** Where the component is defined, for a finding about something absent. */
-  private static List<SupportingFact> sightings(String component, Topology topology) {
+  private static List<SupportingFact> definitionSite(String component, Topology topology) {
     return topology.component(component).map(Component::detectionSites).orElse(List.of()).stream()
         .limit(1)
         .map(
-            seen ->
+            site ->
                 new SupportingFact(
                     component,
-                    new FactOrigin.Detected(seen.at(), seen.detector(), InferenceLevel.STATED)))
+                    new FactOrigin.Detected(site.at(), site.detector(), InferenceLevel.STATED)))
         .toList();
   }
 
-  private static Finding fingerprinted(Finding finding, Map<String, Integer> ties) {
+  /** Adds a fingerprint that leaves out lines and wording, so that it survives unrelated edits. */
+  private static Finding fingerprinted(Finding finding, Map<String, Integer> countsByIdentity) {
     String path =
         finding.supportingFacts().stream()
             .flatMap(fact -> fact.origin().placeOfUse().stream())
@@ -217,7 +229,8 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
             .orElse("");
     String identity =
         String.join("\n", finding.rule(), finding.component(), finding.subject(), path);
-    int ordinal = ties.merge(identity, 1, Integer::sum);
+    int ordinal = countsByIdentity.merge(identity, 1, Integer::sum);
+    // Later findings with the same identity are numbered to keep fingerprints unique.
     String hash = hash(ordinal == 1 ? identity : identity + "\n" + ordinal);
     return finding.marked(hash);
   }

@@ -23,9 +23,9 @@ public record FindingPolicy(
     ceilings = Collections.unmodifiableSortedMap(new TreeMap<>(ceilings));
   }
 
-  /** The same with other acceptances. */
-  public FindingPolicy withAcceptances(List<Acceptance> others) {
-    return new FindingPolicy(others, ceilings, remarks);
+  /** A copy with other acceptances. */
+  public FindingPolicy withAcceptances(List<Acceptance> acceptances) {
+    return new FindingPolicy(acceptances, ceilings, remarks);
   }
 
   /** The highest severity that findings of a rule may have. */
@@ -40,7 +40,7 @@ public record FindingPolicy(
   }
 
   /** The acceptance that covers a finding, also under the former name of its component. */
-  Optional<Acceptance> acceptanceOf(Finding finding, FormerNames former) {
-    return accepted.stream().filter(it -> it.covers(finding, former)).findFirst();
+  Optional<Acceptance> acceptanceOf(Finding finding, FormerNames formerNames) {
+    return accepted.stream().filter(it -> it.covers(finding, formerNames)).findFirst();
   }
 }

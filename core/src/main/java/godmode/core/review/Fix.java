@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  *
  * @param action the recommended change
  * @param steps what to do on a running system, in order
- * @param alternatives other ways out, each starting with "Or"; one that is not safe says so itself
+ * @param alternatives other solutions, each starting with "Or"; one that is not safe says so itself
  * @param changes the settings that the action changes; empty if it is more than a change of values
- * @param edits whose steps {@link FixCompletion} has yet to add
+ * @param edits the edits whose steps {@link FixCompletion} has yet to add
  */
 public record Fix(
     String action,
@@ -124,13 +124,18 @@ public record Fix(
   }
 
   /** This fix with exactly these steps. With any, it is no longer safe as it is. */
-  public Fix withSteps(List<String> all) {
-    Applicability needed =
-        applicability == Applicability.SAFE && !all.isEmpty()
+  public Fix withSteps(List<String> allSteps) {
+    Applicability newApplicability =
+        applicability == Applicability.SAFE && !allSteps.isEmpty()
             ? Applicability.NEEDS_STEPS
             : applicability;
     return new Fix(
-        action, needed, all.stream().distinct().toList(), alternatives, changes, List.of());
+        action,
+        newApplicability,
+        allSteps.stream().distinct().toList(),
+        alternatives,
+        changes,
+        List.of());
   }
 
   /** This fix, as one that a person must decide on. */
@@ -152,6 +157,7 @@ public record Fix(
 
   /** The first sentence of the action, which is the step to take. */
   public String firstSentence() {
+    // Splits at a space between a period and a capital letter or a quote: "Set x. Then …".
     return action.split("(?<=\\.) (?=[A-Z'])", 2)[0];
   }
 
@@ -165,8 +171,8 @@ public record Fix(
   }
 
   private static <T> List<T> append(List<T> list, T last) {
-    List<T> all = new ArrayList<>(list);
-    all.add(last);
-    return all;
+    List<T> extended = new ArrayList<>(list);
+    extended.add(last);
+    return extended;
   }
 }

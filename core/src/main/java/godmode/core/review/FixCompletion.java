@@ -24,26 +24,27 @@ public final class FixCompletion {
     if (RequirementEnvironments.isPlanned(subject)) {
       return fix.withSteps(fix.steps());
     }
-    EditSteps model = new EditSteps(design);
+    EditSteps editSteps = new EditSteps(design);
     List<String> steps = new ArrayList<>();
     if (subject instanceof Cluster store) {
-      steps.addAll(model.ofSettings(store, settings(fix)));
+      steps.addAll(editSteps.ofSettings(store, settings(fix)));
     }
     steps.addAll(fix.steps());
-    fix.edits().forEach(edit -> steps.addAll(model.of(edit)));
-    List<String> all = steps;
+    fix.edits().forEach(edit -> steps.addAll(editSteps.of(edit)));
+    List<String> stepsWithRestarts = steps;
     for (Cluster store : storesOf(subject, design)) {
-      List<Attribute<?>> changed = new ArrayList<>();
+      List<Attribute<?>> changedAttributes = new ArrayList<>();
       fix.changes().stream()
+          // A limit belongs to no component, so changing it restarts no store.
           .filter(change -> !change.isOfLimit())
           .filter(change -> store.equals(subject) || isWrittenFor(store, change))
-          .forEach(change -> changed.add(change.attribute()));
+          .forEach(change -> changedAttributes.add(change.attribute()));
       if (store.equals(subject)) {
-        fix.edits().forEach(edit -> edit.changedSetting().ifPresent(changed::add));
+        fix.edits().forEach(edit -> edit.changedSetting().ifPresent(changedAttributes::add));
       }
-      all = model.withRestart(store, changed, all);
+      stepsWithRestarts = editSteps.withRestart(store, changedAttributes, stepsWithRestarts);
     }
-    return fix.withSteps(all);
+    return fix.withSteps(stepsWithRestarts);
   }
 
   private static Map<String, String> settings(Fix fix) {
@@ -54,9 +55,10 @@ public final class FixCompletion {
     return values;
   }
 
+  /** The stores that a fix may touch: the subject's own, and the target of a connection. */
   private static List<Cluster> storesOf(RuleSubject subject, Design design) {
-    String used = subject instanceof DependencyLink link ? link.target() : subject.component();
-    return Stream.of(subject.component(), used)
+    String targetId = subject instanceof DependencyLink link ? link.target() : subject.component();
+    return Stream.of(subject.component(), targetId)
         .distinct()
         .flatMap(id -> design.cluster(id).stream())
         .toList();

@@ -28,16 +28,19 @@ public final class FormerNames {
   /** Separates the ids in a subject such as {@code api->db} or {@code kafka/orders}. */
   private static final Pattern BETWEEN_IDS = Pattern.compile("->|[^\\p{L}\\p{N}_.-]+");
 
-  private final Map<String, Set<String>> byId = new HashMap<>();
+  private final Map<String, Set<String>> formerNamesById = new HashMap<>();
 
   private FormerNames(List<Component> components) {
     Set<String> ids = components.stream().map(Component::id).collect(Collectors.toSet());
     for (Component component : components) {
       if (component.presence() == ExistenceEvidenceKind.DEPLOYED) {
-        Set<String> former = byId.computeIfAbsent(component.id(), unused -> new HashSet<>());
+        Set<String> formerNames =
+            formerNamesById.computeIfAbsent(component.id(), unused -> new HashSet<>());
         for (String name : component.names()) {
+          // A name that is an id today means that component, unless this id only adds a namespace
+          // to it.
           if (!ids.contains(name) || component.id().startsWith(name + ".")) {
-            former.add(name);
+            formerNames.add(name);
           }
         }
       }
@@ -54,19 +57,21 @@ public final class FormerNames {
   }
 
   /** Whether a written component or subject is the current one, under the same or former names. */
-  public boolean matches(String written, String current) {
-    if (written.equals(current)) {
+  public boolean matches(String recorded, String current) {
+    if (recorded.equals(current)) {
       return true;
     }
-    String[] before = BETWEEN_IDS.split(written, -1);
-    String[] now = BETWEEN_IDS.split(current, -1);
-    return before.length == now.length
-        && !Arrays.equals(before, now)
-        && IntStream.range(0, now.length).allMatch(i -> standsFor(before[i], now[i]));
+    String[] recordedIds = BETWEEN_IDS.split(recorded, -1);
+    String[] currentIds = BETWEEN_IDS.split(current, -1);
+    return recordedIds.length == currentIds.length
+        // Equal ids with different separators, as in a->b and a/b, are different subjects.
+        && !Arrays.equals(recordedIds, currentIds)
+        && IntStream.range(0, currentIds.length)
+            .allMatch(i -> standsFor(recordedIds[i], currentIds[i]));
   }
 
   private boolean standsFor(String name, String id) {
     return name.equals(id)
-        || byId.getOrDefault(id, Set.of()).stream().anyMatch(name::equalsIgnoreCase);
+        || formerNamesById.getOrDefault(id, Set.of()).stream().anyMatch(name::equalsIgnoreCase);
   }
 }

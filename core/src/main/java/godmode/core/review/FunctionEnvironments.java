@@ -18,56 +18,68 @@ import org.jspecify.annotations.Nullable;
  * about, and those that the configuration calls production.
  */
 public final class FunctionEnvironments {
-  private final List<Design> all;
+  private final List<Design> allDesigns;
   private final Topology topology;
-  private @Nullable List<Design> designs;
+  private @Nullable List<Design> cachedDesigns;
 
-  public FunctionEnvironments(List<Design> all, Topology topology) {
-    this.all = List.copyOf(all);
+  public FunctionEnvironments(List<Design> allDesigns, Topology topology) {
+    this.allDesigns = List.copyOf(allDesigns);
     this.topology = topology;
   }
 
-  /** The main one first. */
+  /** The designs of these deployments, the main one first. */
   public List<Design> designs() {
-    if (designs == null) {
-      designs =
+    if (cachedDesigns == null) {
+      cachedDesigns =
           Stream.concat(
-                  Stream.of(main()),
-                  all.stream().filter(it -> it.environment().declaredProduction()))
+                  Stream.of(mainDesign()),
+                  allDesigns.stream().filter(it -> it.environment().declaredProduction()))
               .filter(distinctEnvironments())
               .toList();
     }
-    return designs;
+    return cachedDesigns;
   }
 
   private static Predicate<Design> distinctEnvironments() {
-    Set<Environment> seen = new HashSet<>();
-    return it -> seen.add(it.environment());
+    Set<Environment> visitedEnvironments = new HashSet<>();
+    return it -> visitedEnvironments.add(it.environment());
   }
 
-  /** Where nothing tells which is real, the first that has a function of the record stands in. */
-  private Design main() {
-    return MainDeployment.of(all, topology)
+  /**
+   * The main deployment. If nothing identifies it, the first design that has a declared function
+   * stands in, with development setups last.
+   */
+  private Design mainDesign() {
+    return MainDeployment.of(allDesigns, topology)
         .flatMap(
             main ->
-                all.stream().filter(it -> it.environment().equals(main.environment())).findFirst())
+                allDesigns.stream()
+                    .filter(it -> it.environment().equals(main.environment()))
+                    .findFirst())
         .or(
             () ->
-                all.stream()
+                allDesigns.stream()
                     .sorted(Comparator.comparing(it -> it.environment().isForDevelopment()))
-                    .filter(it -> it.functions().stream().anyMatch(function -> has(it, function)))
+                    .filter(
+                        design ->
+                            design.functions().stream()
+                                .anyMatch(function -> hasFunction(design, function)))
                     .findFirst())
-        .orElse(all.get(0));
+        .orElse(allDesigns.get(0));
   }
 
-  /** Whether its promise applies in a design. One that exists nowhere is missed in the main one. */
+  /**
+   * Whether the function's promise applies in a design. A function that no design has is reported
+   * as missing in the main one.
+   */
   public boolean covers(Design design, DeclaredFunction function) {
-    List<Design> having = designs().stream().filter(it -> has(it, function)).toList();
-    return (having.isEmpty() ? designs().subList(0, 1) : having)
+    List<Design> designsWithFunction =
+        designs().stream().filter(it -> hasFunction(it, function)).toList();
+    return (designsWithFunction.isEmpty() ? designs().subList(0, 1) : designsWithFunction)
         .stream().anyMatch(it -> it.environment().equals(design.environment()));
   }
 
-  private static boolean has(Design design, DeclaredFunction function) {
+  private static boolean hasFunction(Design design, DeclaredFunction function) {
     return DependencyGraph.of(design).functions().stream()
         .anyMatch(it -> it.isCoveredBy(function.covers()));
   }
