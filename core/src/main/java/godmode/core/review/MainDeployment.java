@@ -20,92 +20,112 @@ import java.util.function.Predicate;
  * @param because why it was chosen, as a clause
  */
 public record MainDeployment(Environment environment, String because) {
-  private static final String DECLARED = "the configuration calls it production";
+  private static final String DECLARED_REASON = "the configuration calls it production";
 
   /**
-   * The one that the configuration calls production, else the one that the design record names,
-   * else the one that names, GitOps or CI point to, else the only one that can be real. Empty if
-   * nothing tells several apart.
+   * Chooses the main deployment: the one that the configuration calls production, else the one that
+   * the design record names, else the one that names, GitOps or CI point to, else the only one that
+   * can be production. Empty if nothing tells several apart.
    */
   static Optional<MainDeployment> of(List<Design> designs, Topology topology) {
     List<Design> candidates = ProposedDeployment.contenders(designs, topology);
-    List<Design> running =
+    // The cluster mode of a chart is an option that godmode turns on, and no deployment of its own.
+    List<Design> outsideDevelopment =
         where(
             candidates,
-            it ->
-                !it.environment().isForDevelopment()
-                    && !Environment.CLUSTER_MODE.selects(it.environment()));
-    List<Design> real = withoutTools(where(running, it -> !it.environment().isBeforeProduction()));
-    List<Design> byFile = where(real, it -> hasProductionFile(it, topology));
-    List<Design> byName =
+            design ->
+                !design.environment().isForDevelopment()
+                    && !Environment.CLUSTER_MODE.selects(design.environment()));
+    List<Design> possibleProductions =
+        withoutTools(where(outsideDevelopment, it -> !it.environment().isBeforeProduction()));
+    List<Design> withProductionFile =
+        where(possibleProductions, it -> hasProductionFile(it, topology));
+    // A profile called "prod" in a development setup yields to a Compose file that is named for
+    // production.
+    List<Design> withProductionName =
         where(
-            real,
-            it ->
-                it.environment().isNamedLikeProduction()
-                    && (byFile.isEmpty()
-                        || byFile.contains(it)
-                        || !isProfileForDevelopment(it, candidates, topology)));
+            possibleProductions,
+            design ->
+                design.environment().isNamedLikeProduction()
+                    && (withProductionFile.isEmpty()
+                        || withProductionFile.contains(design)
+                        || !isProfileForDevelopment(design, candidates, topology)));
     return ChosenDeployment.of(designs)
         .map(
-            it ->
+            design ->
                 chosen(
-                    it,
-                    it.environment().declaredProduction()
-                        ? DECLARED
+                    design,
+                    design.environment().declaredProduction()
+                        ? DECLARED_REASON
                         : "the design record names it"))
         .or(
             () ->
-                largest(where(real, it -> it.environment().declaredProduction()), topology)
-                    .map(it -> chosen(it, DECLARED)))
+                largest(
+                        where(possibleProductions, it -> it.environment().declaredProduction()),
+                        topology)
+                    .map(it -> chosen(it, DECLARED_REASON)))
         .or(
             () ->
-                largest(byName, topology)
+                largest(withProductionName, topology)
                     .map(it -> chosen(it, "its name says that it is production")))
         .or(
             () ->
-                byFile.stream()
+                withProductionFile.stream()
                     .max(Comparator.comparingInt(it -> it.services().size() + it.clusters().size()))
                     .map(it -> chosen(it, "its file is named for production")))
-        .or(() -> original(real, candidates, topology))
+        .or(() -> namesakeOfStage(possibleProductions, candidates, topology))
         .or(
             () ->
-                largest(where(real, it -> appliedBy(it, topology).isPresent()), topology)
+                largest(
+                        where(possibleProductions, it -> appliedBy(it, topology).isPresent()),
+                        topology)
                     .map(it -> chosen(it, appliedBy(it, topology).orElseThrow())))
-        .or(() -> only(candidates, whyAlone(designs, topology)))
-        .or(() -> only(running, "the others are for development"))
-        .or(() -> only(real, whyOnly(real, running)))
-        .or(() -> only(withoutAddOns(real, topology), "the others add no store"))
+        .or(() -> only(candidates, reasonForOnlyCandidate(designs, topology)))
+        .or(() -> only(outsideDevelopment, "the others are for development"))
         .or(
             () ->
                 only(
-                    where(real, it -> hasManagedStores(it, topology)),
+                    possibleProductions,
+                    reasonForOnlyProduction(possibleProductions, outsideDevelopment)))
+        .or(() -> only(withoutAddOns(possibleProductions, topology), "the others add no store"))
+        .or(
+            () ->
+                only(
+                    where(possibleProductions, it -> hasManagedStores(it, topology)),
                     "it is the only one with stores in a cloud"))
         .or(
             () ->
                 only(
-                    where(withoutAddOns(real, topology), MainDeployment::hasRoutes),
+                    where(withoutAddOns(possibleProductions, topology), MainDeployment::hasRoutes),
                     "it is the only one with both stores and routes"));
   }
 
-  private static String whyAlone(List<Design> designs, Topology topology) {
+  private static String reasonForOnlyCandidate(List<Design> designs, Topology topology) {
     return where(designs, it -> !files(it, topology).isEmpty()).size() > 1
         ? "the others only add to it or run no application and no store"
         : "it is the only deployment";
   }
 
-  private static String whyOnly(List<Design> real, List<Design> running) {
-    return where(running, it -> !it.environment().isBeforeProduction()).size() == real.size()
+  private static String reasonForOnlyProduction(
+      List<Design> possibleProductions, List<Design> outsideDevelopment) {
+    return where(outsideDevelopment, it -> !it.environment().isBeforeProduction()).size()
+            == possibleProductions.size()
         ? "the others are for development or staging"
         : "the others are tools or come before production";
   }
 
-  /** Leaves out those that only keep logs or the like, if another one has routes. */
+  /**
+   * Leaves out the deployments that only keep logs or the like, if another one has public routes.
+   */
   private static List<Design> withoutTools(List<Design> designs) {
     return designs.stream().anyMatch(MainDeployment::hasRoutes)
         ? where(designs, it -> it.environment().declaredProduction() || !isTool(it))
         : designs;
   }
 
+  /**
+   * Whether a deployment has no public route, and only internal stores such as those of monitoring.
+   */
   private static boolean isTool(Design design) {
     List<Cluster> stores =
         design.clusters().stream()
@@ -133,31 +153,40 @@ public record MainDeployment(Environment environment, String because) {
 
   /** Whether a development setup consists of the same Compose files. */
   private static boolean isProfileForDevelopment(
-      Design design, List<Design> all, Topology topology) {
+      Design design, List<Design> candidates, Topology topology) {
     List<String> files = files(design, topology);
+    // Matches Compose files such as "deploy/docker-compose.prod.yml".
     return files.stream().allMatch(it -> it.matches(".*compose[^/]*\\.ya?ml"))
-        && all.stream()
+        && candidates.stream()
             .anyMatch(
                 it -> it.environment().isForDevelopment() && files(it, topology).equals(files));
   }
 
   /** The one that a stage is named after: {@code shop} next to {@code shop-staging}. */
-  private static Optional<MainDeployment> original(
-      List<Design> real, List<Design> all, Topology topology) {
-    Map<String, String> stages = new HashMap<>();
-    for (Design design : where(all, it -> it.environment().isBeforeProduction())) {
+  private static Optional<MainDeployment> namesakeOfStage(
+      List<Design> possibleProductions, List<Design> candidates, Topology topology) {
+    Map<String, String> stageByBaseName = new HashMap<>();
+    for (Design design : where(candidates, it -> it.environment().isBeforeProduction())) {
       String name = design.environment().name();
-      stages.putIfAbsent(name.replaceFirst("[-_.][^-_.]+$", ""), name);
+      // Removes the last word of the name, so that "shop-staging" becomes "shop".
+      stageByBaseName.putIfAbsent(name.replaceFirst("[-_.][^-_.]+$", ""), name);
     }
-    return largest(where(real, it -> stages.containsKey(it.environment().name())), topology)
+    return largest(
+            where(possibleProductions, it -> stageByBaseName.containsKey(it.environment().name())),
+            topology)
+        // A name counts less than evidence that GitOps or CI applies another deployment.
         .filter(
-            it ->
-                appliedBy(it, topology).isPresent()
-                    || real.stream().allMatch(other -> appliedBy(other, topology).isEmpty()))
-        .map(it -> chosen(it, stages.get(it.environment().name()) + " is named after it"));
+            design ->
+                appliedBy(design, topology).isPresent()
+                    || possibleProductions.stream()
+                        .allMatch(other -> appliedBy(other, topology).isEmpty()))
+        .map(it -> chosen(it, stageByBaseName.get(it.environment().name()) + " is named after it"));
   }
 
-  /** Of several that qualify and have stores: plain production, an applied one, the largest. */
+  /**
+   * The best of several deployments. Having stores counts first, then the plain name "production",
+   * then being applied by GitOps or CI, and then the size.
+   */
   private static Optional<Design> largest(List<Design> designs, Topology topology) {
     return designs.stream()
         .max(
@@ -168,18 +197,21 @@ public record MainDeployment(Environment environment, String because) {
                 .thenComparingInt(it -> files(it, topology).size()));
   }
 
-  /** Leaves out those without a store, and those that only add other things to one of the rest. */
+  /**
+   * Leaves out the deployments without a store, and those that add files but no store to another
+   * one.
+   */
   private static List<Design> withoutAddOns(List<Design> designs, Topology topology) {
     List<Design> withStores = where(designs, it -> !stores(it).isEmpty());
     return where(
         withStores,
-        it ->
+        design ->
             withStores.stream()
                 .noneMatch(
                     base ->
-                        files(it, topology).size() > files(base, topology).size()
-                            && files(it, topology).containsAll(files(base, topology))
-                            && stores(it).equals(stores(base))));
+                        files(design, topology).size() > files(base, topology).size()
+                            && files(design, topology).containsAll(files(base, topology))
+                            && stores(design).equals(stores(base))));
   }
 
   private static List<String> stores(Design design) {

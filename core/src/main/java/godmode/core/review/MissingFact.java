@@ -21,13 +21,19 @@ public record MissingFact(String owner, Attribute<?> attribute, String why) {
   private static <T> List<MissingFact> of(Fact<T> fact) {
     return fact.match(
         known -> List.of(),
-        disputed -> List.of(new MissingFact(disputed.owner(), fact.attribute(), sides(disputed))),
+        disputed ->
+            List.of(
+                new MissingFact(
+                    disputed.owner(), fact.attribute(), describeDisagreement(disputed))),
         unknown -> List.of(new MissingFact(unknown.owner(), fact.attribute(), unknown.why())));
   }
 
-  private static <T> String sides(Fact.Disputed<T> disputed) {
+  private static <T> String describeDisagreement(Fact.Disputed<T> disputed) {
     return disputed.sides().stream()
-        .map(side -> side.known() + side.reasons().get(0).place().map(at -> " at " + at).orElse(""))
+        .map(
+            side ->
+                side.known()
+                    + side.reasons().get(0).place().map(location -> " at " + location).orElse(""))
         .collect(Collectors.joining(", ", "files disagree: ", ""));
   }
 }

@@ -15,13 +15,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Gathers the decisions that rules wait for. One decision covers a group of subjects: a class of
- * data, all environments. What the CAP gate asks comes first, then what most rules wait for.
+ * Gathers the decisions that rules wait for. One decision covers a group of subjects, such as a
+ * class of data, in all environments. The CAP gate (the questions about reads and partitions, on
+ * which all other advice depends) comes first. The rest follow by checklist item, and then by the
+ * number of waiting rules.
  */
 final class OpenDecisions {
   private final List<Design> designs;
   private final Map<String, Gathered> byPath = new TreeMap<>();
 
+  /** What has been collected for one decision; {@link OpenDecision} describes the fields. */
   private static final class Gathered {
     final Attribute<?> attribute;
     final String about;
@@ -52,10 +55,10 @@ final class OpenDecisions {
   }
 
   List<OpenDecision> inOrder() {
-    List<OpenDecision> open = new ArrayList<>();
+    List<OpenDecision> decisions = new ArrayList<>();
     byPath.forEach(
         (path, gathered) ->
-            open.add(
+            decisions.add(
                 new OpenDecision(
                     path,
                     gathered.attribute,
@@ -63,29 +66,37 @@ final class OpenDecisions {
                     List.copyOf(gathered.subjects),
                     List.copyOf(gathered.rules),
                     List.copyOf(gathered.items))));
-    open.sort(
-        Comparator.comparing(OpenDecisions::gate)
+    decisions.sort(
+        Comparator.comparing(OpenDecisions::gateSortKey)
             .thenComparing(decision -> decision.items().get(0))
             .thenComparing(decision -> -decision.rules().size())
             .thenComparing(OpenDecision::path));
-    return open;
+    return decisions;
   }
 
-  /** The two questions of the gate are on one screen per class of data, in this order. */
-  private static String gate(OpenDecision decision) {
+  /**
+   * A sort key that keeps the two gate questions of a class of data together, reads first, because
+   * they share a screen.
+   */
+  private static String gateSortKey(OpenDecision decision) {
     if (!decision.isGate()) {
+      // A tilde sorts after all ASCII letters and digits.
       return "~";
     }
-    boolean first = decision.attribute().equals(Attributes.READS);
-    return decision.about() + (first ? " 1" : " 2");
+    boolean isAboutReads = decision.attribute().equals(Attributes.READS);
+    return decision.about() + (isAboutReads ? " 1" : " 2");
   }
 
+  /**
+   * The key under which the design record holds the decision, such as {@code data.orders.reads}.
+   */
   private String path(MissingFact missing) {
     String pattern = missing.attribute().record();
     if (pattern.startsWith("data.*.")) {
       return DesignRecordKey.of(pattern, dataClass(missing.owner()));
     }
     if (pattern.startsWith("guard.*.")) {
+      // Locks, leader elections and schedules have separate sections in the record.
       String section = guard(missing.owner()).map(guard -> guard.kind().section()).orElse("locks");
       return section + DesignRecordKey.of(pattern.substring("guard".length()), missing.owner());
     }

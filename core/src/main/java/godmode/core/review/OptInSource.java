@@ -33,11 +33,11 @@ public enum OptInSource {
   /** The sources that a finding rests on. */
   public static List<OptInSource> of(Finding finding) {
     return Stream.of(values())
-        .filter(source -> finding.supportingFacts().stream().anyMatch(source::gave))
+        .filter(source -> finding.supportingFacts().stream().anyMatch(source::isSourceOf))
         .toList();
   }
 
-  private boolean gave(SupportingFact fact) {
+  private boolean isSourceOf(SupportingFact fact) {
     return fact.origin() instanceof FactOrigin.Detected detected
         && (detected.detector().equals(word()) || detected.detector().startsWith(word() + "-"));
   }

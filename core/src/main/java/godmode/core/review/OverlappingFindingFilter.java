@@ -44,6 +44,7 @@ public final class OverlappingFindingFilter {
           "volatile-store",
           Set.of("emptied-replicas", "misplaced-volume", "orphaned-directory", "volatile-indices"));
 
+  /** The results that another rule replaces, each as rule, subject id and environment. */
   private final Set<List<Object>> replaced = new HashSet<>();
 
   OverlappingFindingFilter(List<RuleResult> results) {
@@ -70,7 +71,10 @@ public final class OverlappingFindingFilter {
     return replaced.contains(key(result.rule(), result));
   }
 
-  /** A specific rule is milder because it counts members; counted voters leave no such doubt. */
+  /**
+   * Whether the general finding is more severe and rests on the number of voters. A specific rule
+   * is milder because it only counts members, whereas counted voters leave no doubt.
+   */
   private static boolean provesMore(RuleOutcome.Violated general, RuleOutcome.Violated specific) {
     return !specific.severity().atLeast(general.severity())
         && general.grounds().stream().anyMatch(fact -> fact.isOf(Attributes.VOTERS));

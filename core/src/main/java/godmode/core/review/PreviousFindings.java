@@ -23,8 +23,8 @@ public record PreviousFindings(String with, SortedSet<String> known) {
 
   /** The union of both sets of findings. */
   public PreviousFindings and(PreviousFindings other) {
-    SortedSet<String> all = new TreeSet<>(known);
-    all.addAll(other.known);
-    return new PreviousFindings(with + " and " + other.with, all);
+    SortedSet<String> union = new TreeSet<>(known);
+    union.addAll(other.known);
+    return new PreviousFindings(with + " and " + other.with, union);
   }
 }

@@ -15,13 +15,16 @@ import java.util.stream.Stream;
 
 /** Chooses the deployment to describe where none is known to be the main one. */
 final class ProposedDeployment {
+
+  /** Matches a file that is meant to be copied, such as {@code compose.example.yaml}. */
   private static final Pattern TEMPLATE =
       Pattern.compile("(?i).*[._-](templ(ate)?|tmpl|tpl|example|sample)\\.ya?ml");
 
   private ProposedDeployment() {}
 
   /**
-   * Those that can stand for the system. Each condition applies only if one of the rest meets it.
+   * The deployments that can stand for the system. Each condition applies only if a remaining
+   * deployment meets it, and one that is declared as production always stays.
    */
   static List<Design> contenders(List<Design> designs, Topology topology) {
     List<Predicate<Design>> conditions =
@@ -31,15 +34,15 @@ final class ProposedDeployment {
             it -> !isArchived(it, topology),
             it -> !isTemplate(it, designs, topology),
             it -> !isAddOn(it, topology) && !isVariant(it, designs, topology));
-    List<Design> rest = designs;
+    List<Design> remaining = designs;
     for (Predicate<Design> condition : conditions) {
-      List<Design> meeting =
-          rest.stream()
+      List<Design> passing =
+          remaining.stream()
               .filter(it -> it.environment().declaredProduction() || condition.test(it))
               .toList();
-      rest = meeting.isEmpty() ? rest : meeting;
+      remaining = passing.isEmpty() ? remaining : passing;
     }
-    return rest;
+    return remaining;
   }
 
   static boolean isWorthOffering(Design design, Topology topology) {
@@ -54,38 +57,41 @@ final class ProposedDeployment {
     return topology.deployment(design.environment()).map(Deployment::files).orElse(List.of());
   }
 
+  /** Whether at least half of its files lie in folders such as {@code archive}. */
   private static boolean isArchived(Design design, Topology topology) {
     List<String> files = files(design, topology);
     return 2 * files.stream().filter(Deployment::isArchived).count() >= files.size();
   }
 
   /** Whether its files are meant to be copied and filled in, and another deployment is as large. */
-  private static boolean isTemplate(Design design, List<Design> all, Topology topology) {
+  private static boolean isTemplate(Design design, List<Design> designs, Topology topology) {
     Predicate<Design> isToCopy =
         it -> files(it, topology).stream().allMatch(TEMPLATE.asMatchPredicate());
     return isToCopy.test(design)
-        && all.stream()
+        && designs.stream()
             .filter(isToCopy.negate())
             .anyMatch(it -> applications(it).count() >= applications(design).count());
   }
 
   /** Whether it is an optional Compose file over a project with at least half its applications. */
-  private static boolean isVariant(Design design, List<Design> all, Topology topology) {
+  private static boolean isVariant(Design design, List<Design> designs, Topology topology) {
     List<String> files = files(design, topology);
+    // A variant has a base file and a further one, of which one is named like "compose.debug.yaml".
     if (files.size() < 2
         || design.environment().isNamedLikeProduction()
         || files.stream().noneMatch(it -> it.matches(".*compose[^/]*\\.ya?ml"))) {
       return false;
     }
-    List<String> written = withoutOverride(files);
-    return all.stream()
+    List<String> explicitFiles = withoutOverride(files);
+    return designs.stream()
         .filter(base -> isWorthOffering(base, topology))
         .filter(base -> 2 * applications(base).count() >= applications(design).count())
         .filter(base -> base.clusters().size() * 2 >= design.clusters().size())
         .map(base -> withoutOverride(files(base, topology)))
-        .anyMatch(base -> base.size() < written.size() && written.containsAll(base));
+        .anyMatch(base -> base.size() < explicitFiles.size() && explicitFiles.containsAll(base));
   }
 
+  /** Compose reads an override file without being told to, so that file makes no variant. */
   private static List<String> withoutOverride(List<String> files) {
     return files.stream().filter(it -> !it.contains("compose.override.")).toList();
   }
@@ -96,8 +102,12 @@ final class ProposedDeployment {
         && topology
             .deployment(design.environment())
             .filter(it -> it.extent() == Deployment.Extent.EXTENSION)
-            .map(it -> applications(design).filter(one -> it.shared().contains(one.id())).count())
-            .filter(shared -> 2 * shared >= applications(design).count())
+            .map(
+                deployment ->
+                    applications(design)
+                        .filter(service -> deployment.shared().contains(service.id()))
+                        .count())
+            .filter(sharedCount -> 2 * sharedCount >= applications(design).count())
             .isPresent();
   }
 
@@ -106,25 +116,27 @@ final class ProposedDeployment {
    * shows that it is production and it runs at most a quarter as many as another one.
    */
   static boolean showsTooLittle(Design design, List<Design> designs, Topology topology) {
-    long most = designs.stream().mapToLong(it -> applications(it).count()).max().orElse(0);
-    long own = applications(design).count();
-    boolean isReal =
+    long maxApplications =
+        designs.stream().mapToLong(it -> applications(it).count()).max().orElse(0);
+    long applicationCount = applications(design).count();
+    boolean looksLikeProduction =
         design.environment().isNamedLikeProduction()
             || topology.deployment(design.environment()).flatMap(Deployment::appliedBy).isPresent();
-    return most > 0 && (isReal ? own == 0 : 4 * own <= most);
+    return maxApplications > 0
+        && (looksLikeProduction ? applicationCount == 0 : 4 * applicationCount <= maxApplications);
   }
 
   /**
-   * Passes over small ones, which run at most half as much as the largest deployment. Of the rest,
-   * the one nearest to production counts, then the largest.
+   * Chooses one deployment. It passes over small ones, which run at most half as much as the
+   * largest. Of the rest, the one nearest to production counts, then the largest.
    */
-  static Design among(List<Design> all, Topology topology) {
-    List<Design> designs = contenders(all, topology);
-    long largest = designs.stream().mapToLong(ProposedDeployment::size).max().orElse(0);
+  static Design among(List<Design> allDesigns, Topology topology) {
+    List<Design> designs = contenders(allDesigns, topology);
+    long maxSize = designs.stream().mapToLong(ProposedDeployment::size).max().orElse(0);
     return Collections.max(
         designs,
         Comparator.comparing((Design it) -> !showsTooLittle(it, designs, topology))
-            .thenComparing(it -> 2 * size(it) > largest)
+            .thenComparing(it -> 2 * size(it) > maxSize)
             .thenComparing(it -> !it.environment().isForDevelopment())
             .thenComparing(it -> !it.environment().isBeforeProduction())
             .thenComparing(it -> !Environment.TEST.selects(it.environment()))
@@ -145,7 +157,10 @@ final class ProposedDeployment {
     return design.services().stream().filter(ProposedDeployment::isOwnApplication);
   }
 
-  /** A known product that is only pulled, such as an ingress controller, is somebody else's. */
+  /**
+   * Whether a service is an application of this repository. A known product that is only pulled,
+   * such as an ingress controller, is not.
+   */
   private static boolean isOwnApplication(Service service) {
     return service.type().answersRequests()
         && (service.technology().isEmpty()

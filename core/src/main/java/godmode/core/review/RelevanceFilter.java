@@ -31,7 +31,12 @@ import java.util.List;
  * @param remarks whether the first two are reported anyway, as remarks
  */
 record RelevanceFilter(ChartValueOrigins choices, boolean remarks) {
-  private static final List<Attribute<?>> OF_CLUSTER_MODE =
+
+  /**
+   * The attributes that a chart itself decides for its cluster mode: how members meet, start,
+   * spread and are evicted.
+   */
+  private static final List<Attribute<?>> CLUSTER_MODE_ATTRIBUTES =
       List.of(
           Attributes.UNREADY_ADDRESSES,
           Attributes.START_ORDER,
@@ -69,10 +74,13 @@ record RelevanceFilter(ChartValueOrigins choices, boolean remarks) {
   private static boolean isOfClusterMode(RuleOutcome outcome) {
     return outcome instanceof RuleOutcome.Violated violation
         && violation.grounds().stream()
-            .anyMatch(fact -> OF_CLUSTER_MODE.stream().anyMatch(fact::isOf));
+            .anyMatch(fact -> CLUSTER_MODE_ATTRIBUTES.stream().anyMatch(fact::isOf));
   }
 
-  /** Decisions and code are the same wherever they run. */
+  /**
+   * Whether a subject can differ between environments. Decisions and code are the same wherever
+   * they run.
+   */
   private static boolean isDeployed(RuleSubject subject) {
     return subject instanceof Cluster
         || subject instanceof Service
@@ -80,10 +88,13 @@ record RelevanceFilter(ChartValueOrigins choices, boolean remarks) {
         || subject instanceof DependencyLink;
   }
 
-  /** Remarks about unused code are kept, because it may be used later. */
+  /**
+   * Whether a subject is code that the system runs. Remarks about unused code are kept, because it
+   * may be used later.
+   */
   private static boolean isUsed(RuleSubject subject) {
     return subject instanceof CodeFlow flow
-        && flow.fact(Attributes.ONLY_USED_BY).value().filter(by -> !by.isEmpty()).isEmpty();
+        && flow.fact(Attributes.ONLY_USED_BY).value().filter(user -> !user.isEmpty()).isEmpty();
   }
 
   private boolean isInChartOfOthers(RuleOutcome.Violated violation) {

@@ -27,7 +27,7 @@ public final class RequirementEnvironments {
     this.designs = designs.stream().filter(it -> ChosenDeployment.describes(designs, it)).toList();
     this.deploysOutsideDevelopment =
         this.designs.stream()
-            .filter(RequirementEnvironments::isReal)
+            .filter(RequirementEnvironments::isOutsideDevelopment)
             .anyMatch(
                 design -> design.clusters().stream().anyMatch(RequirementEnvironments::isDeployed));
   }
@@ -38,11 +38,15 @@ public final class RequirementEnvironments {
         .anyMatch(it -> it.label().equals(PLAN));
   }
 
-  private static boolean isReal(Design design) {
+  private static boolean isOutsideDevelopment(Design design) {
     Environment environment = design.environment();
     return !environment.isForDevelopment() && !Environment.CLUSTER_MODE.selects(environment);
   }
 
+  /**
+   * Whether files deploy a store, as opposed to a design record or an answer that only describes
+   * it.
+   */
   private static boolean isDeployed(Cluster store) {
     return Stream.of(Attributes.MEMBERS, Attributes.ORCHESTRATOR, Attributes.PLATFORM)
         .map(attribute -> store.fact(attribute))
@@ -51,9 +55,9 @@ public final class RequirementEnvironments {
                 !fact.isAbsent()
                     && fact.origins().stream()
                         .noneMatch(
-                            it ->
-                                it instanceof FactOrigin.Declared
-                                    || it instanceof FactOrigin.Answered));
+                            origin ->
+                                origin instanceof FactOrigin.Declared
+                                    || origin instanceof FactOrigin.Answered));
   }
 
   /** Whether the promises apply to a store in a design. Operations are the same everywhere. */
@@ -66,31 +70,34 @@ public final class RequirementEnvironments {
 
   /** The designs in which the promises apply to a store; none for a store that only tests use. */
   public List<Design> designsOf(String store) {
-    List<Design> having = where(designs, design -> design.cluster(store).isPresent());
-    List<Design> deployed =
+    List<Design> withStore = where(designs, design -> design.cluster(store).isPresent());
+    List<Design> deployingStore =
         where(
-            having,
+            withStore,
             it -> it.cluster(store).filter(RequirementEnvironments::isDeployed).isPresent());
-    List<Design> real = where(deployed, RequirementEnvironments::isReal);
-    if (!real.isEmpty()) {
-      return preferred(real);
+    List<Design> outsideDevelopment =
+        where(deployingStore, RequirementEnvironments::isOutsideDevelopment);
+    if (!outsideDevelopment.isEmpty()) {
+      return preferred(outsideDevelopment);
     }
-    if (!deploysOutsideDevelopment && !deployed.isEmpty()) {
-      return deployed.subList(0, 1);
+    // Development setups stand in for production here, and the first one is enough.
+    if (!deploysOutsideDevelopment && !deployingStore.isEmpty()) {
+      return deployingStore.subList(0, 1);
     }
-    real = where(having, RequirementEnvironments::isReal);
-    return real.isEmpty() && !deploysOutsideDevelopment
-        ? having.stream().limit(1).toList()
-        : preferred(real);
+    // The store may be external, and then it is only addressed.
+    outsideDevelopment = where(withStore, RequirementEnvironments::isOutsideDevelopment);
+    return outsideDevelopment.isEmpty() && !deploysOutsideDevelopment
+        ? withStore.stream().limit(1).toList()
+        : preferred(outsideDevelopment);
   }
 
-  private static List<Design> preferred(List<Design> real) {
+  private static List<Design> preferred(List<Design> candidates) {
     List<Design> production =
         where(
-            real,
+            candidates,
             it -> it.environment().isProduction() || it.environment().baseName().contains("prod"));
-    List<Design> base = where(real, it -> Environment.DEFAULT.selects(it.environment()));
-    return !production.isEmpty() ? production : !base.isEmpty() ? base : real;
+    List<Design> defaults = where(candidates, it -> Environment.DEFAULT.selects(it.environment()));
+    return !production.isEmpty() ? production : !defaults.isEmpty() ? defaults : candidates;
   }
 
   private static List<Design> where(List<Design> designs, Predicate<Design> condition) {

@@ -83,15 +83,16 @@ public record Review(
    * {@linkplain ProposedDeployment one that shows most of the system}.
    */
   public Design shownDesign() {
-    Optional<Environment> main = mainDeployment().map(MainDeployment::environment);
+    Optional<Environment> mainEnvironment = mainDeployment().map(MainDeployment::environment);
     return designs.stream()
-        .filter(it -> main.equals(Optional.of(it.environment())))
+        .filter(it -> mainEnvironment.equals(Optional.of(it.environment())))
+        // A main deployment that was only inferred is not shown if it has too few applications.
         .filter(
-            it ->
-                it.environment().declaredProduction()
+            design ->
+                design.environment().declaredProduction()
                     || ChosenDeployment.of(designs).isPresent()
                     || !ProposedDeployment.showsTooLittle(
-                        it, ProposedDeployment.contenders(designs, topology), topology))
+                        design, ProposedDeployment.contenders(designs, topology), topology))
         .findFirst()
         .orElseGet(() -> ProposedDeployment.among(designs, topology));
   }
@@ -104,8 +105,9 @@ public record Review(
     Environment shown = shownDesign().environment();
     return designs.stream()
         .filter(
-            it ->
-                it.environment().equals(shown) || ProposedDeployment.isWorthOffering(it, topology))
+            design ->
+                design.environment().equals(shown)
+                    || ProposedDeployment.isWorthOffering(design, topology))
         .toList();
   }
 
@@ -115,7 +117,7 @@ public record Review(
    */
   public Review within(Design design) {
     Environment environment = design.environment();
-    DeploymentFindings here = new DeploymentFindings(this, environment);
+    DeploymentFindings deploymentFindings = new DeploymentFindings(this, environment);
     return new Review(
         system,
         topology.of(environment),
@@ -123,13 +125,15 @@ public record Review(
         declared,
         verdict,
         checklist,
-        findings.stream().flatMap(it -> here.of(it).stream()).toList(),
+        findings.stream().flatMap(it -> deploymentFindings.of(it).stream()).toList(),
         accepted.stream()
             .flatMap(
-                it ->
-                    here
-                        .of(it.finding())
-                        .map(own -> new AcceptedFinding(own, it.acceptance()))
+                acceptedFinding ->
+                    deploymentFindings
+                        .of(acceptedFinding.finding())
+                        .map(
+                            localFinding ->
+                                new AcceptedFinding(localFinding, acceptedFinding.acceptance()))
                         .stream())
             .toList(),
         undecided,
@@ -147,14 +151,16 @@ public record Review(
   /**
    * A copy with the results of the model checker.
    *
-   * @param shown the findings in the same order, with their counterexamples
-   * @param further additional notices
+   * @param checkedFindings the findings in the same order, with their counterexamples
+   * @param furtherNotices additional notices
    */
   public Review withModelChecks(
-      List<Finding> shown, List<PassedModelCheck> everySchedule, List<RunNotice> further) {
-    List<RunNotice> all = new ArrayList<>(notices);
-    all.addAll(further);
-    return with(shown, everySchedule, all);
+      List<Finding> checkedFindings,
+      List<PassedModelCheck> passedChecks,
+      List<RunNotice> furtherNotices) {
+    List<RunNotice> allNotices = new ArrayList<>(notices);
+    allNotices.addAll(furtherNotices);
+    return with(checkedFindings, passedChecks, allNotices);
   }
 
   /** The counterexample of the worst finding that has one. */
@@ -162,12 +168,12 @@ public record Review(
     return findings.stream().flatMap(finding -> finding.counterexample().stream()).findFirst();
   }
 
-  /** How many items pass. */
+  /** How many checklist items pass. */
   public long passed() {
     return checklist.stream().filter(row -> row.status() == ChecklistRow.Status.PASS).count();
   }
 
-  /** How many items apply. */
+  /** How many checklist items apply. */
   public long applicable() {
     return checklist.stream()
         .filter(row -> row.status() != ChecklistRow.Status.NOT_APPLICABLE)
@@ -175,18 +181,19 @@ public record Review(
   }
 
   /** A copy with only these findings; verdict and checklist stay. */
-  public Review withOnlyFindings(List<Finding> wanted) {
-    return with(wanted, modelChecks, notices);
+  public Review withOnlyFindings(List<Finding> keptFindings) {
+    return with(keptFindings, modelChecks, notices);
   }
 
   /** A copy with further notices. */
-  public Review withNotices(List<RunNotice> further) {
-    return with(findings, modelChecks, Stream.concat(notices.stream(), further.stream()).toList());
+  public Review withNotices(List<RunNotice> furtherNotices) {
+    return with(
+        findings, modelChecks, Stream.concat(notices.stream(), furtherNotices.stream()).toList());
   }
 
   /** A copy with findings that no rule of the review produced, sorted in by severity. */
-  public Review withFindings(List<Finding> further, List<AcceptedFinding> alsoAccepted) {
-    boolean hasError = further.stream().anyMatch(it -> it.severity() == Severity.ERROR);
+  public Review withFindings(List<Finding> furtherFindings, List<AcceptedFinding> alsoAccepted) {
+    boolean hasError = furtherFindings.stream().anyMatch(it -> it.severity() == Severity.ERROR);
     return new Review(
         system,
         topology,
@@ -194,7 +201,7 @@ public record Review(
         declared,
         hasError ? Verdict.NEEDS_REVISION : verdict,
         checklist,
-        Stream.concat(further.stream(), findings.stream())
+        Stream.concat(furtherFindings.stream(), findings.stream())
             .sorted(Comparator.comparing(Finding::severity))
             .toList(),
         Stream.concat(accepted.stream(), alsoAccepted.stream()).toList(),
@@ -206,7 +213,9 @@ public record Review(
   }
 
   private Review with(
-      List<Finding> named, List<PassedModelCheck> everySchedule, List<RunNotice> given) {
+      List<Finding> newFindings,
+      List<PassedModelCheck> newModelChecks,
+      List<RunNotice> newNotices) {
     return new Review(
         system,
         topology,
@@ -214,12 +223,12 @@ public record Review(
         declared,
         verdict,
         checklist,
-        named,
+        newFindings,
         accepted,
         undecided,
         open,
         ruleResults,
-        everySchedule,
-        given);
+        newModelChecks,
+        newNotices);
   }
 }

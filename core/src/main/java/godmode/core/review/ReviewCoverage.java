@@ -38,7 +38,10 @@ import java.util.Set;
  */
 final class ReviewCoverage {
   private final Topology topology;
+
+  /** The services whose handlers were read, even if the rest of their code was not. */
   private final Set<String> handlerOwners = new HashSet<>();
+
   private final Map<String, UncheckedPart> gaps = new LinkedHashMap<>();
 
   private ReviewCoverage(Topology topology) {
@@ -58,19 +61,21 @@ final class ReviewCoverage {
       if (!design.environment().isForDevelopment()) {
         design.clusters().stream()
             .filter(cluster -> !design.isObservabilityStore(cluster))
-            .forEach(cluster -> coverage.cluster(cluster, design.environment()));
-        design.services().forEach(coverage::code);
-        undecided.forEach(row -> coverage.undecided(row, design));
+            .forEach(cluster -> coverage.checkCluster(cluster, design.environment()));
+        design.services().forEach(coverage::checkCode);
+        undecided.forEach(row -> coverage.checkUndecided(row, design));
       }
     }
-    coverage.system(designs);
-    topology.unread().stream().filter(unread -> !unread.isDetail()).forEach(coverage::file);
+    coverage.checkSystem(designs);
+    topology.unread().stream()
+        .filter(unread -> !unread.isDetail())
+        .forEach(coverage::addUnreadFile);
     return List.copyOf(coverage.gaps.values());
   }
 
   /**
-   * The same without those that a person has reviewed, and one more if there is none but no item of
-   * the checklist applies either.
+   * The unchecked parts that no person has marked as reviewed. If there are none and no checklist
+   * item applies either, the system as a whole is unchecked.
    */
   static List<UncheckedPart> gaps(
       Topology topology,
@@ -96,7 +101,7 @@ final class ReviewCoverage {
         : gaps;
   }
 
-  private void cluster(Cluster cluster, Environment environment) {
+  private void checkCluster(Cluster cluster, Environment environment) {
     if (cluster.fact(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.MANAGED))) {
       return; // the provider stores the data and places the members
     }
@@ -108,13 +113,15 @@ final class ReviewCoverage {
           "Check its replication and durability settings yourself.",
           Optional.empty());
     }
-    known(cluster, Attributes.MEMBERS);
+    requireKnown(cluster, Attributes.MEMBERS);
+    // A known kind of storage already tells whether the data is persistent.
     if (keepsData(cluster) && cluster.fact(Attributes.STORAGE).value().isEmpty()) {
-      known(cluster, Attributes.PERSISTENT);
+      requireKnown(cluster, Attributes.PERSISTENT);
     }
-    boolean several = cluster.fact(Attributes.MEMBERS).value().filter(n -> n > 1).isPresent();
-    if (several && isOnKubernetes(cluster, environment)) {
-      known(cluster, Attributes.NODE_SPREAD);
+    boolean hasSeveralMembers =
+        cluster.fact(Attributes.MEMBERS).value().filter(n -> n > 1).isPresent();
+    if (hasSeveralMembers && isOnKubernetes(cluster, environment)) {
+      requireKnown(cluster, Attributes.NODE_SPREAD);
     }
     Fact<String> settings = cluster.fact(Attributes.UNCHECKED_SETTINGS);
     settings
@@ -146,37 +153,39 @@ final class ReviewCoverage {
         .isPresent();
   }
 
-  private void known(Cluster cluster, Attribute<?> attribute) {
+  /** Records a gap if an attribute is unknown. A disputed value was read, so it is no gap. */
+  private void requireKnown(Cluster cluster, Attribute<?> attribute) {
     cluster
         .fact(attribute)
         .match(
             known -> true,
             disputed -> true,
             unknown -> {
-              missing(new MissingFact(cluster.id(), attribute, unknown.why()));
+              addMissing(new MissingFact(cluster.id(), attribute, unknown.why()));
               return false;
             });
   }
 
   /** A rule about a store that lacked a fact has not judged the store. */
-  private void undecided(UndecidedRuleResult undecided, Design design) {
+  private void checkUndecided(UndecidedRuleResult undecided, Design design) {
     if (undecided.environments().contains(design.environment())) {
       undecided.missing().stream()
+          // A missing decision is reported as an open question instead.
           .filter(gap -> !gap.attribute().isDecision())
           .filter(gap -> design.cluster(gap.owner()).isPresent())
-          .forEach(this::missing);
+          .forEach(this::addMissing);
     }
   }
 
-  private void missing(MissingFact gap) {
-    String record = gap.attribute().record().replace("*", gap.owner());
+  private void addMissing(MissingFact gap) {
+    String recordKey = gap.attribute().record().replace("*", gap.owner());
     add(
         gap.owner(),
         label(gap.attribute()),
         gap.why(),
-        record.isEmpty()
+        recordKey.isEmpty()
             ? "Check it yourself, or add it to the files."
-            : "Add it to the files, or declare " + record + " in the design record.",
+            : "Add it to the files, or declare " + recordKey + " in the design record.",
         Optional.empty());
   }
 
@@ -191,13 +200,14 @@ final class ReviewCoverage {
     if (attribute.equals(Attributes.NODE_SPREAD)) {
       return "placement on nodes";
     }
+    // A setting's name has its product before a colon.
     return attribute.isSetting()
         ? attribute.name().substring(attribute.name().indexOf(':') + 1)
         : attribute.name().replace('-', ' ');
   }
 
   /** If nothing was recognized, nothing was checked. */
-  private void system(List<Design> designs) {
+  private void checkSystem(List<Design> designs) {
     if (designs.stream().allMatch(ReviewCoverage::isEmpty)) {
       add(
           "",
@@ -211,26 +221,26 @@ final class ReviewCoverage {
   private static boolean isEmpty(Design design) {
     return design.clusters().isEmpty()
         && design.flows().isEmpty()
-        && design.services().stream().noneMatch(one -> one.type() == ComponentType.SERVICE);
+        && design.services().stream().noneMatch(service -> service.type() == ComponentType.SERVICE);
   }
 
-  private void code(Service service) {
-    Fact<String> language = service.fact(Attributes.UNANALYZED_CODE);
-    language
+  private void checkCode(Service service) {
+    Fact<String> unanalyzedLanguage = service.fact(Attributes.UNANALYZED_CODE);
+    unanalyzedLanguage
         .value()
         .ifPresent(
-            name ->
+            language ->
                 add(
                     service.id(),
                     "source code",
                     handlerOwners.contains(service.id())
-                        ? "only the calls and messages of its " + name + " code were checked"
-                        : "its " + name + " code was not analyzed",
+                        ? "only the calls and messages of its " + language + " code were checked"
+                        : "its " + language + " code was not analyzed",
                     "Review its timeouts, retries and scheduled jobs yourself.",
-                    place(language)));
+                    place(unanalyzedLanguage)));
   }
 
-  private void file(UnreadInput unread) {
+  private void addUnreadFile(UnreadInput unread) {
     add("", unread.at().toString(), unread.why(), "", Optional.of(unread.at()));
   }
 

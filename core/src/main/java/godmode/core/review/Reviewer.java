@@ -47,7 +47,7 @@ public final class Reviewer {
     return new Reviewer(rules, Optional.of(new ConcurrentHashMap<>()));
   }
 
-  /** One judgement in one environment. */
+  /** The result of one rule for one subject, with the design of its environment. */
   record Row(Design design, RuleResult result) {}
 
   /**
@@ -64,7 +64,7 @@ public final class Reviewer {
       DeclaredValues declared,
       FindingPolicy policy,
       List<RunNotice> notices) {
-    List<RunNotice> all = new ArrayList<>(notices);
+    List<RunNotice> allNotices = new ArrayList<>(notices);
     List<Row> rows = new ArrayList<>();
     RelevanceFilter relevance = new RelevanceFilter(topology.chartValueOrigins(), policy.remarks());
     RequirementEnvironments environments = new RequirementEnvironments(designs);
@@ -77,17 +77,19 @@ public final class Reviewer {
     List<RuleResult> requirements = new ArrayList<>();
     for (Design design : designs) {
       JudgedDesign outcomes = judge(design);
-      all.addAll(outcomes.defects());
+      allNotices.addAll(outcomes.defects());
       boolean isDescribed = ChosenDeployment.describes(designs, design);
-      Set<String> shared = judgedInDefault(design, topology);
+      Set<String> sharedComponents = judgedInDefault(design, topology);
       for (int i = 0; i < rules.size(); i++) {
         Rule rule = rules.get(i);
         String name = Rules.name(rule);
         for (Judged judged : outcomes.byRule().get(i)) {
           boolean isRequirement = rule instanceof RequirementRule;
+          // A requirement counts only where it is promised. Other rules skip components that the
+          // default environment judges, and decisions made for another deployment.
           if (isRequirement
               ? !isPromised.test(design, judged.subject)
-              : shared.contains(judged.subject.component())
+              : sharedComponents.contains(judged.subject.component())
                   || (!isDescribed && ChosenDeployment.dependsOnDecision(judged.outcome))) {
             continue;
           }
@@ -109,18 +111,18 @@ public final class Reviewer {
       }
     }
     FindingMerger findings = FindingMerger.of(rows, topology, policy);
-    OpenDecisions open = new OpenDecisions(designs);
+    OpenDecisions openDecisions = new OpenDecisions(designs);
     Map<String, UndecidedRuleResult> undecided = new LinkedHashMap<>();
     for (Row row : rows) {
-      if (row.result().outcome() instanceof RuleOutcome.Undecided gaps) {
-        gaps.missing().forEach(missing -> open.add(row.result(), missing));
+      if (row.result().outcome() instanceof RuleOutcome.Undecided undecidedOutcome) {
+        undecidedOutcome.missing().forEach(missing -> openDecisions.add(row.result(), missing));
         undecided.merge(
             row.result().rule() + " " + row.result().subject().id(),
             new UndecidedRuleResult(
                 row.result().rule(),
                 row.result().subject().id(),
                 List.of(row.design().environment()),
-                gaps.missing()),
+                undecidedOutcome.missing()),
             UndecidedRuleResult::and);
       }
     }
@@ -141,13 +143,17 @@ public final class Reviewer {
         findings.findings(),
         findings.accepted(),
         List.copyOf(undecided.values()),
-        open.inOrder(),
+        openDecisions.inOrder(),
         judgements,
         List.of(),
-        all);
+        allNotices);
   }
 
-  /** Sharing a component makes its findings no more severe, unless the configuration says so. */
+  /**
+   * The components that a deployment shares with the default environment, which judges them.
+   * Sharing makes their findings no more severe, unless the configuration declares the deployment
+   * as production.
+   */
   private static Set<String> judgedInDefault(Design design, Topology topology) {
     return topology
         .deployment(design.environment())
@@ -158,6 +164,12 @@ public final class Reviewer {
 
   private record Judged(RuleSubject subject, RuleOutcome outcome) {}
 
+  /**
+   * The outcomes of all rules for one design.
+   *
+   * @param byRule the outcomes of each rule, in the order of the reviewer's rules
+   * @param defects a notice for each rule that threw an exception
+   */
   private record JudgedDesign(Design design, List<List<Judged>> byRule, List<RunNotice> defects) {
     /** Environments are equal by their names alone, but rules also ask what they are for. */
     boolean isOf(Design other) {
@@ -169,10 +181,10 @@ public final class Reviewer {
   }
 
   private JudgedDesign judge(Design design) {
-    Optional<JudgedDesign> last =
+    Optional<JudgedDesign> cached =
         remembered.map(it -> it.get(design.environment())).filter(it -> it.isOf(design));
-    if (last.isPresent()) {
-      return last.get();
+    if (cached.isPresent()) {
+      return cached.get();
     }
     List<RunNotice> defects = new ArrayList<>();
     JudgedDesign judged =
@@ -182,7 +194,10 @@ public final class Reviewer {
     return judged;
   }
 
-  /** Leaves out what cannot exist: settings of a planned store, operations that nothing shows. */
+  /**
+   * The outcome, or "not applicable" if it is about something that cannot exist: the settings of a
+   * planned store, or operations that nothing shows.
+   */
   private static RuleOutcome applicable(Judged judged, Topology topology) {
     if (judged.outcome instanceof RuleOutcome.Violated violation
         && RequirementEnvironments.isPlanned(judged.subject)
@@ -202,7 +217,7 @@ public final class Reviewer {
   private static List<Judged> judge(Rule rule, Design design, List<RunNotice> notices) {
     List<Judged> judged = new ArrayList<>();
     for (RuleSubject subject : subjects(rule, design)) {
-      if (rule instanceof DataDefinedRule described && !described.isAbout(subject)) {
+      if (rule instanceof DataDefinedRule dataRule && !dataRule.isAbout(subject)) {
         continue;
       }
       try {
@@ -214,6 +229,7 @@ public final class Reviewer {
                     ? violation.fixedBy(FixCompletion.of(violation.remedy(), subject, design))
                     : outcome));
       } catch (RuntimeException | StackOverflowError defect) {
+        // One defective rule must not end the review.
         notices.add(
             new RunNotice(
                 "rule " + Rules.name(rule) + " failed on " + subject.id() + ": " + defect, true));
@@ -247,8 +263,8 @@ public final class Reviewer {
     if (rule instanceof Rule.OfLink) {
       return design.links();
     }
-    if (rule instanceof Rule.OfFlow of) {
-      return design.flows().stream().filter(flow -> flow.kind() == of.kind()).toList();
+    if (rule instanceof Rule.OfFlow flowRule) {
+      return design.flows().stream().filter(flow -> flow.kind() == flowRule.kind()).toList();
     }
     return List.of(design);
   }
@@ -257,36 +273,40 @@ public final class Reviewer {
     if (rule instanceof Rule.OfDesign ofDesign) {
       return ofDesign.judge(design);
     }
-    if (rule instanceof Rule.OfWorkload of) {
-      return of.judge(subject, design);
+    if (rule instanceof Rule.OfWorkload workloadRule) {
+      return workloadRule.judge(subject, design);
     }
-    if (rule instanceof Rule.OfCluster of && subject instanceof godmode.core.design.Cluster store) {
-      return of.judge(store, design);
+    if (rule instanceof Rule.OfCluster clusterRule
+        && subject instanceof godmode.core.design.Cluster store) {
+      return clusterRule.judge(store, design);
     }
-    if (rule instanceof Rule.OfService of && subject instanceof godmode.core.design.Service it) {
-      return of.judge(it, design);
+    if (rule instanceof Rule.OfService serviceRule
+        && subject instanceof godmode.core.design.Service service) {
+      return serviceRule.judge(service, design);
     }
-    if (rule instanceof Rule.OfChannel of
-        && subject instanceof godmode.core.design.MessageChannel it) {
-      return of.judge(it, design);
+    if (rule instanceof Rule.OfChannel channelRule
+        && subject instanceof godmode.core.design.MessageChannel channel) {
+      return channelRule.judge(channel, design);
     }
-    if (rule instanceof Rule.OfGuard of
-        && subject instanceof godmode.core.design.MutualExclusionGuard it) {
-      return of.judge(it, design);
+    if (rule instanceof Rule.OfGuard guardRule
+        && subject instanceof godmode.core.design.MutualExclusionGuard guard) {
+      return guardRule.judge(guard, design);
     }
-    if (rule instanceof Rule.OfOperation of
-        && subject instanceof godmode.core.design.BusinessOperation it) {
-      return of.judge(it, design);
+    if (rule instanceof Rule.OfOperation operationRule
+        && subject instanceof godmode.core.design.BusinessOperation operation) {
+      return operationRule.judge(operation, design);
     }
-    if (rule instanceof Rule.OfFunction of && subject instanceof DeclaredFunction it) {
-      return of.judge(it, design);
+    if (rule instanceof Rule.OfFunction functionRule
+        && subject instanceof DeclaredFunction function) {
+      return functionRule.judge(function, design);
     }
-    if (rule instanceof Rule.OfLink of
-        && subject instanceof godmode.core.design.DependencyLink it) {
-      return of.judge(it, design);
+    if (rule instanceof Rule.OfLink linkRule
+        && subject instanceof godmode.core.design.DependencyLink link) {
+      return linkRule.judge(link, design);
     }
-    if (rule instanceof Rule.OfFlow of && subject instanceof godmode.core.design.CodeFlow it) {
-      return UnusedCodeDowngrade.tell(of.judge(it, design), it);
+    if (rule instanceof Rule.OfFlow flowRule
+        && subject instanceof godmode.core.design.CodeFlow flow) {
+      return UnusedCodeDowngrade.tell(flowRule.judge(flow, design), flow);
     }
     throw new IllegalStateException(rule.getClass() + " judges no kind of subject");
   }

@@ -20,13 +20,13 @@ import java.util.stream.Stream;
  * helpers, so that no list can become outdated.
  */
 public final class RuleInputs {
-  private static final int MAGIC = 0xCAFEBABE;
-  private static final String ATTRIBUTES = Attributes.class.getName().replace('.', '/');
+  private static final int CLASS_FILE_MAGIC = 0xCAFEBABE;
+  private static final String ATTRIBUTES_CLASS = Attributes.class.getName().replace('.', '/');
 
-  private static final String MODEL = "godmode/core/failure/";
+  private static final String FAILURE_PACKAGE = "godmode/core/failure/";
 
   /** The main attributes behind the values of the failure model, by accessor. */
-  private static final Map<String, List<String>> OF_MODEL =
+  private static final Map<String, List<String>> ATTRIBUTES_BY_FAILURE_ACCESSOR =
       Map.of(
           "members", List.of("MEMBERS"),
           "copies", List.of("MEMBERS", "REPLICATION_FACTOR"),
@@ -39,68 +39,83 @@ public final class RuleInputs {
           "fenced", List.of("FENCED"),
           "clientsFollow", List.of("FOLLOWS_PRIMARY"));
 
-  private static final String WALK = "godmode/core/limit/";
+  private static final String LIMIT_PACKAGE = "godmode/core/limit/";
 
   /** The attributes behind the comparisons of limits, by accessor. */
-  private static final Map<String, List<String>> OF_WALK =
+  private static final Map<String, List<String>> ATTRIBUTES_BY_LIMIT_ACCESSOR =
       Map.of(
           "connections", List.of("MAX_CONNECTIONS", "POOL_SIZE", "PROCESSES", "MEMBERS"),
           "nestedWait", List.of("CALLER_TIMEOUT", "LONGEST_CALL"),
           "nestedRetries", List.of("MAX_ATTEMPTS"));
 
-  /** By constant, such as {@code MIN_INSYNC_REPLICAS}. */
-  private static final Map<String, Attribute<?>> NAMED = named();
+  /** All attributes by the name of their constant, such as {@code MIN_INSYNC_REPLICAS}. */
+  private static final Map<String, Attribute<?>> ATTRIBUTES_BY_CONSTANT = attributesByConstant();
 
   private RuleInputs() {}
 
-  private static Map<String, Attribute<?>> named() {
-    Map<String, Attribute<?>> named = new TreeMap<>();
+  private static Map<String, Attribute<?>> attributesByConstant() {
+    Map<String, Attribute<?>> attributes = new TreeMap<>();
     for (java.lang.reflect.Field field : Attributes.class.getFields()) {
       try {
         if (field.get(null) instanceof Attribute<?> attribute) {
-          named.put(field.getName(), attribute);
+          attributes.put(field.getName(), attribute);
         }
-      } catch (IllegalAccessException hidden) {
-        throw new IllegalStateException(field + " is public", hidden);
+      } catch (IllegalAccessException e) {
+        throw new IllegalStateException(field + " is public", e);
       }
     }
-    return named;
+    return attributes;
   }
 
-  /** The attributes that it may look at, sorted by name. */
+  /** The attributes that a rule may look at, sorted by name. */
   public static List<Attribute<?>> of(Rule rule) throws IOException {
-    if (rule instanceof DataDefinedRule described) {
-      return described.evidence();
+    if (rule instanceof DataDefinedRule dataRule) {
+      return dataRule.evidence();
     }
-    String rules = shared(rule.getClass());
-    TreeSet<String> constants = new TreeSet<>();
-    TreeSet<String> seen = new TreeSet<>();
-    Deque<String> open = new ArrayDeque<>(List.of(rule.getClass().getName().replace('.', '/')));
-    while (!open.isEmpty()) {
-      String name = open.remove();
-      if (seen.add(name)) {
-        Constants of = Constants.read(rule.getClass(), name);
-        constants.addAll(of.members(ATTRIBUTES));
-        of.members(MODEL).forEach(it -> constants.addAll(OF_MODEL.getOrDefault(it, List.of())));
-        of.members(WALK).forEach(it -> constants.addAll(OF_WALK.getOrDefault(it, List.of())));
-        of.classes().stream()
-            .filter(other -> other.startsWith(rules) && !other.startsWith(rules + "fixes/"))
-            .forEach(open::add);
+    String rulesPackage = parentPackage(rule.getClass());
+    TreeSet<String> attributeConstants = new TreeSet<>();
+    TreeSet<String> visited = new TreeSet<>();
+    Deque<String> pendingClasses =
+        new ArrayDeque<>(List.of(rule.getClass().getName().replace('.', '/')));
+    while (!pendingClasses.isEmpty()) {
+      String className = pendingClasses.remove();
+      if (visited.add(className)) {
+        Constants constantPool = Constants.read(rule.getClass(), className);
+        attributeConstants.addAll(constantPool.members(ATTRIBUTES_CLASS));
+        constantPool
+            .members(FAILURE_PACKAGE)
+            .forEach(
+                it ->
+                    attributeConstants.addAll(
+                        ATTRIBUTES_BY_FAILURE_ACCESSOR.getOrDefault(it, List.of())));
+        constantPool
+            .members(LIMIT_PACKAGE)
+            .forEach(
+                it ->
+                    attributeConstants.addAll(
+                        ATTRIBUTES_BY_LIMIT_ACCESSOR.getOrDefault(it, List.of())));
+        // The classes that build fixes read attributes for their advice, not for the outcome.
+        constantPool.classes().stream()
+            .filter(
+                other ->
+                    other.startsWith(rulesPackage) && !other.startsWith(rulesPackage + "fixes/"))
+            .forEach(pendingClasses::add);
       }
     }
-    return constants.stream()
-        .<Attribute<?>>flatMap(constant -> Stream.ofNullable(NAMED.get(constant)))
+    return attributeConstants.stream()
+        .<Attribute<?>>flatMap(constant -> Stream.ofNullable(ATTRIBUTES_BY_CONSTANT.get(constant)))
         .sorted(Comparator.comparing(Attribute::name))
         .toList();
   }
 
   /** The parent package of a rule, which also holds its helpers. */
-  private static String shared(Class<?> rule) {
-    String own = rule.getPackageName();
-    return own.substring(0, Math.max(0, own.lastIndexOf('.'))).replace('.', '/') + "/";
+  private static String parentPackage(Class<?> rule) {
+    String packageName = rule.getPackageName();
+    return packageName.substring(0, Math.max(0, packageName.lastIndexOf('.'))).replace('.', '/')
+        + "/";
   }
 
-  /** The kind of subject that it judges: {@code cluster}, {@code link}. */
+  /** The kind of subject that a rule judges, such as {@code cluster} for {@code Rule.OfCluster}. */
   public static String subject(Rule rule) {
     for (Class<?> kind : Rule.class.getPermittedSubclasses()) {
       if (kind.isInstance(rule)) {
@@ -113,10 +128,10 @@ public final class RuleInputs {
   /**
    * The constant pool of a class file (The Java Virtual Machine Specification, 17, section 4.4).
    *
-   * @param texts by index
-   * @param types index of the name, by index
-   * @param members pairs of a class and a name with its type
-   * @param names index of the name in a name with its type, by index
+   * @param texts the Utf8 entries, by index
+   * @param types for each Class entry, the index of its name
+   * @param members for each field or method reference, the indexes of its Class and its NameAndType
+   * @param names for each NameAndType entry, the index of its name
    */
   private record Constants(
       Map<Integer, String> texts,
@@ -124,8 +139,8 @@ public final class RuleInputs {
       List<int[]> members,
       Map<Integer, Integer> names) {
 
-    static Constants read(Class<?> from, String name) throws IOException {
-      try (InputStream in = from.getResourceAsStream("/" + name + ".class")) {
+    static Constants read(Class<?> neighbor, String name) throws IOException {
+      try (InputStream in = neighbor.getResourceAsStream("/" + name + ".class")) {
         if (in == null) {
           throw new IllegalStateException("class file of " + name + " is missing");
         }
@@ -134,31 +149,38 @@ public final class RuleInputs {
     }
 
     private static Constants read(DataInputStream in) throws IOException {
-      Constants found =
+      Constants pool =
           new Constants(
               new TreeMap<>(), new TreeMap<>(), new java.util.ArrayList<>(), new TreeMap<>());
-      if (in.readInt() != MAGIC) {
+      if (in.readInt() != CLASS_FILE_MAGIC) {
         throw new IllegalStateException("no class file");
       }
+      // Skips the minor and the major version.
       in.readInt();
       int count = in.readUnsignedShort();
+      // The indexes of the pool begin at 1.
       for (int i = 1; i < count; i++) {
         int tag = in.readUnsignedByte();
+        // The tags that are kept: 1 Utf8, 7 Class, 9 Fieldref, 10 Methodref and 12 NameAndType.
         switch (tag) {
-          case 1 -> found.texts.put(i, in.readUTF());
-          case 7 -> found.types.put(i, in.readUnsignedShort());
+          case 1 -> pool.texts.put(i, in.readUTF());
+          case 7 -> pool.types.put(i, in.readUnsignedShort());
           case 9, 10 ->
-              found.members.add(new int[] {in.readUnsignedShort(), in.readUnsignedShort()});
+              pool.members.add(new int[] {in.readUnsignedShort(), in.readUnsignedShort()});
           case 12 -> {
-            found.names.put(i, in.readUnsignedShort());
+            pool.names.put(i, in.readUnsignedShort());
             in.readUnsignedShort();
           }
+          // Integer, Float, InterfaceMethodref, Dynamic and InvokeDynamic have four bytes.
           case 3, 4, 11, 17, 18 -> in.readInt();
+          // Long and Double have eight bytes, and take two indexes.
           case 5, 6 -> {
             in.readLong();
             i++;
           }
+          // String, MethodType, Module and Package have two bytes.
           case 8, 16, 19, 20 -> in.readUnsignedShort();
+          // MethodHandle has three bytes.
           case 15 -> {
             in.readUnsignedByte();
             in.readUnsignedShort();
@@ -166,7 +188,7 @@ public final class RuleInputs {
           default -> throw new IllegalStateException("no constant has the tag " + tag);
         }
       }
-      return found;
+      return pool;
     }
 
     List<String> classes() {
@@ -174,9 +196,9 @@ public final class RuleInputs {
     }
 
     /** The fields and methods that it uses of the classes whose names start with a prefix. */
-    List<String> members(String owner) {
+    List<String> members(String classPrefix) {
       return members.stream()
-          .filter(member -> texts.getOrDefault(types.get(member[0]), "").startsWith(owner))
+          .filter(member -> texts.getOrDefault(types.get(member[0]), "").startsWith(classPrefix))
           .map(member -> texts.getOrDefault(names.get(member[1]), ""))
           .toList();
     }

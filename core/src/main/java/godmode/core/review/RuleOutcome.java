@@ -9,7 +9,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The result of a rule for one subject. */
+/**
+ * The result of a rule for one subject. Throughout, {@code what} is the headline of a finding,
+ * {@code because} its reason, and {@code grounds} are the facts that it points at.
+ */
 public sealed interface RuleOutcome {
   /** Dispatches on the kind of outcome. */
   <R> R match(
@@ -117,8 +120,8 @@ public sealed interface RuleOutcome {
     }
 
     private Violated with(
-        List<SupportingFact> facts, List<CodeFlowStep> steps, List<String> assumed) {
-      return new Violated(severity, what, because, remedy, facts, steps, assumed);
+        List<SupportingFact> newGrounds, List<CodeFlowStep> newPath, List<String> newAssumptions) {
+      return new Violated(severity, what, because, remedy, newGrounds, newPath, newAssumptions);
     }
 
     @Override
@@ -165,13 +168,13 @@ public sealed interface RuleOutcome {
   }
 
   /** This outcome with facts to point at, before those that it has. */
-  default RuleOutcome withEvidence(List<SupportingFact> first) {
-    return withGrounds(grounds -> joined(first, grounds));
+  default RuleOutcome withEvidence(List<SupportingFact> leadingFacts) {
+    return withGrounds(grounds -> joined(leadingFacts, grounds));
   }
 
   /** This outcome with facts to point at, after those that it has. */
-  default RuleOutcome withFurtherEvidence(List<SupportingFact> last) {
-    return withGrounds(grounds -> joined(grounds, last));
+  default RuleOutcome withFurtherEvidence(List<SupportingFact> trailingFacts) {
+    return withGrounds(grounds -> joined(grounds, trailingFacts));
   }
 
   private RuleOutcome withGrounds(UnaryOperator<List<SupportingFact>> change) {

@@ -39,6 +39,7 @@ public final class RuleStabilityTable {
         Objects.requireNonNull(RuleStabilityTable.class.getResourceAsStream("rules.tsv"))) {
       List<String> lines = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
       Map<String, Entry> entries = new HashMap<>();
+      // The first line is the header. The columns are rule, stability, released and keywords.
       for (String line : lines.subList(1, lines.size())) {
         String[] cells = line.split("\t", -1);
         List<String> keywords = List.of(cells[3].split(" ", -1));

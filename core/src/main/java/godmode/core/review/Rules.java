@@ -12,12 +12,16 @@ import java.util.ServiceLoader;
 
 /** The rules that come with the program. */
 public final class Rules {
+
+  /** Caches the id of each rule class. */
   private static final ClassValue<String> NAMES =
       new ClassValue<>() {
         @Override
         protected String computeValue(Class<?> rule) {
           return rule.getSimpleName()
               .replaceFirst("Rule$", "")
+              // Puts a dash before each inner capital, so that "DisjointQuorums" becomes
+              // "Disjoint-Quorums".
               .replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-")
               .toLowerCase(Locale.ROOT);
         }
@@ -28,8 +32,8 @@ public final class Rules {
   /** Every rule, be it a class or data of the catalog, sorted by name. */
   public static List<Rule> onClassPath() {
     List<Rule> rules = new ArrayList<>(classes());
-    for (RuleProvider source : ServiceLoader.load(RuleProvider.class)) {
-      rules.addAll(source.rules());
+    for (RuleProvider provider : ServiceLoader.load(RuleProvider.class)) {
+      rules.addAll(provider.rules());
     }
     rules.sort(Comparator.comparing(Rules::name));
     return List.copyOf(rules);
@@ -46,13 +50,13 @@ public final class Rules {
   /** The rules that have pages with examples: all but those that technologies describe. */
   public static List<Rule> withPages() {
     return onClassPath().stream()
-        .filter(rule -> !(rule instanceof DataDefinedRule described) || described.hasWrittenPage())
+        .filter(rule -> !(rule instanceof DataDefinedRule dataRule) || dataRule.hasWrittenPage())
         .toList();
   }
 
   /** The id in reports: {@code disjoint-quorums} for the class {@code DisjointQuorumsRule}. */
   public static String name(Rule rule) {
-    return rule instanceof DataDefinedRule described ? described.name() : name(rule.getClass());
+    return rule instanceof DataDefinedRule dataRule ? dataRule.name() : name(rule.getClass());
   }
 
   /** The name of a rule class. */
@@ -80,14 +84,18 @@ public final class Rules {
     return words.stream().map(Rules::searchable).allMatch(text::contains);
   }
 
+  /**
+   * The words of a text in lower case, each after a space, so that a match begins at the start of a
+   * word.
+   */
   private static String searchable(String text) {
     return (" " + text).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]+", " ");
   }
 
   /** The metadata of a rule; a rule without one is a defect. */
   public static RuleMetadata metadata(Rule rule) {
-    if (rule instanceof DataDefinedRule described) {
-      return described.metadata();
+    if (rule instanceof DataDefinedRule dataRule) {
+      return dataRule.metadata();
     }
     RuleMetadata metadata = rule.getClass().getAnnotation(RuleMetadata.class);
     if (metadata == null) {
@@ -98,8 +106,8 @@ public final class Rules {
 
   /** The page of a rule as Markdown, from the file ID.md in the package of its class. */
   public static Optional<String> page(Rule rule) throws IOException {
-    if (rule instanceof DataDefinedRule described) {
-      return Optional.of(described.page());
+    if (rule instanceof DataDefinedRule dataRule) {
+      return Optional.of(dataRule.page());
     }
     String file = name(rule) + ".md";
     try (InputStream page = rule.getClass().getResourceAsStream(file)) {

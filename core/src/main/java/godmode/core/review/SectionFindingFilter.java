@@ -20,19 +20,21 @@ public final class SectionFindingFilter {
   private SectionFindingFilter() {}
 
   /**
-   * Those of these checklist items. With the CAP trade-off, also every error that contradicts an
-   * answer to its questions.
+   * The findings of these checklist items. With the CAP trade-off, also every error that
+   * contradicts an answer to its questions.
    */
   public static List<Finding> of(Review review, Collection<ChecklistItem> items) {
-    boolean cap = items.contains(ChecklistItem.CAP_TRADE_OFF);
+    boolean includesCap = items.contains(ChecklistItem.CAP_TRADE_OFF);
     return review.findings().stream()
-        .filter(finding -> items.contains(finding.item()) || (cap && contradictsCap(finding)))
+        .filter(
+            finding -> items.contains(finding.item()) || (includesCap && contradictsCap(finding)))
         .toList();
   }
 
   private static boolean contradictsCap(Finding finding) {
     return finding.severity() == Severity.ERROR
         && finding.supportingFacts().stream()
+            // A product's default is no answer of the user.
             .filter(fact -> !(fact.origin() instanceof FactOrigin.VendorDefault))
             .anyMatch(fact -> CAP_ANSWERS.stream().anyMatch(fact::isOf));
   }
