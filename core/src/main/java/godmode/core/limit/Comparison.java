@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Limits that have to fit together, and whether they do.
+ * A check of timeouts or attempt counts that must fit together, such as the idle times at both ends
+ * of a connection.
  *
- * @param component whose requests or processes suffer if they do not
+ * @param component the component whose requests or processes suffer if they do not fit
  * @param chain the limits in the order in which a request or a shutdown meets them
  * @param adjustments the new values that end a conflict and are safest to apply; empty if there is
  *     no conflict
@@ -41,7 +42,7 @@ public record Comparison(
     return !adjustments.isEmpty();
   }
 
-  /** Why it cannot be made; empty if all its limits are known. */
+  /** Returns the unknown facts that prevent the comparison; empty if all its limits are known. */
   public List<MissingFact> missing() {
     return chain.stream().flatMap(bound -> bound.missing().stream()).toList();
   }
@@ -61,11 +62,14 @@ public record Comparison(
 
   static long productOf(List<Bound> factors) {
     return factors.stream()
+        // Capping each factor and each result keeps the multiplication from overflowing.
         .mapToLong(it -> Math.min(it.amount(), Integer.MAX_VALUE))
         .reduce(1, (product, factor) -> Math.min(product * factor, Integer.MAX_VALUE));
   }
 
-  /** {@code ALB 60 s → nginx 60 s (default) → gunicorn 120 s} */
+  /**
+   * Returns the chain as text, such as {@code ALB 60 s → nginx 60 s (default) → gunicorn 120 s}.
+   */
   public String chainText() {
     return chain.stream().map(Bound::toString).collect(Collectors.joining(" → "));
   }

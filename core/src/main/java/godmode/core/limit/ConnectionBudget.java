@@ -7,8 +7,10 @@ import java.util.stream.Stream;
 /**
  * The connections that a server accepts, and those that its clients open.
  *
- * @param reserved how many of them ordinary clients do not get
- * @param demands those with a known pool, the largest first. Others can only add to the sum.
+ * @param accepted the server's limit, such as {@code max_connections}
+ * @param reserved how many of the accepted connections ordinary clients do not get
+ * @param demands the clients with a known pool, the largest first. Other clients can only add to
+ *     the sum.
  * @param isExceededByFacts whether the facts of the components show too many connections without
  *     any stated limit
  */
@@ -43,7 +45,7 @@ public record ConnectionBudget(
           .toList();
     }
 
-    /** The limits that it rests on, the pool first. */
+    /** Returns the limits from which the demand is computed, the pool first. */
     public List<Bound> bounds() {
       return Stream.concat(Stream.of(pool), factors().stream()).distinct().toList();
     }
@@ -52,17 +54,17 @@ public record ConnectionBudget(
       return connections() + connections() / Math.max(1, instances.map(Bound::amount).orElse(1L));
     }
 
-    /** {@code api 480 (pool of 20 × 4 workers × 6 instances)} */
+    /** Returns a text such as {@code api 480 (pool of 20 × 4 workers × 6 instances)}. */
     @Override
     public String toString() {
-      String each =
+      String perInstance =
           threads.map(it -> counted(it, "thread")).orElse("pool of " + pool.words())
               + workers
                   .filter(it -> it.amount() > 1)
                   .map(it -> " × " + counted(it, "worker"))
                   .orElse("");
-      String all = instances.map(it -> counted(it, "instance")).orElse("1 instance");
-      return client() + " " + connections() + " (" + each + " × " + all + ")";
+      String instanceCount = instances.map(it -> counted(it, "instance")).orElse("1 instance");
+      return client() + " " + connections() + " (" + perInstance + " × " + instanceCount + ")";
     }
 
     private static String counted(Bound count, String noun) {
@@ -78,35 +80,45 @@ public record ConnectionBudget(
     return demands.stream().mapToLong(Demand::connections).sum();
   }
 
-  /** A pool whose default equals that of its server is no conflict for the reserve alone. */
+  /**
+   * Whether the clients open more connections than they can get. A single pool whose default size
+   * equals the server's limit is not reported merely because of the reserved connections.
+   */
   public boolean isExceeded() {
-    boolean isUnsized =
+    boolean isDefaultPoolAtLimit =
         demands.size() == 1
             && demands.get(0).pool().source() instanceof Bound.OfLimit
             && demands.get(0).pool().isDefault()
             && demands.get(0).pool().amount() == accepted.amount();
-    return opened() > (isUnsized ? accepted.amount() : usable());
+    return opened() > (isDefaultPoolAtLimit ? accepted.amount() : usable());
   }
 
-  /** All limits that it rests on, that of the server first. */
+  /** Returns all limits from which the budget is computed, that of the server first. */
   public List<Bound> bounds() {
     return Stream.concat(Stream.of(accepted), demands.stream().flatMap(it -> it.bounds().stream()))
         .toList();
   }
 
   /**
-   * Pools that are smaller by one factor, with room for one more instance of each client; empty if
-   * they would be too small. A larger limit would need a restart of the server, and more memory.
+   * Returns pool sizes that are all reduced by the same factor, with room for one more instance of
+   * each client; empty if they would be too small. Raising the server's limit instead would need a
+   * restart and more memory.
    */
   public List<Comparison.Adjustment> adjustments() {
-    long peak = Math.max(1, demands.stream().mapToLong(Demand::withOneMoreInstance).sum());
-    List<Comparison.Adjustment> smaller =
+    long peakConnections =
+        Math.max(1, demands.stream().mapToLong(Demand::withOneMoreInstance).sum());
+    List<Comparison.Adjustment> smallerPools =
         demands.stream()
             .map(
-                it ->
+                demand ->
                     new Comparison.Adjustment(
-                        it.pool(), it.threads().orElse(it.pool()).amount() * usable() / peak))
+                        demand.pool(),
+                        demand.threads().orElse(demand.pool()).amount()
+                            * usable()
+                            / peakConnections))
             .toList();
-    return smaller.stream().allMatch(it -> it.amount() >= SMALLEST_POOL) ? smaller : List.of();
+    return smallerPools.stream().allMatch(it -> it.amount() >= SMALLEST_POOL)
+        ? smallerPools
+        : List.of();
   }
 }

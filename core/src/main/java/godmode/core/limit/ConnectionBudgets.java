@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Adds up the pools that lead to a server. Sizes and counts come from stated limits and from the
- * facts of components.
+ * Adds up the connection pools that lead to a server. Sizes and counts come from two sources: the
+ * {@link Limit}s that detectors state, and the facts of components.
  */
 final class ConnectionBudgets {
   /** The default of superuser_reserved_connections, which max_connections includes. */
@@ -37,32 +37,37 @@ final class ConnectionBudgets {
     this.paths = paths;
   }
 
+  /**
+   * Returns the budget of the first stage of the server that is exceeded, or else of its first
+   * stage with a limit.
+   */
   Optional<ConnectionBudget> of(RuleSubject server) {
-    List<Hop> arriving =
+    List<Hop> dataHops =
         paths.arrivingAt(server.id()).filter(it -> it.use() == Hop.Use.DATA).toList();
-    // Behind a pooler of its own, a store gets only the connections of that.
+    // A store can have a pooler as a stage in front of it, and each stage has its own budget.
     List<Stage> stages = paths.stagesOf(server.id());
     List<ConnectionBudget> budgets = new ArrayList<>();
     for (Stage stage : stages) {
-      boolean isLast = stage.equals(stages.get(stages.size() - 1));
+      boolean isStoreItself = stage.equals(stages.get(stages.size() - 1));
       List<Demand> demands =
-          arriving.stream()
-              .filter(hop -> hop.to().equals(stage) && !usesPooler(hop.from().owner(), arriving))
+          dataHops.stream()
+              .filter(hop -> hop.to().equals(stage) && !usesPooler(hop.from().owner(), dataHops))
               .flatMap(hop -> pools(hop).stream().flatMap(pool -> demand(hop, pool).stream()))
               .sorted(Comparator.comparingLong(Demand::connections).reversed())
               .toList();
-      either(
+      limitOrFact(
               limits.ofServer(stage, Kind.CONNECTIONS),
-              fact(server, Kind.CONNECTIONS, "max_connections", Attributes.MAX_CONNECTIONS)
-                  .filter(unused -> isLast))
+              boundFromFact(server, Kind.CONNECTIONS, "max_connections", Attributes.MAX_CONNECTIONS)
+                  .filter(unused -> isStoreItself))
           .filter(accepted -> !accepted.value().isUnlimited())
           .filter(accepted -> accepted.isKnown() || accepted.source() instanceof Bound.OfFact)
-          .filter(accepted -> !arriving.isEmpty() || server instanceof Cluster)
+          // A service that no data connection reaches is no pooler, so it has no budget.
+          .filter(accepted -> !dataHops.isEmpty() || server instanceof Cluster)
           .map(
               accepted ->
                   new ConnectionBudget(
                       accepted,
-                      isLast ? reserved(server, stage) : 0,
+                      isStoreItself ? reserved(server, stage) : 0,
                       demands,
                       isExceededByFacts(server, stage, demands)))
           .ifPresent(budgets::add);
@@ -74,11 +79,11 @@ final class ConnectionBudgets {
   }
 
   /**
-   * Whether a client connects to one of the server's other clients as to a store. Its driver alone
-   * suggests a direct connection too, but its pool then ends at that pooler.
+   * Whether a client reaches the server through a separate pooler, such as PgBouncer. Its driver
+   * suggests a direct connection too, but its pool ends at the pooler.
    */
-  private boolean usesPooler(String client, List<Hop> arriving) {
-    return arriving.stream()
+  private boolean usesPooler(String client, List<Hop> dataHops) {
+    return dataHops.stream()
         .filter(
             hop ->
                 hop.from().layer() == Limit.Layer.PROXY
@@ -88,21 +93,21 @@ final class ConnectionBudgets {
   }
 
   private boolean isExceededByFacts(RuleSubject server, Stage stage, List<Demand> demands) {
-    long opened =
+    long openedConnections =
         demands.stream()
             .map(Demand::client)
             .distinct()
             .flatMap(client -> design.service(client).stream())
             .mapToLong(
-                it ->
-                    (long) it.fact(Attributes.POOL_SIZE).value().orElse(0)
-                        * it.fact(Attributes.PROCESSES).value().orElse(1)
-                        * it.fact(Attributes.MEMBERS).value().orElse(1))
+                service ->
+                    (long) service.fact(Attributes.POOL_SIZE).value().orElse(0)
+                        * service.fact(Attributes.PROCESSES).value().orElse(1)
+                        * service.fact(Attributes.MEMBERS).value().orElse(1))
             .sum();
     return server
         .fact(Attributes.MAX_CONNECTIONS)
         .value()
-        .filter(limit -> opened > limit - reserved(server, stage))
+        .filter(limit -> openedConnections > limit - reserved(server, stage))
         .isPresent();
   }
 
@@ -117,38 +122,45 @@ final class ConnectionBudgets {
 
   /** The pools that one process of a client has for a server. */
   private List<Bound> pools(Hop hop) {
-    Optional<Bound> ofService =
+    Optional<Bound> poolFromFacts =
         design
             .service(hop.from().owner())
             .filter(it -> isApplication(hop) && isDetected(it.fact(Attributes.POOL_SIZE)))
-            .flatMap(it -> fact(it, Kind.POOL_SIZE, "the pool size", Attributes.POOL_SIZE))
-            .filter(unused -> isPooled(hop.to().owner()));
+            .flatMap(it -> boundFromFact(it, Kind.POOL_SIZE, "the pool size", Attributes.POOL_SIZE))
+            .filter(unused -> mayBePoolTarget(hop.to().owner()));
     // The fact may be the size of another pool, so only a larger one replaces it.
-    long atLeast = ofService.filter(Bound::isKnown).map(Bound::amount).orElse(0L);
-    List<Bound> all = limits.ofClient(hop, Kind.POOL_SIZE);
-    List<Bound> separate = ofEachLibrary(all);
+    long sizeFromFacts = poolFromFacts.filter(Bound::isKnown).map(Bound::amount).orElse(0L);
+    List<Bound> poolLimits = limits.ofClient(hop, Kind.POOL_SIZE);
+    List<Bound> poolsPerLibrary = largestPerLibrary(poolLimits);
     if (isApplication(hop)
-        && separate.size() > 1
-        && separate.stream().mapToLong(Bound::amount).sum() >= atLeast) {
-      return separate;
+        && poolsPerLibrary.size() > 1
+        && poolsPerLibrary.stream().mapToLong(Bound::amount).sum() >= sizeFromFacts) {
+      return poolsPerLibrary;
     }
-    List<Bound> stated =
-        all.stream()
-            .filter(it -> atLeast == 0 || (it.amount() >= atLeast && !it.value().isUnlimited()))
+    List<Bound> replacingLimits =
+        poolLimits.stream()
+            .filter(
+                it ->
+                    sizeFromFacts == 0
+                        || (it.amount() >= sizeFromFacts && !it.value().isUnlimited()))
             .toList();
-    return either(stated, ofService).filter(Bound::isKnown).stream().toList();
+    return limitOrFact(replacingLimits, poolFromFacts).filter(Bound::isKnown).stream().toList();
   }
 
   /**
-   * Two libraries share no pool, whereas two pools of one library are often alternatives. A pool
-   * that nobody has sized may serve only a script.
+   * Returns the largest configured pool of each library. Two libraries share no pool, whereas two
+   * pools of one library are often alternatives. A pool that nobody has sized may serve only a
+   * script.
    */
-  private static List<Bound> ofEachLibrary(List<Bound> pools) {
-    Map<String, Bound> largest = new LinkedHashMap<>();
+  private static List<Bound> largestPerLibrary(List<Bound> pools) {
+    Map<String, Bound> largestByLibrary = new LinkedHashMap<>();
     pools.stream()
         .filter(it -> it.value().isWritten() && !it.value().isUnlimited())
-        .forEach(it -> largest.merge(it.program(), it, (a, b) -> b.amount() > a.amount() ? b : a));
-    return List.copyOf(largest.values());
+        .forEach(
+            it ->
+                largestByLibrary.merge(
+                    it.program(), it, (a, b) -> b.amount() > a.amount() ? b : a));
+    return List.copyOf(largestByLibrary.values());
   }
 
   private static boolean isApplication(Hop hop) {
@@ -156,28 +168,33 @@ final class ConnectionBudgets {
   }
 
   private Optional<Demand> demand(Hop hop, Bound pool) {
-    String id = hop.from().owner();
-    Optional<RuleSubject> client = DependencyGraph.of(design).node(id);
+    String clientId = hop.from().owner();
+    Optional<RuleSubject> client = DependencyGraph.of(design).node(clientId);
     boolean isApplication = isApplication(hop);
     if (client.isEmpty()) {
       return Optional.empty();
     }
+    // A process with fewer threads than pooled connections cannot fill its pool.
     Optional<Bound> threads =
-        count(id, Kind.THREADS).filter(it -> isApplication && it.amount() < pool.amount());
+        count(clientId, Kind.THREADS).filter(it -> isApplication && it.amount() < pool.amount());
+    // An unlimited pool gives no number unless the threads bound it.
     if (pool.value().isUnlimited() && threads.isEmpty()) {
       return Optional.empty();
     }
     Optional<Bound> workers =
-        either(
-            count(id, Kind.WORKERS).stream().toList(),
-            fact(client.get(), Kind.WORKERS, "", Attributes.PROCESSES));
+        limitOrFact(
+            count(clientId, Kind.WORKERS).stream().toList(),
+            boundFromFact(client.get(), Kind.WORKERS, "", Attributes.PROCESSES));
     return Optional.of(
         new Demand(
             pool, threads, workers.filter(unused -> isApplication), instances(client.get())));
   }
 
-  /** The pool that is a fact of a service is that of its database. */
-  private boolean isPooled(String server) {
+  /**
+   * Whether a service's pool-size fact can apply to this server. That fact describes the pool for
+   * its database, so other stores are excluded.
+   */
+  private boolean mayBePoolTarget(String server) {
     return design.cluster(server).map(store -> store.type() == ComponentType.DATABASE).orElse(true);
   }
 
@@ -185,7 +202,7 @@ final class ConnectionBudgets {
     return count(client.id(), Kind.INSTANCES)
         .or(
             () ->
-                fact(client, Kind.INSTANCES, "", Attributes.MEMBERS)
+                boundFromFact(client, Kind.INSTANCES, "", Attributes.MEMBERS)
                     .filter(unused -> !(client.fact(Attributes.MEMBERS) instanceof Fact.Unknown)));
   }
 
@@ -194,24 +211,33 @@ final class ConnectionBudgets {
         .filter(it -> it.isKnown() && !it.value().isUnlimited());
   }
 
-  /** Images often override a vendor's default where it cannot be seen. */
+  /**
+   * Whether the fact comes from the files. A vendor's default is not trusted, because images often
+   * override it where that cannot be seen.
+   */
   private static boolean isDetected(Fact<?> fact) {
     return fact.origins().stream().anyMatch(it -> !(it instanceof FactOrigin.VendorDefault));
   }
 
-  private static Optional<Bound> fact(
+  private static Optional<Bound> boundFromFact(
       RuleSubject owner, Kind kind, String setting, Attribute<Integer> attribute) {
     return Optional.of(owner.fact(attribute))
         .filter(it -> !it.isAbsent())
-        .map(it -> Bound.of(owner.id(), owner.id(), kind, setting, it));
+        .map(fact -> Bound.of(owner.id(), owner.id(), kind, setting, fact));
   }
 
-  /** A stated limit replaces a fact only if it is written and says something else. */
-  private static Optional<Bound> either(List<Bound> stated, Optional<Bound> fact) {
-    Optional<Bound> limit = Bound.largest(stated);
+  /**
+   * Chooses between the largest stated limit and a fact. The limit wins only if it is configured
+   * and differs from the fact, or if there is no fact.
+   */
+  private static Optional<Bound> limitOrFact(List<Bound> statedLimits, Optional<Bound> fact) {
+    Optional<Bound> limit = Bound.largest(statedLimits);
     return limit
         .filter(it -> it.value().isWritten())
-        .filter(it -> fact.filter(old -> old.isKnown() && old.amount() == it.amount()).isEmpty())
+        .filter(
+            it ->
+                fact.filter(factBound -> factBound.isKnown() && factBound.amount() == it.amount())
+                    .isEmpty())
         .or(() -> fact)
         .or(() -> limit);
   }

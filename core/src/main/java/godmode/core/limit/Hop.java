@@ -1,6 +1,9 @@
 package godmode.core.limit;
 
-/** The connections from one stage to the next. */
+/**
+ * The connections from one stage of a request's path to the next, such as from an ingress to a
+ * server.
+ */
 record Hop(Stage from, Stage to, Use use) {
   /** What the connections are for. */
   enum Use {

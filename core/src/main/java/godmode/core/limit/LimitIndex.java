@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** The stated limits of one deployment, and which of them are in effect. */
 final class LimitIndex {
   private final DependencyGraph graph;
-  private final Map<String, List<Limit>> byOwner = new LinkedHashMap<>();
+  private final Map<String, List<Limit>> limitsByOwner = new LinkedHashMap<>();
 
   LimitIndex(Design design) {
     this.graph = DependencyGraph.of(design);
@@ -28,19 +28,26 @@ final class LimitIndex {
         .filter(Limit.class::isInstance)
         .map(Limit.class::cast)
         .distinct()
-        .forEach(it -> byOwner.computeIfAbsent(it.owner(), unused -> new ArrayList<>()).add(it));
+        .forEach(
+            it -> limitsByOwner.computeIfAbsent(it.owner(), unused -> new ArrayList<>()).add(it));
   }
 
-  /** Everything that has limits, be it a node of the graph or not. */
+  /**
+   * Returns the ids of everything that has limits, including owners that are not nodes of the
+   * dependency graph.
+   */
   Set<String> owners() {
-    return byOwner.keySet();
+    return limitsByOwner.keySet();
   }
 
   List<Limit> of(String owner) {
-    return byOwner.getOrDefault(owner, List.of());
+    return limitsByOwner.getOrDefault(owner, List.of());
   }
 
-  /** What a server connects to, it connects to as the application. */
+  /**
+   * Returns the layer in which a limit applies. The outgoing connections of a server are those of
+   * the application, so their limits belong to its libraries.
+   */
   static Layer layerOf(Limit limit) {
     return limit.layer() == Layer.SERVER && limit.scope().side() == Side.CLIENT
         ? Layer.LIBRARY
@@ -49,7 +56,7 @@ final class LimitIndex {
 
   /** The components that the limits of a stage name as their targets. */
   List<String> namedTargets(Stage stage) {
-    return at(stage, Side.CLIENT)
+    return limitsAt(stage, Side.CLIENT)
         .filter(it -> !it.scope().target().isEmpty())
         .flatMap(it -> graph.targets(it.owner(), it.scope().target()).stream())
         .filter(target -> !target.equals(stage.owner()))
@@ -60,12 +67,12 @@ final class LimitIndex {
   /** The limits of the side that opens the connections of a hop. */
   List<Bound> ofClient(Hop hop, Kind kind) {
     return inEffect(
-        at(hop.from(), Side.CLIENT).filter(it -> it.kind() == kind && applies(it, hop)));
+        limitsAt(hop.from(), Side.CLIENT).filter(it -> it.kind() == kind && applies(it, hop)));
   }
 
   /** The limits of a stage towards those who connect to it. */
   List<Bound> ofServer(Stage stage, Kind kind) {
-    return inEffect(at(stage, Side.SERVER).filter(it -> it.kind() == kind));
+    return inEffect(limitsAt(stage, Side.SERVER).filter(it -> it.kind() == kind));
   }
 
   /** The limits of the processes of a component, in all its layers. */
@@ -74,14 +81,14 @@ final class LimitIndex {
         of(owner).stream().filter(it -> it.kind() == kind && it.scope().side() == Side.PROCESS));
   }
 
-  /** Whether somebody has written a value above the default of its program. */
+  /** Whether the value is configured, and above every finite default of its program. */
   boolean isRaised(Bound bound) {
     return bound.value().isWritten()
-        && bound.source() instanceof Bound.OfLimit stated
+        && bound.source() instanceof Bound.OfLimit limitSource
         && of(bound.owner()).stream()
             .filter(it -> it.value().origin() == Limit.Origin.DEFAULT && !it.value().isUnlimited())
             .filter(it -> it.product().equals(bound.program()) && it.kind() == bound.kind())
-            .filter(it -> it.scope().side() == stated.limit().scope().side())
+            .filter(it -> it.scope().side() == limitSource.limit().scope().side())
             .allMatch(it -> it.value().amount() < bound.amount());
   }
 
@@ -91,12 +98,15 @@ final class LimitIndex {
         .anyMatch(it -> it.product().equals(bound.program()) && it.scope().side() == Side.SERVER);
   }
 
-  private Stream<Limit> at(Stage stage, Side side) {
+  private Stream<Limit> limitsAt(Stage stage, Side side) {
     return of(stage.owner()).stream()
         .filter(it -> layerOf(it) == stage.layer() && it.scope().side() == side);
   }
 
-  /** An application has many clients. Without a target, it is unknown which one a limit is for. */
+  /**
+   * Whether a client's limit applies to a hop. An application has many clients, so its limit
+   * without a target counts only for forwarded requests, or as the size of its database pool.
+   */
   private boolean applies(Limit limit, Hop hop) {
     String target = limit.scope().target();
     if (!target.isEmpty()) {
@@ -111,19 +121,24 @@ final class LimitIndex {
     return graph
         .node(stage.owner())
         .map(DependencyGraph::typeOf)
+        // A node that keeps no state is a pooler or proxy in front of a database here.
         .filter(type -> type == ComponentType.DATABASE || !type.keepsState())
         .isPresent();
   }
 
   /** For each program and route, the limits that no other replaces. */
   private static List<Bound> inEffect(Stream<Limit> candidates) {
-    List<Limit> all = candidates.toList();
-    return all.stream()
-        .filter(limit -> all.stream().noneMatch(other -> replaces(other, limit)))
+    List<Limit> limits = candidates.toList();
+    return limits.stream()
+        .filter(limit -> limits.stream().noneMatch(other -> replaces(other, limit)))
         .map(Bound::of)
         .toList();
   }
 
+  /**
+   * Whether one limit overrides another of the same product. A limit for all routes also overrides
+   * the defaults of single routes.
+   */
   private static boolean replaces(Limit strong, Limit weak) {
     String route = strong.scope().route();
     boolean coversRoute =
@@ -136,14 +151,18 @@ final class LimitIndex {
 
   /** One detector may evaluate a line that another cannot read. */
   private static boolean resolves(Limit known, Limit unknown) {
-    SourceLocation read = known.setting().at();
-    SourceLocation unread = unknown.setting().at();
+    SourceLocation knownLocation = known.setting().at();
+    SourceLocation unknownLocation = unknown.setting().at();
     return known.value().isWritten()
         && !unknown.value().isKnown()
-        && read.file().equals(unread.file())
-        && read.line() == unread.line();
+        && knownLocation.file().equals(unknownLocation.file())
+        && knownLocation.line() == unknownLocation.line();
   }
 
+  /**
+   * Returns the precedence: a configured value beats any default, and after that a limit for one
+   * target beats a general one.
+   */
   private static int rank(Limit limit) {
     return (limit.value().origin() == Limit.Origin.DEFAULT ? 0 : 2)
         + (limit.scope().target().isEmpty() ? 0 : 1);

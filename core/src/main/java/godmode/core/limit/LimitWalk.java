@@ -16,14 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Walks the connections of one deployment once, and compares the limits at their ends. Where the
- * files allow several values, it takes the one that is least likely to conflict.
+ * Walks the connections of one deployment once, and compares the limits at their ends, such as the
+ * timeouts of a proxy and of the server behind it. Where the files allow several values, it takes
+ * the one that is least likely to conflict.
  */
 public final class LimitWalk {
   private final Design design;
   private final LimitIndex limits;
   private final RequestPaths paths;
-  private final Map<String, Set<Comparison>> byComponent = new HashMap<>();
+  private final Map<String, Set<Comparison>> comparisonsByComponent = new HashMap<>();
 
   private LimitWalk(Design design) {
     this.design = design;
@@ -49,7 +50,7 @@ public final class LimitWalk {
 
   /** The comparisons that concern a component, from the outermost hop inwards. */
   public List<Comparison> comparisons(String component, Comparison.Type... types) {
-    return byComponent.getOrDefault(component, Set.of()).stream()
+    return comparisonsByComponent.getOrDefault(component, Set.of()).stream()
         .filter(it -> List.of(types).contains(it.type()))
         .toList();
   }
@@ -78,22 +79,26 @@ public final class LimitWalk {
     return Bound.of(flow.owner(), flow.id(), kind, "", flow.fact(attribute));
   }
 
-  /** An HTTP server announces the end of a connection's lifetime, and a store does not. */
+  /**
+   * Compares how long both ends keep a connection open. An HTTP server announces the end of a
+   * connection's lifetime and a store does not, so only a store's lifetime is compared.
+   */
   private void compareReuse(Hop hop) {
     List<Bound> lifetimes = limits.ofClient(hop, Kind.LIFETIME);
-    List<Bound> unused = new ArrayList<>(limits.ofClient(hop, Kind.IDLE));
-    if (!unused.isEmpty() || hop.use() == Hop.Use.DATA) {
-      unused.addAll(lifetimes);
+    List<Bound> clientIdleTimes = new ArrayList<>(limits.ofClient(hop, Kind.IDLE));
+    // The lifetime of a connection also limits how long it can be idle.
+    if (!clientIdleTimes.isEmpty() || hop.use() == Hop.Use.DATA) {
+      clientIdleTimes.addAll(lifetimes);
     }
-    compareReuse(hop, unused, Kind.IDLE);
+    compareReuse(hop, clientIdleTimes, Kind.IDLE);
     if (hop.use() == Hop.Use.DATA) {
       compareReuse(hop, lifetimes, Kind.LIFETIME);
     }
   }
 
-  private void compareReuse(Hop hop, List<Bound> ofClient, Kind ofServer) {
-    Optional<Bound> client = Bound.smallest(ofClient);
-    Optional<Bound> server = Bound.largest(limits.ofServer(hop.to(), ofServer));
+  private void compareReuse(Hop hop, List<Bound> clientLimits, Kind serverKind) {
+    Optional<Bound> client = Bound.smallest(clientLimits);
+    Optional<Bound> server = Bound.largest(limits.ofServer(hop.to(), serverKind));
     if (client.isPresent()
         && server.isPresent()
         && isWorthComparing(hop, client.get(), server.get())) {
@@ -113,11 +118,16 @@ public final class LimitWalk {
         || !server.isDefault();
   }
 
-  /** A caller that gives up early is often intended, unless the callee was given more time. */
+  /**
+   * Compares how long callers wait with how long the target of a hop may work. A caller that gives
+   * up early is often intended, unless the callee was given more time.
+   */
   private void compareResponses(Hop hop) {
-    for (Bound work : limits.ofServer(hop.to(), Kind.RESPONSE)) {
-      if (isOnPurpose(work)) {
-        paths.endingWith(hop).forEach(path -> compareResponses(componentOf(hop), path, work));
+    for (Bound serverTimeout : limits.ofServer(hop.to(), Kind.RESPONSE)) {
+      if (mayBeRaisedOnPurpose(serverTimeout)) {
+        paths
+            .endingWith(hop)
+            .forEach(path -> compareResponses(componentOf(hop), path, serverTimeout));
       }
     }
     if (hop.to().layer() == Limit.Layer.SERVER) {
@@ -128,10 +138,11 @@ public final class LimitWalk {
                       .endingWith(hop)
                       .forEach(path -> compareResponses(componentOf(hop), path, call)));
     }
-    for (Bound work : limits.ofClient(hop, Kind.RESPONSE)) {
-      if (isOnPurpose(work) && hop.use() == Hop.Use.FORWARD) {
+    // A proxy whose timeout was raised needs the hops before it to wait that long too.
+    for (Bound proxyTimeout : limits.ofClient(hop, Kind.RESPONSE)) {
+      if (mayBeRaisedOnPurpose(proxyTimeout) && hop.use() == Hop.Use.FORWARD) {
         for (List<Hop> path : paths.endingWith(hop)) {
-          compareResponses(componentOf(hop), path.subList(0, path.size() - 1), work);
+          compareResponses(componentOf(hop), path.subList(0, path.size() - 1), proxyTimeout);
         }
       }
     }
@@ -140,10 +151,10 @@ public final class LimitWalk {
   /** A server that ends a request also ends the calls that its handler still waits for. */
   private void compareOwnCalls(RuleSubject workload) {
     Stage server = new Stage(workload.id(), Limit.Layer.SERVER);
-    Optional<Bound> request = Bound.largest(limits.ofServer(server, Kind.RESPONSE));
-    Optional<Bound> call = longestCall(workload.id());
-    if (request.isPresent() && call.isPresent()) {
-      add(Comparisons.response(workload.id(), List.of(request.get(), call.get())));
+    Optional<Bound> requestTimeout = Bound.largest(limits.ofServer(server, Kind.RESPONSE));
+    Optional<Bound> callTimeout = longestCall(workload.id());
+    if (requestTimeout.isPresent() && callTimeout.isPresent()) {
+      add(Comparisons.response(workload.id(), List.of(requestTimeout.get(), callTimeout.get())));
     }
   }
 
@@ -151,24 +162,29 @@ public final class LimitWalk {
     return Bound.largest(limits.ofProcess(owner, Kind.RESPONSE));
   }
 
-  /** No limit at all says that somebody else is meant to set one. */
-  private boolean isOnPurpose(Bound work) {
-    return !work.isKnown() || (limits.isRaised(work) && !work.value().isUnlimited());
+  /**
+   * Whether a time may have been raised deliberately. An unlimited time was not: it leaves the
+   * limit to another layer.
+   */
+  private boolean mayBeRaisedOnPurpose(Bound timeout) {
+    return !timeout.isKnown() || (limits.isRaised(timeout) && !timeout.value().isUnlimited());
   }
 
   /**
-   * An application that calls a service may use only its quick routes. Its limit counts if it then
-   * sends the request again, while the first is still running.
+   * Compares the callers on a path with the time that the work may take. An application that calls
+   * a service may use only its quick routes, so its limit counts only if it retries while the first
+   * request is still running.
    */
-  private void compareResponses(String component, List<Hop> path, Bound work) {
-    List<Bound> chain = new ArrayList<>(List.of(work));
-    String route = work.route();
+  private void compareResponses(String component, List<Hop> path, Bound workTimeout) {
+    List<Bound> chain = new ArrayList<>(List.of(workTimeout));
+    String route = workTimeout.route();
     for (int i = path.size() - 1; i >= 0; i--) {
       Hop hop = path.get(i);
       boolean isCall = hop.use() == Hop.Use.CALL;
       if (!isCall || retries(hop, route).filter(Bound::isKnown).isPresent()) {
         onRoute(limits.ofClient(hop, Kind.RESPONSE), route).ifPresent(it -> chain.add(0, it));
       }
+      // Earlier hops carry another request, which the application itself answers.
       if (isCall) {
         break;
       }
@@ -178,25 +194,30 @@ public final class LimitWalk {
     }
   }
 
-  /** Proxies repeat a request by default only if it fails early, so only written values count. */
-  private void compareAttempts(Hop last) {
-    if (onRoute(limits.ofClient(last, Kind.ATTEMPTS), "").isEmpty()) {
+  /**
+   * Multiplies the attempts on each path that ends with this hop. Proxies repeat a request by
+   * default only if it fails early, so only configured values count.
+   */
+  private void compareAttempts(Hop lastHop) {
+    if (onRoute(limits.ofClient(lastHop, Kind.ATTEMPTS), "").isEmpty()) {
       return;
     }
-    for (List<Hop> path : paths.endingWith(last)) {
+    for (List<Hop> path : paths.endingWith(lastHop)) {
       List<Bound> chain = new ArrayList<>();
       String route = "";
       for (int i = path.size() - 1; i >= 0; i--) {
         Optional<Bound> attempts = retries(path, i, route);
+        // A path whose last hop does not retry is compared at the hop that does.
         if (attempts.isEmpty() && i == path.size() - 1) {
           break;
         }
         attempts.ifPresent(it -> chain.add(0, it));
-        String narrowed = attempts.map(Bound::route).filter(it -> !it.isEmpty()).orElse(route);
-        route = path.get(i).use() == Hop.Use.CALL ? "" : narrowed;
+        String narrowedRoute = attempts.map(Bound::route).filter(it -> !it.isEmpty()).orElse(route);
+        // Before an application's own call, the request is another one with an unknown route.
+        route = path.get(i).use() == Hop.Use.CALL ? "" : narrowedRoute;
       }
       if (chain.size() > 1) {
-        add(Comparisons.attempts(componentOf(last), chain));
+        add(Comparisons.attempts(componentOf(lastHop), chain));
       }
     }
   }
@@ -221,7 +242,10 @@ public final class LimitWalk {
         .filter(it -> !it.isKnown() || (it.value().isWritten() && it.amount() > 1));
   }
 
-  /** The largest bound that some request below a route gets. */
+  /**
+   * Returns the largest bound that some request below a route gets: that of a more specific route,
+   * or of the longest prefix of this one.
+   */
   private static Optional<Bound> onRoute(List<Bound> bounds, String route) {
     int longestPrefix =
         bounds.stream()
@@ -232,20 +256,24 @@ public final class LimitWalk {
     return Bound.largest(
         bounds.stream()
             .filter(
-                it ->
-                    it.route().startsWith(route)
-                        || (route.startsWith(it.route()) && it.route().length() == longestPrefix))
+                bound ->
+                    bound.route().startsWith(route)
+                        || (route.startsWith(bound.route())
+                            && bound.route().length() == longestPrefix))
             .toList());
   }
 
   /**
-   * Requests usually end long before a server's default drain time, whereas a job runner needs its
-   * own to put unfinished jobs back. A drain without a limit takes as long as the work does.
+   * Compares the grace period with the time that a shutdown takes. The default drain time of a
+   * server is ignored, because requests usually end long before it; a job runner needs its own to
+   * put unfinished jobs back. A drain without a limit takes as long as the work does, which is
+   * unknown.
    */
   private void compareShutdown(RuleSubject workload) {
     String id = workload.id();
-    List<Bound> periods = limits.ofProcess(id, Kind.GRACE_PERIOD);
-    Optional<Bound> grace = Bound.largest(periods.stream().filter(Bound::isOfPlatform).toList());
+    List<Bound> gracePeriods = limits.ofProcess(id, Kind.GRACE_PERIOD);
+    Optional<Bound> platformGrace =
+        Bound.largest(gracePeriods.stream().filter(Bound::isOfPlatform).toList());
     List<Bound> drains =
         limits.ofProcess(id, Kind.DRAIN).stream()
             .filter(it -> !it.value().isUnlimited())
@@ -255,13 +283,14 @@ public final class LimitWalk {
     List<Bound> chain = new ArrayList<>();
     Bound.largest(limits.ofProcess(id, Kind.STOP_DELAY)).ifPresent(chain::add);
     Bound.largest(drains).ifPresent(chain::add);
-    if (grace.isPresent() && !chain.isEmpty()) {
-      chain.add(grace.get());
+    if (platformGrace.isPresent() && !chain.isEmpty()) {
+      chain.add(platformGrace.get());
       add(Comparisons.shutdown(id, chain));
     }
     // A process manager in the container starts to count only when the signal reaches it.
-    for (Bound wait : periods.stream().filter(it -> !it.isOfPlatform()).toList()) {
-      Bound.largest(drains).ifPresent(it -> add(Comparisons.shutdown(id, List.of(it, wait))));
+    for (Bound managerGrace : gracePeriods.stream().filter(it -> !it.isOfPlatform()).toList()) {
+      Bound.largest(drains)
+          .ifPresent(it -> add(Comparisons.shutdown(id, List.of(it, managerGrace))));
     }
   }
 
@@ -278,7 +307,7 @@ public final class LimitWalk {
   }
 
   private void add(Comparison comparison) {
-    byComponent
+    comparisonsByComponent
         .computeIfAbsent(comparison.component(), unused -> new LinkedHashSet<>())
         .add(comparison);
   }

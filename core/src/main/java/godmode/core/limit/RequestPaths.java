@@ -24,25 +24,28 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The dependency graph with one node for each layer of a component, and the ways on which requests
- * pass through it.
+ * The dependency graph with one node, called a stage, for each layer of a component (such as its
+ * ingress, proxy and server), and the paths on which requests pass through it.
  */
 final class RequestPaths {
-  /** Longer ways are cut off, and further ways to one hop are not tried. */
-  private static final int HOPS_MAX = 8;
 
-  private static final int PATHS_MAX = 64;
+  /** Longer paths are cut off, to bound the search. */
+  private static final int MAX_HOPS = 8;
+
+  /** Further paths to one hop are not tried, because their number can grow exponentially. */
+  private static final int MAX_PATHS = 64;
 
   private final Design design;
   private final DependencyGraph graph;
   private final LimitIndex limits;
-  private final Map<String, List<Stage>> stages = new HashMap<>();
+  private final Map<String, List<Stage>> stagesByOwner = new HashMap<>();
   private final Set<Hop> hops = new LinkedHashSet<>();
-  private final Map<Stage, List<Hop>> into = new HashMap<>();
+  private final Map<Stage, List<Hop>> hopsByTarget = new HashMap<>();
 
   /** The nodes that public requests pass on their way to a handler, each with the next ones. */
-  private final Map<String, Set<String>> fronts = new LinkedHashMap<>();
+  private final Map<String, Set<String>> nextNodesByFront = new LinkedHashMap<>();
 
+  /** The routes in application code, each as a pair of component and route. */
   private final Set<List<String>> routes = new HashSet<>();
 
   RequestPaths(Design design, LimitIndex limits) {
@@ -57,17 +60,21 @@ final class RequestPaths {
     Set<String> owners = new LinkedHashSet<>(limits.owners());
     graph.nodes().forEach(node -> owners.add(node.id()));
     owners.forEach(this::connect);
-    hops.forEach(hop -> into.computeIfAbsent(hop.to(), unused -> new ArrayList<>()).add(hop));
+    hops.forEach(
+        hop -> hopsByTarget.computeIfAbsent(hop.to(), unused -> new ArrayList<>()).add(hop));
   }
 
   private void add(Wiring.Entry entry) {
     if (entry.kind() == Wiring.EntryKind.ROUTE) {
       routes.add(List.of(entry.handler(), entry.function()));
     }
-    List<String> way = Stream.concat(entry.through().stream(), Stream.of(entry.handler())).toList();
-    for (int i = 1; i < way.size(); i++) {
-      if (!way.get(i).isEmpty() && !way.get(i).equals(way.get(i - 1))) {
-        fronts.computeIfAbsent(way.get(i - 1), unused -> new LinkedHashSet<>()).add(way.get(i));
+    List<String> path =
+        Stream.concat(entry.through().stream(), Stream.of(entry.handler())).toList();
+    for (int i = 1; i < path.size(); i++) {
+      if (!path.get(i).isEmpty() && !path.get(i).equals(path.get(i - 1))) {
+        nextNodesByFront
+            .computeIfAbsent(path.get(i - 1), unused -> new LinkedHashSet<>())
+            .add(path.get(i));
       }
     }
   }
@@ -78,7 +85,8 @@ final class RequestPaths {
 
   /** The hops that end at any stage of a component. */
   Stream<Hop> arrivingAt(String owner) {
-    return stagesOf(owner).stream().flatMap(it -> into.getOrDefault(it, List.of()).stream());
+    return stagesOf(owner).stream()
+        .flatMap(it -> hopsByTarget.getOrDefault(it, List.of()).stream());
   }
 
   /** The owners of the stages to which a stage passes requests. */
@@ -86,30 +94,31 @@ final class RequestPaths {
     return hops.stream().filter(it -> it.from().equals(stage)).map(it -> it.to().owner());
   }
 
-  /** The ways that end with a hop, each from its outermost caller. */
+  /** Returns the paths that end with a hop, each from its outermost caller. */
   List<List<Hop>> endingWith(Hop last) {
-    List<List<Hop>> found = new ArrayList<>();
-    extend(List.of(last), found);
-    return found;
+    List<List<Hop>> paths = new ArrayList<>();
+    extend(List.of(last), paths);
+    return paths;
   }
 
-  private void extend(List<Hop> path, List<List<Hop>> found) {
-    List<Hop> earlier =
+  private void extend(List<Hop> path, List<List<Hop>> paths) {
+    List<Hop> precedingHops =
         before(path.get(0)).stream()
-            .filter(hop -> path.stream().noneMatch(later -> isAt(hop.from(), later.to())))
+            // A hop from a stage that is already on the path would close a cycle.
+            .filter(hop -> path.stream().noneMatch(later -> isSameStage(hop.from(), later.to())))
             .toList();
-    if (earlier.isEmpty() || path.size() == HOPS_MAX) {
-      found.add(path);
+    if (precedingHops.isEmpty() || path.size() == MAX_HOPS) {
+      paths.add(path);
       return;
     }
-    for (Hop hop : earlier) {
-      if (found.size() < PATHS_MAX) {
-        extend(Stream.concat(Stream.of(hop), path.stream()).toList(), found);
+    for (Hop hop : precedingHops) {
+      if (paths.size() < MAX_PATHS) {
+        extend(Stream.concat(Stream.of(hop), path.stream()).toList(), paths);
       }
     }
   }
 
-  private static boolean isAt(Stage sender, Stage receiver) {
+  private static boolean isSameStage(Stage sender, Stage receiver) {
     return receiverOf(sender).equals(receiver);
   }
 
@@ -120,13 +129,16 @@ final class RequestPaths {
 
   /** The hops whose requests wait for this one. */
   private List<Hop> before(Hop hop) {
-    List<Hop> arriving = into.getOrDefault(receiverOf(hop.from()), List.of());
+    List<Hop> arriving = hopsByTarget.getOrDefault(receiverOf(hop.from()), List.of());
     return arriving.isEmpty() || hop.use() == Hop.Use.FORWARD || isMadeForRequest(hop)
         ? arriving
         : List.of();
   }
 
-  /** The calls of listeners and schedules, and those that may fail, hold up no request. */
+  /**
+   * Whether a route waits for this hop. The calls of listeners and schedules, and those that may
+   * fail, hold up no request.
+   */
   private boolean isMadeForRequest(Hop hop) {
     return graph.edgesFrom(hop.from().owner()).stream()
         .anyMatch(
@@ -137,52 +149,63 @@ final class RequestPaths {
   }
 
   private void connect(String owner) {
-    List<Stage> own = stagesOf(owner);
-    for (int i = 1; i < own.size(); i++) {
+    List<Stage> ownStages = stagesOf(owner);
+    for (int i = 1; i < ownStages.size(); i++) {
       hops.add(
-          new Hop(own.get(i - 1), own.get(i), isStore(owner) ? Hop.Use.DATA : Hop.Use.FORWARD));
+          new Hop(
+              ownStages.get(i - 1),
+              ownStages.get(i),
+              isStore(owner) ? Hop.Use.DATA : Hop.Use.FORWARD));
     }
-    Stage last = own.get(own.size() - 1);
-    Stage exit = last.layer() == Layer.SERVER ? new Stage(owner, Layer.LIBRARY) : last;
-    Set<String> forwarded = new LinkedHashSet<>(fronts.getOrDefault(owner, Set.of()));
-    Set<String> targets = new LinkedHashSet<>(forwarded);
+    Stage innermostStage = ownStages.get(ownStages.size() - 1);
+    Stage exitStage =
+        innermostStage.layer() == Layer.SERVER ? new Stage(owner, Layer.LIBRARY) : innermostStage;
+    Set<String> forwardedTargets =
+        new LinkedHashSet<>(nextNodesByFront.getOrDefault(owner, Set.of()));
+    Set<String> targets = new LinkedHashSet<>(forwardedTargets);
     for (DependencyLink link : graph.usesBy(owner)) {
       if (!link.kind().isAsynchronous()) {
         targets.add(link.target());
       }
       if (link.kind() == ConnectionKind.ROUTE) {
-        forwarded.add(link.target());
+        forwardedTargets.add(link.target());
       }
     }
-    targets.addAll(limits.namedTargets(exit));
-    targets.forEach(target -> leave(exit, target, forwarded.contains(target)));
-    for (Stage stage : own) {
-      limits.namedTargets(stage).forEach(target -> leave(stage, target, true));
+    targets.addAll(limits.namedTargets(exitStage));
+    targets.forEach(target -> addOutgoingHop(exitStage, target, forwardedTargets.contains(target)));
+    for (Stage stage : ownStages) {
+      limits.namedTargets(stage).forEach(target -> addOutgoingHop(stage, target, true));
     }
   }
 
-  private void leave(Stage from, String target, boolean forwards) {
+  private void addOutgoingHop(Stage from, String target, boolean forwards) {
+    // Only an application makes requests of its own; every other layer passes them on.
     Hop.Use use = forwards || from.layer() != Layer.LIBRARY ? Hop.Use.FORWARD : Hop.Use.CALL;
     hops.add(new Hop(from, entrance(target, from), isStore(target) ? Hop.Use.DATA : use));
   }
 
   /** Callers inside the deployment pass neither the load balancer nor the ingress of a target. */
   private Stage entrance(String target, Stage caller) {
-    Layer passed = graph.part(caller.owner()).isPresent() ? Layer.LOAD_BALANCER : caller.layer();
-    List<Stage> own = stagesOf(target);
-    return own.stream()
-        .filter(it -> it.layer().compareTo(passed) > 0 || it.layer().compareTo(Layer.MESH) >= 0)
+    // A shared part, such as a cloud load balancer, enters behind the load balancer layer.
+    Layer passedLayer =
+        graph.part(caller.owner()).isPresent() ? Layer.LOAD_BALANCER : caller.layer();
+    List<Stage> ownStages = stagesOf(target);
+    return ownStages.stream()
+        .filter(
+            it -> it.layer().compareTo(passedLayer) > 0 || it.layer().compareTo(Layer.MESH) >= 0)
         .findFirst()
-        .orElse(own.get(0));
+        .orElse(ownStages.get(0));
   }
 
   /** The stages that receive requests, the outermost first; at least one. */
   List<Stage> stagesOf(String owner) {
-    return stages.computeIfAbsent(
+    return stagesByOwner.computeIfAbsent(
         owner,
         unused -> {
           EnumSet<Layer> layers = EnumSet.noneOf(Layer.class);
           limits.of(owner).forEach(limit -> layers.add(LimitIndex.layerOf(limit)));
+          // The platform and the libraries receive no requests, but a library implies an
+          // application.
           layers.remove(Layer.PLATFORM);
           if (layers.remove(Layer.LIBRARY) || !endsWithProxy(owner, layers)) {
             layers.add(Layer.SERVER);
@@ -197,7 +220,9 @@ final class RequestPaths {
       return false;
     }
     Optional<Service> service = design.service(owner);
-    if (service.isEmpty() || fronts.containsKey(owner)) {
+    // A shared part, or a node that public requests only pass through, has no application of its
+    // own.
+    if (service.isEmpty() || nextNodesByFront.containsKey(owner)) {
       return true;
     }
     return layers.contains(Layer.PROXY)
@@ -205,12 +230,12 @@ final class RequestPaths {
             || graph.usesBy(owner).stream().anyMatch(it -> it.kind() == ConnectionKind.ROUTE));
   }
 
-  /** Whether it is a proxy with a pool, and not an application that has one beside it. */
+  /** Whether it is a pooler, such as PgBouncer, and not an application that has one beside it. */
   private boolean hasOnlyPool(String id) {
-    List<Limit> own = limits.of(id);
-    return own.stream()
+    List<Limit> ownLimits = limits.of(id);
+    return ownLimits.stream()
             .anyMatch(it -> it.layer() == Layer.PROXY && it.kind() == Limit.Kind.POOL_SIZE)
-        && own.stream().allMatch(it -> it.layer().compareTo(Layer.PROXY) <= 0);
+        && ownLimits.stream().allMatch(it -> it.layer().compareTo(Layer.PROXY) <= 0);
   }
 
   /** A store, a pooler, or a load balancer with nothing but stores behind it. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The name of a function, or a part of it.
+ * The name of a user function, such as "place an order", or a part of such a name.
  *
  * @param weight how much it matters to the business, from 1 to 5
  */
@@ -16,25 +16,33 @@ public record Phrase(String text, int weight) {
 
   private static final String ARTICLE = "the ";
 
-  /** A longer name does not fit above a column. */
+  /** A longer name does not fit into a column heading. */
   public static final int MAX_LENGTH = 26;
 
-  /** Words as the object of a verb. */
+  /**
+   * Returns the words as the object of a verb. A single known word takes its spelling from the
+   * vocabulary, as "order" becomes "orders".
+   */
   public static Phrase subject(List<String> words) {
-    Optional<Phrase> known = Vocabulary.SUBJECT.phraseOfLast(words);
-    return known
+    Optional<Phrase> knownSubject = Vocabulary.SUBJECT.phraseOfLast(words);
+    return knownSubject
         .filter(unused -> words.size() == 1)
         .orElseGet(
-            () -> new Phrase(String.join(" ", words), known.map(Phrase::weight).orElse(ORDINARY)));
+            () ->
+                new Phrase(
+                    String.join(" ", words), knownSubject.map(Phrase::weight).orElse(ORDINARY)));
   }
 
-  /** With a verb before it. If that is too long, the first words of the subject are left out. */
+  /**
+   * Returns this subject with a verb before it. If that is too long, the first words of the subject
+   * are left out.
+   */
   public Phrase after(String verb) {
-    String rest = text;
-    while (verb.length() + 1 + rest.length() > MAX_LENGTH && rest.contains(" ")) {
-      rest = rest.substring(rest.indexOf(' ') + 1);
+    String subject = text;
+    while (verb.length() + 1 + subject.length() > MAX_LENGTH && subject.contains(" ")) {
+      subject = subject.substring(subject.indexOf(' ') + 1);
     }
-    String name = verb + " " + rest;
+    String name = verb + " " + subject;
     return new Phrase(name.substring(0, Math.min(name.length(), MAX_LENGTH)), weight);
   }
 
@@ -52,7 +60,7 @@ public record Phrase(String text, int weight) {
     return text.startsWith(ARTICLE);
   }
 
-  /** The same for a subject and its plural. */
+  /** Returns a form that is the same for a subject and its plural. */
   public String stem() {
     return Vocabulary.stem(text);
   }

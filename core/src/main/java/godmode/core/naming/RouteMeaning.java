@@ -11,11 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the method, the path and the handler's name say about a route.
+ * What the method, the path and the handler's name say about an HTTP route: {@code POST /orders}
+ * means "place an order".
  *
  * @param subject the words for what it is about; empty if nothing says so
  * @param verb a verb that is true of it; empty if it is unknown whether it changes anything
  * @param phrase the name of a function that it is known to be, such as "sign in"
+ * @param isForOperators whether it serves operators or tools, as {@code /health} does
  */
 public record RouteMeaning(
     List<String> subject, String verb, Optional<Phrase> phrase, boolean isForOperators) {
@@ -25,9 +27,16 @@ public record RouteMeaning(
   private static final String VIEW = "view";
   private static final String SEND = "send";
   private static final String REGISTER = "register";
-  private static final Map<String, String> BY_METHOD =
+  private static final Map<String, String> VERBS_BY_METHOD =
       Map.of("POST", "create", "PUT", "update", "PATCH", "update", "DELETE", "delete");
+
+  /** Matches {@code GET /orders} and {@code /orders}. */
   private static final Pattern ROUTE = Pattern.compile("([A-Z]+ )?/.*");
+
+  /**
+   * Finds the start of a path parameter in any framework's syntax, such as {@code {id}}, {@code
+   * <id>} or {@code :id}.
+   */
   private static final Pattern PARAMETER = Pattern.compile("[{<:*(\\[$]");
 
   /** Whether an entry is a path, with or without a method before it. */
@@ -43,10 +52,11 @@ public record RouteMeaning(
   /** Whether a segment of its path says that it is not there for users. */
   public static boolean isInternal(String route) {
     return Stream.of(pathOf(route).toLowerCase(Locale.ROOT).split("/", -1))
+        // A plural, such as /admins, is a resource that users may manage.
         .anyMatch(it -> Vocabulary.INTERNAL_PATH.has(it) && !it.endsWith("s"));
   }
 
-  /** Empty for a route that takes all methods. */
+  /** Returns the HTTP method; empty for a route that takes all methods. */
   public static String methodOf(String route) {
     return route.substring(0, route.indexOf('/')).strip();
   }
@@ -60,24 +70,31 @@ public record RouteMeaning(
    * in {@code /shop/cart} and {@code /shop/orders}; empty if there is none.
    */
   public static String sharedPrefix(List<String> routes, ServiceName service) {
-    Map<String, Set<String>> below = new HashMap<>();
-    Map<String, Integer> counts = new HashMap<>();
+    Map<String, Set<String>> secondSegmentsByPrefix = new HashMap<>();
+    Map<String, Integer> routeCountsByPrefix = new HashMap<>();
     for (String route : routes) {
-      String[] parts = pathOf(route).split("/", -1);
-      if (parts.length > 2
-          && !PARAMETER.matcher(parts[2]).find()
-          && !nouns(Vocabulary.wordsOf(parts[2])).isEmpty()) {
-        below.computeIfAbsent(parts[1], unused -> new HashSet<>()).add(parts[2]);
-        counts.merge(parts[1], 1, Integer::sum);
+      String[] segments = pathOf(route).split("/", -1);
+      // Index 0 is the empty text before the leading slash, 1 the prefix and 2 what follows it.
+      if (segments.length > 2
+          && !PARAMETER.matcher(segments[2]).find()
+          && !nouns(Vocabulary.wordsOf(segments[2])).isEmpty()) {
+        secondSegmentsByPrefix
+            .computeIfAbsent(segments[1], unused -> new HashSet<>())
+            .add(segments[2]);
+        routeCountsByPrefix.merge(segments[1], 1, Integer::sum);
       }
     }
-    return counts.keySet().stream()
+    return routeCountsByPrefix.keySet().stream()
+        // A prefix covers at least four fifths of the routes, and more than two different things.
         .filter(
-            it ->
-                5 * counts.getOrDefault(it, 0) >= 4 * routes.size()
-                    && below.getOrDefault(it, Set.of()).size() > 2)
+            prefix ->
+                5 * routeCountsByPrefix.getOrDefault(prefix, 0) >= 4 * routes.size()
+                    && secondSegmentsByPrefix.getOrDefault(prefix, Set.of()).size() > 2)
+        // A segment that is a subject itself, such as /orders, must stay a part of the name.
         .filter(
-            it -> !Vocabulary.SUBJECT.has(it) && !service.subject().contains(Vocabulary.stem(it)))
+            prefix ->
+                !Vocabulary.SUBJECT.has(prefix)
+                    && !service.subject().contains(Vocabulary.stem(prefix)))
         .map(it -> "/" + it + "/")
         .findFirst()
         .orElse("");
@@ -97,17 +114,19 @@ public record RouteMeaning(
             .map(it -> Vocabulary.without(Vocabulary.wordsOf(it), Vocabulary.FILLER))
             .filter(it -> !it.isEmpty() && !it.equals(service.product()))
             .toList();
-    List<String> last = segments.isEmpty() ? List.of() : segments.get(segments.size() - 1);
+    List<String> lastSegment = segments.isEmpty() ? List.of() : segments.get(segments.size() - 1);
     List<String> subject = subject(segments, handler, service);
     boolean isAboutSubject =
-        nouns(last).isEmpty()
-            || Phrase.subject(nouns(last)).stem().equals(Phrase.subject(subject).stem());
+        nouns(lastSegment).isEmpty()
+            || Phrase.subject(nouns(lastSegment)).stem().equals(Phrase.subject(subject).stem());
     boolean endsWithParameter = PARAMETER.matcher(path.substring(path.lastIndexOf('/'))).find();
     String verb = verb(method, segments, handler, isAboutSubject, endsWithParameter);
+    // A reading route is first named by its subject, and a changing one by its action.
     Optional<Phrase> phrase =
         verb.equals(VIEW)
-            ? phrase(verb, subject, last, service).or(() -> action(segments, true))
-            : action(segments, false).or(() -> phrase(verb, subject, last, service));
+            ? phrase(verb, subject, lastSegment, service).or(() -> action(segments, true))
+            : action(segments, false).or(() -> phrase(verb, subject, lastSegment, service));
+    // A POST below a first segment such as /webhooks is a call from another system.
     Optional<Phrase> callback =
         segments.size() > 1 && method.equals("POST")
             ? Vocabulary.CALLBACK.phraseOfLast(segments.get(0))
@@ -119,7 +138,7 @@ public record RouteMeaning(
         !segments.isEmpty() && isForOperators(segments.get(0)));
   }
 
-  /** The same route, known to show nothing that users come for. */
+  /** Returns the same route, marked as one that does not serve users. */
   public RouteMeaning forOperators() {
     return new RouteMeaning(subject, verb, phrase, true);
   }
@@ -138,13 +157,14 @@ public record RouteMeaning(
     return !verb.isEmpty() && !reads();
   }
 
-  private static boolean isForOperators(List<String> first) {
-    return Vocabulary.TOOL_PATH.has(first.get(0)) && !Vocabulary.SUBJECT.hasAny(first);
+  private static boolean isForOperators(List<String> firstSegment) {
+    return Vocabulary.TOOL_PATH.has(firstSegment.get(0))
+        && !Vocabulary.SUBJECT.hasAny(firstSegment);
   }
 
   /**
-   * The first segment with a noun, unless a later one is about money. Without any, the controller
-   * or the service can name it.
+   * Returns the nouns of the first segment that has any, unless a later one is about money. Without
+   * any, the controller or the service can name the subject.
    */
   private static List<String> subject(
       List<List<String>> segments, String handler, ServiceName service) {
@@ -153,8 +173,9 @@ public record RouteMeaning(
     if (!subjects.isEmpty()) {
       return subjects.stream().filter(RouteMeaning::isMoney).findFirst().orElse(subjects.get(0));
     }
-    List<String> owner = Vocabulary.wordsOf(handler.substring(0, handler.lastIndexOf('.') + 1));
-    return Stream.of(Vocabulary.without(owner, Vocabulary.FILLER), service.subject())
+    List<String> controllerWords =
+        Vocabulary.wordsOf(handler.substring(0, handler.lastIndexOf('.') + 1));
+    return Stream.of(Vocabulary.without(controllerWords, Vocabulary.FILLER), service.subject())
         .filter(it -> Vocabulary.SUBJECT.phraseOfLast(it).isPresent())
         .findFirst()
         .orElse(List.of());
@@ -178,19 +199,24 @@ public record RouteMeaning(
         .anyMatch(kind -> kind.phrase(word).filter(it -> it.text().equals(word)).isPresent());
   }
 
-  /** One of the last two segments is the action, or begins with it as {@code LoginUser} does. */
+  /**
+   * Finds a known action in the last two segments: the whole segment or, unless the route only
+   * reads, its first word, as in {@code LoginUser}.
+   */
   private static Optional<Phrase> action(List<List<String>> segments, boolean reads) {
     return segments.stream()
         .skip(Math.max(0, segments.size() - 2))
         .flatMap(words -> Stream.of(String.join("", words), reads ? "" : words.get(0)))
+        // A plural, such as /logins, lists things and is no action.
         .filter(it -> !it.endsWith("s"))
         .flatMap(it -> Vocabulary.ACTION.phrase(it).stream())
         .reduce((first, last) -> last);
   }
 
   private static Optional<Phrase> phrase(
-      String verb, List<String> subject, List<String> last, ServiceName service) {
-    if (last.equals(List.of(REGISTER))
+      String verb, List<String> subject, List<String> lastSegment, ServiceName service) {
+    // To register means to sign up, unless something other than a person is registered.
+    if (lastSegment.equals(List.of(REGISTER))
         && (subject.isEmpty() || Vocabulary.PERSON.hasAny(subject))) {
       return Vocabulary.ACTION.phrase("signup");
     }
@@ -218,16 +244,16 @@ public record RouteMeaning(
       String handler,
       boolean isAboutSubject,
       boolean endsWithParameter) {
-    Optional<String> written =
+    Optional<String> verbInPath =
         segments.stream()
             .map(it -> it.get(0))
             .filter(RouteMeaning::isVerb)
             .reduce((first, last) -> last);
-    if (written.isEmpty() && !BY_METHOD.containsKey(method)) {
+    if (verbInPath.isEmpty() && !VERBS_BY_METHOD.containsKey(method)) {
       return method.isEmpty() ? "" : VIEW;
     }
     Optional<String> verb =
-        written.or(
+        verbInPath.or(
             () ->
                 Vocabulary.wordsOf(handler.substring(handler.lastIndexOf('.') + 1)).stream()
                     .limit(1)
@@ -236,8 +262,10 @@ public record RouteMeaning(
     if (verb.filter(Vocabulary.READING::has).isPresent()) {
       return VIEW;
     }
+    // A POST to one item, such as /orders/{id}, may just as well change it.
     boolean mayCreate = !method.equals("POST") || !endsWithParameter;
-    return verb.or(() -> Optional.ofNullable(BY_METHOD.get(method)).filter(unused -> mayCreate))
+    return verb.or(
+            () -> Optional.ofNullable(VERBS_BY_METHOD.get(method)).filter(unused -> mayCreate))
         .filter(unused -> isAboutSubject)
         .orElse(MANAGE);
   }

@@ -7,14 +7,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The things that a route is about. In {@code /projects/{id}/events}, a project only holds them.
+ * The things that a route is about. In {@code /projects/{id}/events}, these are the events; the
+ * project only contains them.
  *
- * @param mentioned the words after the last thing that only holds others
+ * @param method the HTTP method; empty if the route takes all
+ * @param mentioned the words after the last thing that only contains others
  * @param collection the last segment without parameters, if that is one noun; else empty
  * @param isAboutOne whether its path ends with a parameter
  */
 public record RouteNouns(
     String method, List<String> mentioned, String collection, boolean isAboutOne) {
+
+  /**
+   * Finds the start of a path parameter in any framework's syntax, such as {@code {id}}, {@code
+   * <id>} or {@code :id}.
+   */
   private static final Pattern PARAMETER = Pattern.compile("[{<:*(\\[$]");
 
   public RouteNouns {
@@ -23,7 +30,7 @@ public record RouteNouns(
 
   public static RouteNouns of(String route) {
     List<String> mentioned = new ArrayList<>();
-    List<String> last = List.of();
+    List<String> lastWords = List.of();
     boolean isAfterParameter = false;
     for (String segment : RouteMeaning.pathOf(route).split("/", -1)) {
       List<String> words =
@@ -31,24 +38,29 @@ public record RouteNouns(
       if (PARAMETER.matcher(segment).find()) {
         isAfterParameter = true;
       } else if (!words.isEmpty()) {
+        // The words before a parameter only name the container.
         if (isAfterParameter) {
           mentioned.clear();
         }
         isAfterParameter = false;
-        last = words;
+        lastWords = words;
         mentioned.addAll(words);
       } else if (!segment.isEmpty() && !Vocabulary.CREATING.hasAny(Vocabulary.wordsOf(segment))) {
-        last = List.of();
+        // A filler such as /me hides the collection, whereas /orders/create is still about orders.
+        lastWords = List.of();
       }
     }
     return new RouteNouns(
         RouteMeaning.methodOf(route),
         mentioned,
-        last.size() == 1 && isThing(last.get(0)) ? last.get(0) : "",
+        lastWords.size() == 1 && isThing(lastWords.get(0)) ? lastWords.get(0) : "",
         isAfterParameter);
   }
 
-  /** Nearly every product has accounts and settings, so they tell nothing about this one. */
+  /**
+   * Whether a word names something specific to this product. Verbs do not, and nearly every product
+   * has accounts and settings. A plural such as "imports" is a noun.
+   */
   private static boolean isThing(String word) {
     return Stream.of(
                 Vocabulary.PERSON,
@@ -82,10 +94,12 @@ public record RouteNouns(
   /** Whether the name of a system contains its collection, as "linkding" does for links. */
   public boolean isInName(String system) {
     String stem = Vocabulary.stem(collection);
+    // A stem of three letters or fewer would be found in unrelated names.
     return stem.length() > 3 && system.toLowerCase(Locale.ROOT).contains(stem);
   }
 
   private static boolean isSame(String word, String noun) {
+    // A plural differs by one letter, so the length rules out most words without computing stems.
     return Math.abs(word.length() - noun.length()) <= 1
         && Vocabulary.stem(word).equals(Vocabulary.stem(noun));
   }

@@ -14,21 +14,23 @@ import java.util.stream.Stream;
 /**
  * What the name of a service says about its work.
  *
+ * @param words the words of the name, in lower case
  * @param product those of its words that name the whole system, as "shop" in {@code shop-worker}
  */
 public record ServiceName(List<String> words, List<String> product) {
   /** The names of all services of a deployment, by their ids. */
   public static Map<String, ServiceName> allOf(Design design) {
-    List<ServiceName> own =
+    List<ServiceName> applicationNames =
         design.services().stream()
             .filter(it -> it.type() == ComponentType.SERVICE || it.type() == ComponentType.WEB_APP)
             .map(it -> of(it.id()))
             .toList();
-    Map<String, Long> counts =
-        own.stream()
+    Map<String, Long> servicesPerWord =
+        applicationNames.stream()
             .flatMap(it -> it.subject().stream())
             .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
-    List<String> system = Vocabulary.wordsOf(design.id());
+    List<String> systemWords = Vocabulary.wordsOf(design.id());
+    // A product's name is no common word, and is in the system's name or in most service names.
     Predicate<String> namesProduct =
         word ->
             word.length() > 2
@@ -38,7 +40,8 @@ public record ServiceName(List<String> words, List<String> product) {
                         Vocabulary.TO_SERVE,
                         Vocabulary.TOOL_ALONE)
                     .noneMatch(it -> it.has(word))
-                && (system.contains(word) || isShared(counts.getOrDefault(word, 0L), own));
+                && (systemWords.contains(word)
+                    || isShared(servicesPerWord.getOrDefault(word, 0L), applicationNames));
     Map<String, ServiceName> names = new HashMap<>();
     for (Service service : design.services()) {
       ServiceName name = of(service.id());
@@ -49,9 +52,13 @@ public record ServiceName(List<String> words, List<String> product) {
     return names;
   }
 
-  /** Of the several words of a single service, none is known to name the product. */
-  private static boolean isShared(long count, List<ServiceName> all) {
-    return 2 * count > all.size() && (all.size() > 1 || all.get(0).subject().size() == 1);
+  /**
+   * Whether a word occurs in more than half of the service names. If the only service has several
+   * words, none is known to name the product.
+   */
+  private static boolean isShared(long occurrences, List<ServiceName> serviceNames) {
+    return 2 * occurrences > serviceNames.size()
+        && (serviceNames.size() > 1 || serviceNames.get(0).subject().size() == 1);
   }
 
   /** The only word in the name of a system that can name its product. */
@@ -61,15 +68,15 @@ public record ServiceName(List<String> words, List<String> product) {
     return words.stream().filter(it -> words.size() == 1 && it.length() > 2).findFirst();
   }
 
-  /** A name by itself. */
+  /** Splits a name into words, without knowing the product. */
   public static ServiceName of(String id) {
     return new ServiceName(
         Vocabulary.wordsOf(id).stream()
             .flatMap(
-                it ->
-                    Vocabulary.ROLE.has(it)
-                        ? Stream.of(it)
-                        : Vocabulary.SUFFIX.splitOff(it).stream())
+                word ->
+                    Vocabulary.ROLE.has(word)
+                        ? Stream.of(word)
+                        : Vocabulary.SUFFIX.splitOff(word).stream())
             .toList(),
         List.of());
   }
@@ -92,10 +99,12 @@ public record ServiceName(List<String> words, List<String> product) {
 
   /** Whether it is there for developers or operators, as tests, builds and consoles are. */
   public boolean isTool() {
-    List<String> rest = subject().isEmpty() ? words : subject();
+    List<String> significantWords = subject().isEmpty() ? words : subject();
     return Vocabulary.TOOL.hasAny(words.stream().filter(it -> !product.contains(it)).toList())
+        // The first two words are joined, because a tool's name can be written with a separator.
         || Vocabulary.TOOL_ALONE.has(String.join("", words.subList(0, Math.min(2, words.size()))))
-        || (!rest.isEmpty() && rest.stream().allMatch(Vocabulary.TOOL_ALONE::has));
+        || (!significantWords.isEmpty()
+            && significantWords.stream().allMatch(Vocabulary.TOOL_ALONE::has));
   }
 
   public boolean isWorker() {
@@ -128,7 +137,10 @@ public record ServiceName(List<String> words, List<String> product) {
     return isSite() || isGateway() || Vocabulary.API.hasAny(words);
   }
 
-  /** For requests of which nothing is known but the service that answers them. */
+  /**
+   * Returns the function name for requests of which nothing is known but the service that answers
+   * them.
+   */
   public Phrase use() {
     return mailService().orElseGet(this::useByName);
   }
@@ -141,23 +153,25 @@ public record ServiceName(List<String> words, List<String> product) {
   }
 
   /** This name, or that of the product if it has no more than words such as "app". */
-  public ServiceName orProduct(Optional<String> word) {
+  public ServiceName orProduct(Optional<String> productName) {
     boolean saysNothing =
         product.isEmpty() && subject().isEmpty() && (isGateway() || !servesRequests());
-    return saysNothing && word.isPresent() ? new ServiceName(words, List.of(word.get())) : this;
+    return saysNothing && productName.isPresent()
+        ? new ServiceName(words, List.of(productName.get()))
+        : this;
   }
 
   private Phrase useByName() {
-    Optional<Phrase> known = Vocabulary.TO_SERVE.phraseOfLast(subject());
-    if (known.isPresent() && !isSite()) {
-      return known.get();
+    Optional<Phrase> knownFunction = Vocabulary.TO_SERVE.phraseOfLast(subject());
+    if (knownFunction.isPresent() && !isSite()) {
+      return knownFunction.get();
     }
-    Optional<Phrase> managed = Vocabulary.SUBJECT.phraseOfLast(subject());
-    if (managed.isPresent() && !isSite() && !isGateway()) {
+    Optional<Phrase> knownSubject = Vocabulary.SUBJECT.phraseOfLast(subject());
+    if (knownSubject.isPresent() && !isSite() && !isGateway()) {
       return Phrase.subject(subject()).after(RouteMeaning.MANAGE);
     }
     if (!subject().isEmpty() && !isSite() && !isGateway()) {
-      return service("use");
+      return genericPhrase("use");
     }
     if (!subject().isEmpty() && isSite()) {
       return new Phrase("the " + String.join(" ", subject()) + " site", Phrase.ORDINARY)
@@ -167,14 +181,15 @@ public record ServiceName(List<String> words, List<String> product) {
     if (!product.isEmpty() && subject().isEmpty() && !isApi) {
       return new Phrase(String.join(" ", product), Phrase.ORDINARY).after("use");
     }
-    String what = isApi ? "api" : isSite() ? "website" : "application";
-    return new Phrase("use the " + what, Phrase.ORDINARY);
+    String noun = isApi ? "api" : isSite() ? "website" : "application";
+    return new Phrase("use the " + noun, Phrase.ORDINARY);
   }
 
   /**
-   * For its background work; empty if neither its name nor its channel says what that is.
+   * Returns the function name for its background work; empty if neither its name nor its channel
+   * says what that is.
    *
-   * @param channel the only one from which it receives, or else empty
+   * @param channel the only topic or queue from which it receives, or else empty
    */
   public Optional<Phrase> work(String channel) {
     if (!subject().isEmpty()) {
@@ -187,16 +202,16 @@ public record ServiceName(List<String> words, List<String> product) {
                       .map(unused -> Phrase.subject(subject()).after("process")))
           .or(
               () ->
-                  Optional.of(new Phrase(service("run").text(), Phrase.MINOR))
+                  Optional.of(new Phrase(genericPhrase("run").text(), Phrase.MINOR))
                       .filter(unused -> !isWorker() && !isScheduler()));
     }
-    List<String> carried =
+    List<String> channelWords =
         Vocabulary.without(Vocabulary.wordsOf(channel), Vocabulary.FILLER, Vocabulary.MESSAGING);
-    return carried.size() != 1
+    return channelWords.size() != 1
         ? Optional.empty()
         : Vocabulary.TO_WORK
-            .phraseOfLast(carried)
-            .or(() -> Vocabulary.SUBJECT.phraseOfLast(carried).map(it -> it.after("process")));
+            .phraseOfLast(channelWords)
+            .or(() -> Vocabulary.SUBJECT.phraseOfLast(channelWords).map(it -> it.after("process")));
   }
 
   /** Whether its name is that of a known business step, such as notifications. */
@@ -204,10 +219,11 @@ public record ServiceName(List<String> words, List<String> product) {
     return Vocabulary.TO_WORK.phraseOfLast(subject()).isPresent();
   }
 
-  private Phrase service(String verb) {
+  private Phrase genericPhrase(String verb) {
     int weight =
         Vocabulary.SUBJECT.phraseOfLast(subject()).map(Phrase::weight).orElse(Phrase.MINOR);
     Phrase subject = new Phrase(String.join(" ", subject()), weight);
+    // A name such as service-one reads as "use service one".
     if (subject().stream().allMatch(Vocabulary.NUMBERING::has)) {
       return subject.after(verb + " service");
     }

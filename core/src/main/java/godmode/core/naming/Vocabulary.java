@@ -14,44 +14,92 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The rows of {@code words.tsv}. */
+/**
+ * The kinds of words in {@code words.tsv}, from which user functions get their names. Each constant
+ * looks up the words of its kind; a word also stands for its plural.
+ */
 enum Vocabulary {
+
+  /** Words of paths and handlers that say nothing about their subject, such as "api". */
   FILLER,
+
+  /** Words of channel names that say nothing about their subject, such as "queue". */
   MESSAGING,
+
+  /** Words of service names that say nothing about their work, such as "svc". */
   ROLE,
   SITE,
   API,
   GATEWAY,
+
+  /** Words for a service that signs users in. */
   GATEKEEPER,
+
+  /** Words that are also found at the end of another, as in "orderservice". */
   SUFFIX,
   SCHEDULER,
   WORKER,
+
+  /** Words that mark a service as a tool wherever they occur in its name, such as "e2e". */
   TOOL,
+
+  /** Words that mark a service as a tool only if they are its whole name, such as "backup". */
   TOOL_ALONE,
+
+  /** First path segments that are not for users, such as "health". */
   TOOL_PATH,
+
+  /** Path segments that only services or operators request, such as "admin". */
   INTERNAL_PATH,
   READING,
   CREATING,
   CHANGING,
+
+  /** Path segments that name a function by themselves, such as "login". */
   ACTION,
+
+  /** First path segments under which other systems call back, such as "webhook". */
   CALLBACK,
   PERSON,
+
+  /** Things that most products have, such as "profile". */
   COMMONPLACE,
+
+  /** Words that only tell services apart, as in "service-one". */
   NUMBERING,
+
+  /** What creating a subject is called: "place an order" for "order". */
   TO_CREATE,
+
+  /** What sending a subject is called: "send notifications". */
   TO_SEND,
+
+  /** What reading a subject is called: "browse products". */
   TO_READ,
+
+  /** What background work on a subject is called: "process payments". */
   TO_WORK,
+
+  /** What all the work of a service is called: "sign in" for "auth". */
   TO_SERVE,
   MAIL_SERVER,
+
+  /** Words in a repository's name that do not name its product, such as "demo". */
   REPOSITORY,
+
+  /** Business subjects, spelled as they are after a verb. */
   SUBJECT;
 
   private static final int SHORTEST_WORD = 3;
+
+  /** Matches the word boundaries in {@code order-api}, {@code orderApi} and {@code HTTPServer}. */
   private static final Pattern BETWEEN_WORDS =
       Pattern.compile("[^\\p{L}\\p{N}]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
+
+  /** Matches a number or an API version, such as {@code 2} or {@code v1beta1}. */
   private static final Pattern NUMBER = Pattern.compile("v?\\d+((alpha|beta)\\d*)?");
-  private static final Map<Vocabulary, Map<String, Phrase>> ROWS = read();
+
+  private static final Map<Vocabulary, Map<String, Phrase>> PHRASES_BY_KIND = read();
 
   /** The words of a name in any spelling, in lower case and without numbers and versions. */
   static List<String> wordsOf(String name) {
@@ -64,14 +112,14 @@ enum Vocabulary {
 
   /** The words that are of none of these kinds. */
   static List<String> without(List<String> words, Vocabulary... kinds) {
-    List<String> rest = new ArrayList<>(words);
+    List<String> remainingWords = new ArrayList<>(words);
     for (Vocabulary kind : kinds) {
-      rest.removeIf(kind::has);
+      remainingWords.removeIf(kind::has);
     }
-    return List.copyOf(rest);
+    return List.copyOf(remainingWords);
   }
 
-  /** The same for a word and its plural. It need not be a word itself. */
+  /** Returns a form that is the same for a word and its plural. It need not be a word itself. */
   static String stem(String word) {
     return word.endsWith("s") ? word.substring(0, word.length() - 1) : word;
   }
@@ -80,7 +128,9 @@ enum Vocabulary {
     return phrase(word).isPresent();
   }
 
-  /** A word without its suffix and that suffix, as for "orderservice"; else the word alone. */
+  /**
+   * Splits words of this kind off the end of a word: "orderservice" gives "order" and "service".
+   */
   List<String> splitOff(String word) {
     for (int i = SHORTEST_WORD; i <= word.length() - SHORTEST_WORD; i++) {
       if (has(word.substring(i))) {
@@ -101,20 +151,23 @@ enum Vocabulary {
   }
 
   Optional<Phrase> phrase(String word) {
-    Map<String, Phrase> own = ROWS.getOrDefault(this, Map.of());
-    Phrase exact = own.get(word);
-    return Optional.ofNullable(exact == null ? own.get(stem(word)) : exact);
+    Map<String, Phrase> phrasesByWord = PHRASES_BY_KIND.getOrDefault(this, Map.of());
+    Phrase exact = phrasesByWord.get(word);
+    return Optional.ofNullable(exact == null ? phrasesByWord.get(stem(word)) : exact);
   }
 
-  /** That of the last word, which is the head of a compound: an order payment is a payment. */
+  /**
+   * Returns the phrase of the last word, which is the head of a compound: an order payment is a
+   * payment.
+   */
   Optional<Phrase> phraseOfLast(List<String> words) {
     return words.isEmpty() ? Optional.empty() : phrase(words.get(words.size() - 1));
   }
 
   private static Map<Vocabulary, Map<String, Phrase>> read() {
     Map<Vocabulary, Map<String, Phrase>> rows = new HashMap<>();
-    try (InputStream in = Vocabulary.class.getResourceAsStream("words.tsv")) {
-      new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+    try (InputStream stream = Vocabulary.class.getResourceAsStream("words.tsv")) {
+      new String(Objects.requireNonNull(stream).readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> !line.startsWith("#"))
           .forEach(line -> add(line.split("\t", -1), rows));
@@ -124,6 +177,10 @@ enum Vocabulary {
     return rows;
   }
 
+  /**
+   * Adds one row. Its cells are the kind, the words and, optionally, the text and weight of their
+   * phrase.
+   */
   private static void add(String[] cells, Map<Vocabulary, Map<String, Phrase>> rows) {
     Vocabulary kind = valueOf(cells[0].toUpperCase(Locale.ROOT).replace('-', '_'));
     for (String word : cells[1].split(" ", -1)) {

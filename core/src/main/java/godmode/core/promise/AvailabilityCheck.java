@@ -17,7 +17,10 @@ import godmode.core.review.Fix;
 import godmode.core.vocabulary.SharedPhrases;
 import java.util.List;
 
-/** Whether a function goes on, or refuses work, as its promise says. */
+/**
+ * Checks whether a user function continues or refuses work during a failure, as the design record
+ * requires.
+ */
 final class AvailabilityCheck {
   private static final int NAMES_SHOWN = 3;
 
@@ -33,14 +36,15 @@ final class AvailabilityCheck {
     this.fault = impact.fault().orElse(Fault.MEMBER);
   }
 
+  /** Returns the requirement as text, such as "keep working if one instance fails". */
   String need(FunctionPromise.OnFailure allowed) {
     return (allowed == FunctionPromise.OnFailure.KEEPS_WORKING ? "keep working" : "accept work")
         + " if one "
-        + unit()
+        + failureDomain()
         + " fails";
   }
 
-  private String unit() {
+  private String failureDomain() {
     return fault == Fault.MEMBER ? "instance" : fault.toString();
   }
 
@@ -51,7 +55,7 @@ final class AvailabilityCheck {
           case WORKS ->
               Provision.of(
                   Requirement.Status.MET,
-                  "Nothing that it is known to need stops with one " + unit() + ".");
+                  "Nothing that it is known to need stops with one " + failureDomain() + ".");
           case DEGRADED ->
               Provision.of(Requirement.Status.MET, "It works without " + component + ".");
           case UNKNOWN ->
@@ -71,6 +75,7 @@ final class AvailabilityCheck {
   }
 
   private String cause() {
+    // Only the first clause of the reason is shown.
     return impact.because().split("; ", 2)[0];
   }
 
@@ -89,6 +94,9 @@ final class AvailabilityCheck {
         impact.certain(), opening + component + ": " + cause() + ".", fix, impact.evidence());
   }
 
+  /**
+   * Checks the requirement that the function refuses work when a dependency is unreachable (CP).
+   */
   Provision refusing() {
     TradeOff tradeOff = behavior.tradeOff();
     if (!tradeOff.hasDependencies()) {
@@ -98,24 +106,25 @@ final class AvailabilityCheck {
       return Provision.of(Requirement.Status.NOT_CHECKED, "It has no caller that it could refuse.");
     }
     if (tradeOff.awaited().isEmpty()) {
-      String names = names(tradeOff.deferred());
+      String deferredNames = names(tradeOff.deferred());
       boolean isCertain = tradeOff.deferred().stream().anyMatch(ComponentNeed::certain);
       return Provision.gap(
           isCertain,
-          (isCertain ? "It goes on without " : "It may go on without ") + names + ".",
-          Fix.needsDecision("Wait for " + names + ", and return an error if that fails."),
+          (isCertain ? "It goes on without " : "It may go on without ") + deferredNames + ".",
+          Fix.needsDecision("Wait for " + deferredNames + ", and return an error if that fails."),
           evidence(tradeOff.deferred()));
     }
-    List<ComponentNeed> awaited = surest(tradeOff.awaited());
+    List<ComponentNeed> awaited = preferCertain(tradeOff.awaited());
     Provision provision =
         tradeOff.isCertain()
             ? Provision.of(Requirement.Status.MET, "It waits for " + names(awaited) + ".")
             : Provision.unknown(
                 "It is unknown whether it waits for " + names(awaited) + ".",
-                declaring(awaited.get(0), "waits"));
+                declarationHint(awaited.get(0), "waits"));
     return provision.at(evidence(awaited));
   }
 
+  /** Checks the requirement that the function continues when a dependency is unreachable (AP). */
   Provision continuing() {
     TradeOff tradeOff = behavior.tradeOff();
     if (!tradeOff.hasDependencies()) {
@@ -126,7 +135,7 @@ final class AvailabilityCheck {
               Requirement.Status.MET, "It does not wait for " + names(tradeOff.deferred()) + ".")
           .at(evidence(tradeOff.deferred()));
     }
-    List<ComponentNeed> awaited = surest(tradeOff.awaited());
+    List<ComponentNeed> awaited = preferCertain(tradeOff.awaited());
     Fix fallback =
         Fix.needsDecision(
             "Queue the work for "
@@ -149,7 +158,7 @@ final class AvailabilityCheck {
   }
 
   /** The hint for the first edge of unknown type on the way to a component. */
-  private static String declaring(ComponentNeed need, String type) {
+  private static String declarationHint(ComponentNeed need, String edgeType) {
     Step step = need.step();
     while (step.previous() != null && !step.previous().certain()) {
       step = step.previous();
@@ -158,14 +167,14 @@ final class AvailabilityCheck {
     return "If it does, list "
         + step.component()
         + " under "
-        + DesignRecordKey.of("needs.*." + type, caller)
+        + DesignRecordKey.of("needs.*." + edgeType, caller)
         + " in the design record.";
   }
 
   /** The certain ones, if there are any. */
-  private static List<ComponentNeed> surest(List<ComponentNeed> needs) {
-    List<ComponentNeed> certain = needs.stream().filter(ComponentNeed::certain).toList();
-    return certain.isEmpty() ? needs : certain;
+  private static List<ComponentNeed> preferCertain(List<ComponentNeed> needs) {
+    List<ComponentNeed> certainNeeds = needs.stream().filter(ComponentNeed::certain).toList();
+    return certainNeeds.isEmpty() ? needs : certainNeeds;
   }
 
   private static String names(List<ComponentNeed> needs) {

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The requirements of one function in one deployment. A part of the promise that allows everything,
- * such as {@code may-stop}, is none.
+ * The requirements of one user function in one deployment. They come from its promise, which is
+ * what the design record demands of it. A part of the promise that allows everything, such as
+ * {@code may-stop}, gives no requirement.
  */
 public final class FunctionRequirements {
   private final Design design;
@@ -31,17 +32,17 @@ public final class FunctionRequirements {
     this.function = function;
   }
 
-  /** The worst first. */
+  /** Returns the requirements, the worst first. */
   public List<Requirement> all() {
     Optional<FunctionBehavior> behavior =
         FunctionBehavior.allOf(design).stream()
             .filter(
-                it ->
-                    it.name().equals(function.name())
-                        && it.function().covers().equals(function.covers()))
+                candidate ->
+                    candidate.name().equals(function.name())
+                        && candidate.function().covers().equals(function.covers()))
             .findFirst();
     if (behavior.isEmpty()) {
-      return List.of(missing());
+      return List.of(notFoundRequirement());
     }
     AvailabilityCheck availability = new AvailabilityCheck(design, behavior.get());
     WorkCheck work = new WorkCheck(design, behavior.get());
@@ -49,20 +50,20 @@ public final class FunctionRequirements {
     return Stream.of(
             promise
                 .mayLose()
-                .filter(may -> !may)
+                .filter(isAllowed -> !isAllowed)
                 .map(
                     unused ->
-                        row(
+                        requirement(
                             Requirement.Kind.FUNCTION_LOSS,
                             DeclaredFunction.MAY_LOSE,
                             "keep all work that it has accepted",
                             work.loss())),
             promise
                 .mayRepeat()
-                .filter(may -> !may)
+                .filter(isAllowed -> !isAllowed)
                 .map(
                     unused ->
-                        row(
+                        requirement(
                             Requirement.Kind.FUNCTION_REPEAT,
                             DeclaredFunction.MAY_REPEAT,
                             "take effect only once",
@@ -71,12 +72,12 @@ public final class FunctionRequirements {
                 .onFailure()
                 .filter(it -> it != FunctionPromise.OnFailure.MAY_STOP)
                 .map(
-                    it ->
-                        row(
+                    allowedEffect ->
+                        requirement(
                             Requirement.Kind.FUNCTION_AVAILABILITY,
                             DeclaredFunction.ON_FAILURE,
-                            availability.need(it),
-                            availability.onFailure(it))),
+                            availability.need(allowedEffect),
+                            availability.onFailure(allowedEffect))),
             promise.unreachable().map(it -> unreachable(it, availability)))
         .flatMap(Optional::stream)
         .sorted(Comparator.comparing(Requirement::status))
@@ -85,7 +86,7 @@ public final class FunctionRequirements {
 
   private Requirement unreachable(FunctionPromise.WhenUnreachable choice, AvailabilityCheck check) {
     boolean refuses = choice == FunctionPromise.WhenUnreachable.REFUSE;
-    return row(
+    return requirement(
         Requirement.Kind.FUNCTION_PARTITION,
         DeclaredFunction.UNREACHABLE,
         refuses
@@ -94,7 +95,7 @@ public final class FunctionRequirements {
         refuses ? check.refusing() : check.continuing());
   }
 
-  private Requirement missing() {
+  private Requirement notFoundRequirement() {
     String path = DesignRecordKey.of(DeclaredFunction.COVERS, function.name());
     Provision provision =
         function.covers().isEmpty()
@@ -108,7 +109,7 @@ public final class FunctionRequirements {
                 "List its routes or services under "
                     + path
                     + ", or remove the function. 'godmode distributed --failures' prints their names.");
-    return row(
+    return requirement(
         Requirement.Kind.FUNCTION_PRESENCE,
         function.fact(DeclaredFunction.FIRST_COVERED),
         path,
@@ -116,9 +117,9 @@ public final class FunctionRequirements {
         provision);
   }
 
-  private Requirement row(
+  private Requirement requirement(
       Requirement.Kind kind, Attribute<?> part, String need, Provision provision) {
-    return row(
+    return requirement(
         kind,
         function.fact(part),
         DesignRecordKey.of(part.record(), function.name()),
@@ -126,9 +127,9 @@ public final class FunctionRequirements {
         provision);
   }
 
-  private Requirement row(
+  private Requirement requirement(
       Requirement.Kind kind, Fact<?> promise, String path, String need, Provision provision) {
-    List<Fact<?>> missing =
+    List<Fact<?>> missingFacts =
         provision.status() == Requirement.Status.UNKNOWN
             ? List.of(
                 new Fact.Unknown<>(promise.attribute(), function.name(), clause(provision.have())))
@@ -144,31 +145,35 @@ public final class FunctionRequirements {
         path,
         promise,
         provision.evidence(),
-        missing);
+        missingFacts);
   }
 
+  /**
+   * Turns a sentence into a clause: the first letter becomes lower case, and the final period is
+   * dropped.
+   */
   private static String clause(String sentence) {
     return Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1, sentence.length() - 1);
   }
 
   /** The worst requirement as the outcome of a rule; empty if the promise requires nothing. */
   public Optional<RuleOutcome> outcome() {
-    List<Requirement> all = all();
-    return all.stream()
+    List<Requirement> requirements = all();
+    return requirements.stream()
         .filter(requirement -> requirement.status() != Requirement.Status.NOT_CHECKED)
         .findFirst()
-        .or(() -> all.stream().findFirst())
-        .map(requirement -> requirement.outcome().withEvidence(grounds(requirement)));
+        .or(() -> requirements.stream().findFirst())
+        .map(requirement -> requirement.outcome().withEvidence(supportingFacts(requirement)));
   }
 
-  private static List<SupportingFact> grounds(Requirement requirement) {
+  private static List<SupportingFact> supportingFacts(Requirement requirement) {
     return requirement.evidence().stream()
         .limit(1)
         .map(
-            at ->
+            location ->
                 new SupportingFact(
                     clause(requirement.have()),
-                    new FactOrigin.Detected(at, "function", InferenceLevel.STATED)))
+                    new FactOrigin.Detected(location, "function", InferenceLevel.STATED)))
         .toList();
   }
 }

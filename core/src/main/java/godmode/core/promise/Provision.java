@@ -7,19 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a function provides for one part of its promise.
+ * How a user function behaves today, compared with one thing that the design record requires of it.
  *
- * @param have one sentence
+ * @param have one sentence about the present behavior
+ * @param change what would meet the requirement, or make its status known
  * @param evidence the most telling place first
  */
 record Provision(
     Requirement.Status status, String have, Optional<Fix> change, List<SourceLocation> evidence) {
-  /** One that needs no change. */
+
+  /** Creates a result that needs no change. */
   static Provision of(Requirement.Status status, String have) {
     return new Provision(status, have, Optional.empty(), List.of());
   }
 
-  /** A gap that is not certain is only a risk. */
+  /** Creates an unmet requirement, which is only at risk if the gap is not certain. */
   static Provision gap(boolean isCertain, String have, Fix change, List<SourceLocation> evidence) {
     return new Provision(
         isCertain ? Requirement.Status.BROKEN : Requirement.Status.AT_RISK,

@@ -20,41 +20,50 @@ import java.util.Optional;
 public final class Requirements {
   private Requirements() {}
 
-  /** Those of a review, each in the environments where it applies, the worst first. */
+  /**
+   * Returns the requirements of a review, each in the environments where it applies, the worst
+   * first.
+   */
   public static List<Requirement> of(Review review) {
     List<Design> designs = review.designs();
-    RequirementEnvironments environments = new RequirementEnvironments(designs);
-    FunctionEnvironments functions = new FunctionEnvironments(designs, review.topology());
-    List<Requirement> all = new ArrayList<>();
+    RequirementEnvironments storeEnvironments = new RequirementEnvironments(designs);
+    FunctionEnvironments functionEnvironments =
+        new FunctionEnvironments(designs, review.topology());
+    List<Requirement> requirements = new ArrayList<>();
     for (Design design : designs) {
       design.clusters().stream()
-          .filter(store -> environments.covers(design, store))
-          .forEach(store -> all.addAll(new StoreRequirements(design, store).all()));
+          .filter(store -> storeEnvironments.covers(design, store))
+          .forEach(store -> requirements.addAll(new StoreRequirements(design, store).all()));
       design.operations().stream()
-          .filter(operation -> environments.covers(design, operation))
-          .forEach(operation -> duplicates(design, operation).ifPresent(all::add));
+          .filter(operation -> storeEnvironments.covers(design, operation))
+          .forEach(operation -> duplicates(design, operation).ifPresent(requirements::add));
     }
     for (Design design : designs) {
       design.functions().stream()
-          .filter(function -> functions.covers(design, function))
-          .forEach(function -> all.addAll(new FunctionRequirements(design, function).all()));
+          .filter(function -> functionEnvironments.covers(design, function))
+          .forEach(
+              function -> requirements.addAll(new FunctionRequirements(design, function).all()));
     }
-    all.sort(Comparator.comparing(Requirement::status).thenComparing(Requirement::kind));
-    return List.copyOf(all);
+    requirements.sort(Comparator.comparing(Requirement::status).thenComparing(Requirement::kind));
+    return List.copyOf(requirements);
   }
 
-  /** That an operation takes effect once; empty if the record is silent or a repeat is harmless. */
+  /**
+   * Returns the requirement that an operation takes effect only once; empty if the record does not
+   * mention duplicates or calls them harmless.
+   */
   public static Optional<Requirement> duplicates(Design design, BusinessOperation operation) {
     Fact<String> handling = operation.fact(Attributes.DUPLICATES);
     if (handling.isAbsent() || handling.value().equals(Optional.of("harmless"))) {
       return Optional.empty();
     }
+    // A declared mechanism is not verified in the code, so it never counts as met.
     Requirement.Status status =
         handling
             .value()
             .map(
-                how ->
-                    how.equals("not-handled")
+                mechanism ->
+                    mechanism.equals("not-handled")
                         ? Requirement.Status.BROKEN
                         : Requirement.Status.NOT_CHECKED)
             .orElse(Requirement.Status.UNKNOWN);
@@ -69,7 +78,10 @@ public final class Requirements {
             design.environment(),
             status,
             "take effect only once when it is retried",
-            handling.value().map(Requirements::handling).orElse("Nobody knew what a retry does."),
+            handling
+                .value()
+                .map(Requirements::describeHandling)
+                .orElse("Nobody knew what a retry does."),
             Optional.of(fix).filter(unused -> status.isGap()),
             DesignRecordKey.of(Attributes.DUPLICATES.record(), operation.id()),
             handling,
@@ -77,10 +89,10 @@ public final class Requirements {
             List.of(handling)));
   }
 
-  private static String handling(String word) {
+  private static String describeHandling(String mechanism) {
     String unverified = " godmode does not verify this in the code.";
     return "According to the design record, "
-        + switch (word) {
+        + switch (mechanism) {
           case "idempotency-key" -> "the caller sends an idempotency key." + unverified;
           case "unique-key" -> "a unique key rejects the duplicate." + unverified;
           case "deduplicated" -> "the receiver remembers what it has processed." + unverified;

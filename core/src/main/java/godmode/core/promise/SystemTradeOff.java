@@ -14,11 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The CAP and PACELC choices of the functions of the main deployment, taken together.
+ * The CAP and PACELC choices of the user functions of the main deployment, taken together.
  *
- * @param choices of the functions for which an answer or a certain edge decides
- * @param classes of those among them that behave as they should
+ * @param choices the CAP choices of the functions for which an answer or a certain edge decides
+ * @param classes the PACELC classes of those among them that behave as they should
  * @param unknown how many functions need something over an edge of unknown type only
+ * @param usesNetwork whether the deployment has any connection or store
  */
 public record SystemTradeOff(
     Set<FunctionPromise.WhenUnreachable> choices,
@@ -30,7 +31,10 @@ public record SystemTradeOff(
     classes = Set.copyOf(classes);
   }
 
-  /** Empty where the decisions about data make the choice, or still have to. */
+  /**
+   * Returns the choices of the functions; empty if the decisions about data determine the system's
+   * choice, or still have to.
+   */
   public static Optional<SystemTradeOff> of(Review review) {
     SystemConsistency consistency = SystemConsistency.of(review.designs(), review.declared());
     if (!consistency.contradictions().isEmpty()
@@ -38,12 +42,14 @@ public record SystemTradeOff(
       return Optional.empty();
     }
     Design design = new FunctionEnvironments(review.designs(), review.topology()).designs().get(0);
+    // Without declared functions, a decision about partitions of the data takes precedence.
     if (design.functions().isEmpty()
         && consistency.data().stream().anyMatch(guarantee -> !guarantee.partition().isEmpty())) {
       return Optional.empty();
     }
     boolean isAnswered =
         design.functions().stream().anyMatch(it -> it.promise().unreachable().isPresent());
+    // Data with a single copy has no CAP choice of its own, so the functions decide.
     return isAnswered || consistency.data().stream().allMatch(DataClassGuarantee::isSingle)
         ? Optional.of(ofFunctions(design))
         : Optional.empty();
@@ -54,13 +60,13 @@ public record SystemTradeOff(
     Set<Pacelc> classes = new HashSet<>();
     int unknown = 0;
     for (FunctionBehavior behavior : FunctionBehavior.allOf(design)) {
-      TradeOff today = behavior.tradeOff();
+      TradeOff currentTradeOff = behavior.tradeOff();
       Optional<FunctionPromise.WhenUnreachable> choice =
           behavior.function().promise().unreachable().or(() -> behavior.asPromise().unreachable());
       choice.ifPresent(choices::add);
-      if (choice.isPresent() && choice.equals(today.choice())) {
-        today.pacelc().ifPresent(classes::add);
-      } else if (choice.isEmpty() && today.hasDependencies()) {
+      if (choice.isPresent() && choice.equals(currentTradeOff.choice())) {
+        currentTradeOff.pacelc().ifPresent(classes::add);
+      } else if (choice.isEmpty() && currentTradeOff.hasDependencies()) {
         unknown++;
       }
     }
