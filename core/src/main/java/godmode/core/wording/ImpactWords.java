@@ -11,7 +11,7 @@ import java.util.List;
 /** The words for effects and recoveries that reports, risks, questions and documents share. */
 public final class ImpactWords {
   /** Shorter times are given in seconds. */
-  private static final int MINUTES_FROM = 120;
+  private static final int MIN_SECONDS_FOR_MINUTES = 120;
 
   /** A sentence names this many, and counts the rest if that is shorter. */
   private static final int NAMES_SHOWN = 2;
@@ -25,6 +25,7 @@ public final class ImpactWords {
       case DEGRADED -> be(certain, plural) + " degraded";
       case LATE -> be(certain, plural) + " late";
       case UNKNOWN -> plural ? "have an unknown outcome" : "has an unknown outcome";
+      // Any count above one selects the plural form.
       case STOPS -> verb(plural ? 2 : 1, certain, "stop");
     };
   }
@@ -55,8 +56,12 @@ public final class ImpactWords {
     };
   }
 
-  /** The same before a list of components: {@code stops without}. */
+  /**
+   * What the outage does to a function, to stand before a list of components: {@code stops
+   * without}.
+   */
   public static String without(ComponentNeed need, boolean isBackgroundWork) {
+    // A function that also answers requests is not paused as a whole; only its listener is.
     boolean isOfListener = need.effect() == ComponentNeed.Effect.PAUSED && !isBackgroundWork;
     String words = (isOfListener ? "its listener " : "") + phrase(need);
     String extent = extent(need);
@@ -117,8 +122,8 @@ public final class ImpactWords {
   }
 
   /** A regular verb for a number of subjects: {@code stops}, {@code stop} or {@code may stop}. */
-  public static String verb(int subjects, boolean certain, String verb) {
-    return !certain ? "may " + verb : subjects == 1 ? verb + "s" : verb;
+  public static String verb(int subjectCount, boolean certain, String verb) {
+    return !certain ? "may " + verb : subjectCount == 1 ? verb + "s" : verb;
   }
 
   private static String be(boolean certain, boolean plural) {
@@ -137,28 +142,31 @@ public final class ImpactWords {
     };
   }
 
-  /** The same with a space before it, for a sentence; empty unless it says when the effect ends. */
+  /**
+   * The {@link #duration} with a space before it, for a sentence; empty unless it says when the
+   * effect ends.
+   */
   public static String lasting(Recovery recovery) {
-    boolean isOpen = recovery.mode() != Recovery.Mode.MANUAL && recovery.seconds().isEmpty();
-    return isOpen ? "" : (" " + duration(recovery)).stripTrailing();
+    boolean isEndUnknown = recovery.mode() != Recovery.Mode.MANUAL && recovery.seconds().isEmpty();
+    return isEndUnknown ? "" : (" " + duration(recovery)).stripTrailing();
   }
 
   private static String time(long seconds) {
-    return seconds < MINUTES_FROM
+    return seconds < MIN_SECONDS_FOR_MINUTES
         ? SharedPhrases.count(seconds, "second")
         : SharedPhrases.count(Math.round(seconds / 60.0), "minute");
   }
 
   /** The backup of a store with its reason, and its protection. */
   public static String backup(StoreRecovery store) {
-    String backup =
+    String backupKind =
         switch (store.backup()) {
           case CONTINUOUS -> "point-in-time recovery: ";
           case PERIODIC -> "periodic: ";
           case NONE -> "switched off: ";
           case NOT_FOUND -> "";
         };
-    return backup + store.because() + (store.isProtected() ? "; protected from deletion" : "");
+    return backupKind + store.because() + (store.isProtected() ? "; protected from deletion" : "");
   }
 
   /** The subjects of a sentence: {@code a and b}, or {@code a, b and 3 more}. */
@@ -173,6 +181,7 @@ public final class ImpactWords {
 
   /** A clause about a component, with its name in place of "it". */
   public static String naming(String component, String clause) {
+    // The clauses of the failure model call the component "it", as in "it has one replica".
     if (clause.startsWith("it ")) {
       return component + clause.substring("it".length());
     }

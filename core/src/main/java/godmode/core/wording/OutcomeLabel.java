@@ -37,15 +37,17 @@ public enum OutcomeLabel {
   }
 
   public static OutcomeLabel of(StoreAnalysis store, Fault fault) {
+    // On one host, the loss of a node takes everything, whatever the store does.
     if (fault == Fault.NODE && store.isOnOneHost()) {
       return ONE_HOST;
     }
     return store.outcome(fault).map(it -> of(it, store.isCache())).orElse(NOT_APPLICABLE);
   }
 
-  public static OutcomeLabel of(FailureOutcome outcome, boolean cache) {
+  public static OutcomeLabel of(FailureOutcome outcome, boolean isCache) {
     boolean certain = outcome.certain();
-    Loss loss = cache ? Loss.NONE : outcome.loss();
+    // A cache can be refilled, so the loss of its data does no harm.
+    Loss loss = isCache ? Loss.NONE : outcome.loss();
     if (loss == Loss.ALL) {
       return certain ? ALL_LOST : MAY_LOSE_ALL;
     }
@@ -86,6 +88,7 @@ public enum OutcomeLabel {
 
   /** Whether readers will ask why: the outcome is harmful or unknown. */
   public boolean needsReason() {
+    // The harmful labels are declared before UNKNOWN.
     return compareTo(UNKNOWN) <= 0;
   }
 }

@@ -12,25 +12,27 @@ public final class ProductNames {
   private ProductNames() {}
 
   /**
-   * Such as {@code PostgreSQL on Amazon RDS}; empty if it is unknown, or the name of the store
-   * already tells. A managed service that is a product of its own has no second name.
+   * The product of a store, such as {@code PostgreSQL on Amazon RDS}; empty if it is unknown, or
+   * the name of the store already tells. A managed service that is a product of its own has no
+   * second name.
    */
   public static String of(Cluster store) {
-    Optional<String> service = store.fact(Attributes.MANAGED_SERVICE).value();
+    Optional<String> managedService = store.fact(Attributes.MANAGED_SERVICE).value();
     Optional<Technology> product = store.technology().filter(it -> !contains(store.id(), it.id()));
-    if (service.isEmpty()) {
+    if (managedService.isEmpty()) {
       return product.map(Technology::name).orElse("");
     }
     return product
-        .filter(it -> !contains(service.get(), it.id()))
+        .filter(it -> !contains(managedService.get(), it.id()))
+        // A serverless service, such as DynamoDB, is a product of its own.
         .filter(
-            it ->
+            technology ->
                 !store
                     .fact(Attributes.REPLICATION_FAMILY)
                     .value()
                     .equals(Optional.of(ReplicationFamily.SERVERLESS)))
-        .map(it -> it.name() + " on " + service.get())
-        .orElse(service.get());
+        .map(it -> it.name() + " on " + managedService.get())
+        .orElse(managedService.get());
   }
 
   private static boolean contains(String name, String word) {

@@ -9,7 +9,9 @@ import godmode.core.failure.StoreAnalysis;
 import godmode.core.failure.Writes;
 import java.util.Set;
 
-/** Whether a store recovers from a fault by itself, and how long that takes. */
+/**
+ * Describes in a sentence whether a store recovers from a fault by itself, and how long that takes.
+ */
 public final class RecoveryDescription {
   private RecoveryDescription() {}
 
@@ -26,25 +28,26 @@ public final class RecoveryDescription {
     return switch (outcome.writes()) {
       case UNKNOWN -> "";
       case SPLIT -> "When the network heals. Check for conflicting writes.";
-      case CONTINUE -> continuing(store, outcome);
-      case STOP -> stopped(store, outcome);
+      case CONTINUE -> whenWritesContinue(store, outcome);
+      case STOP -> whenWritesStop(store, outcome);
     };
   }
 
-  private static String continuing(StoreAnalysis store, FailureOutcome outcome) {
+  private static String whenWritesContinue(StoreAnalysis store, FailureOutcome outcome) {
     if (outcome.pauseSeconds().isPresent()) {
       return "Automatic, in about " + outcome.pauseSeconds().getAsLong() + " s.";
     }
     if (outcome.fault() == Fault.RESTART) {
       return "Automatic. It is down until it has started.";
     }
+    // Without an automatic failover, only the end of the partition brings isolated members back.
     if (outcome.fault() == Fault.PARTITION && !store.replication().automaticFailover().is(true)) {
       return "When the network heals.";
     }
     return "Automatic; the time was not determined.";
   }
 
-  private static String stopped(StoreAnalysis store, FailureOutcome outcome) {
+  private static String whenWritesStop(StoreAnalysis store, FailureOutcome outcome) {
     Set<Cause> causes = outcome.causes();
     if (causes.contains(Cause.CLIENT_DOES_NOT_FOLLOW)) {
       return "When its clients reach the new primary.";
@@ -65,11 +68,11 @@ public final class RecoveryDescription {
               ? "When its coordinator is back."
               : causes.contains(Cause.NO_FAILOVER)
                   ? "When the primary is back, or a person promotes a replica."
-                  : restart(store);
+                  : afterCrash(store);
     };
   }
 
-  private static String restart(StoreAnalysis store) {
+  private static String afterCrash(StoreAnalysis store) {
     if (store.isOnKubernetes()) {
       return "Kubernetes restarts a crashed member. Writes resume when it is ready.";
     }
