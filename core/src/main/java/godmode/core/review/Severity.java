@@ -47,10 +47,10 @@ public enum Severity {
    * for a cluster exist.
    */
   public static Severity forLowRedundancy(Environment environment, RuleSubject workload) {
-    boolean local =
+    boolean runsOnOneHost =
         (workload instanceof Cluster cluster && cluster.onOneHost())
             || (workload instanceof Service service && service.onOneHost());
-    if (environment.isForDevelopment() || local) {
+    if (environment.isForDevelopment() || runsOnOneHost) {
       return INFO;
     }
     return environment.isProduction() ? ERROR : WARNING;

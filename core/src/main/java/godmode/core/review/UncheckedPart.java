@@ -14,7 +14,8 @@ import java.util.Optional;
  */
 public record UncheckedPart(
     String subject, String what, String why, String action, Optional<SourceLocation> at) {
-  /** The list in the design record of what a person has checked instead. */
+
+  /** The key of the design record's list of parts that a person has checked instead. */
   public static final String REVIEWED = "reviewed";
 
   /** Its component or file, as {@link #REVIEWED} names it; empty for the system as a whole. */

@@ -12,7 +12,7 @@ public record UndecidedRuleResult(
     missing = List.copyOf(missing);
   }
 
-  /** The same rule and subject in a further environment. */
+  /** Merges this result with that of the same rule and subject in another environment. */
   UndecidedRuleResult and(UndecidedRuleResult other) {
     return new UndecidedRuleResult(
         rule, subject, joined(environments, other.environments), joined(missing, other.missing));

@@ -7,14 +7,17 @@ import godmode.core.fact.Attributes;
 final class UnusedCodeDowngrade {
   private UnusedCodeDowngrade() {}
 
+  /** Lowers a violation to a remark if its code is unused or only used by tests. */
   static RuleOutcome tell(RuleOutcome outcome, CodeFlow flow) {
-    String by = flow.fact(Attributes.ONLY_USED_BY).value().orElse("");
-    return by.isEmpty() || !(outcome instanceof RuleOutcome.Violated violation)
+    String onlyUsedBy = flow.fact(Attributes.ONLY_USED_BY).value().orElse("");
+    return onlyUsedBy.isEmpty() || !(outcome instanceof RuleOutcome.Violated violation)
         ? outcome
-        : violation.restated(Severity.INFO, violation.what() + "; " + words(by));
+        : violation.restated(Severity.INFO, violation.what() + "; " + describeUse(onlyUsedBy));
   }
 
-  private static String words(String by) {
-    return by.equals("tests") ? "only tests use its class" : "nothing here uses its class yet";
+  private static String describeUse(String onlyUsedBy) {
+    return onlyUsedBy.equals("tests")
+        ? "only tests use its class"
+        : "nothing here uses its class yet";
   }
 }

@@ -41,7 +41,7 @@ final class AcceptedByFunctions {
       return false;
     }
     if (risk.isOutageOfComponent()) {
-      return mayStop(risk);
+      return allFunctionsMayStop(risk);
     }
     return switch (risk.damage()) {
       case LOST_MESSAGES -> isAllowed(risk, FunctionPromise.MAY_LOSE, FunctionPromise::mayLose);
@@ -50,17 +50,20 @@ final class AcceptedByFunctions {
     };
   }
 
-  /** A route that belongs to no function of the record has accepted nothing. */
-  private boolean mayStop(Risk risk) {
-    Set<String> hit =
+  /**
+   * Whether all functions that the outage hits may stop. A route that belongs to no function of the
+   * record has accepted nothing.
+   */
+  private boolean allFunctionsMayStop(Risk risk) {
+    Set<String> affectedRoutes =
         risk.components().stream()
             .flatMap(id -> impact.neededBy(id).entrySet().stream())
             .filter(it -> it.getValue().type() != EdgeType.OPTIONAL)
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
-    return !hit.isEmpty()
+    return !affectedRoutes.isEmpty()
         && impact.functions().stream()
-            .filter(it -> hit.contains(it.name()))
+            .filter(it -> affectedRoutes.contains(it.name()))
             .allMatch(
                 route ->
                     allAccept(
@@ -71,18 +74,19 @@ final class AcceptedByFunctions {
   }
 
   private boolean isAllowed(
-      Risk risk, String pattern, Function<FunctionPromise, Optional<Boolean>> part) {
-    List<Delivery> hit = Deliveries.of(design).stream().filter(it -> isCauseOn(it, risk)).toList();
-    return !hit.isEmpty()
-        && hit.stream()
+      Risk risk, String keyPattern, Function<FunctionPromise, Optional<Boolean>> permission) {
+    List<Delivery> affectedDeliveries =
+        Deliveries.of(design).stream().filter(it -> isCauseOn(it, risk)).toList();
+    return !affectedDeliveries.isEmpty()
+        && affectedDeliveries.stream()
             .allMatch(
-                path ->
+                delivery ->
                     allAccept(
                         FunctionBehavior.allOf(design).stream()
-                            .filter(it -> it.deliveries().contains(path))
+                            .filter(it -> it.deliveries().contains(delivery))
                             .map(FunctionBehavior::function),
-                        pattern,
-                        part));
+                        keyPattern,
+                        permission));
   }
 
   private static boolean isCauseOn(Delivery delivery, Risk risk) {
@@ -92,22 +96,25 @@ final class AcceptedByFunctions {
         .filter(it -> risk.components().contains(it.component()))
         .flatMap(it -> it.evidence().stream())
         .anyMatch(
-            at ->
+            causeLocation ->
                 risk.evidence().stream()
-                    .anyMatch(it -> it.file().equals(at.file()) && it.line() == at.line()));
+                    .anyMatch(
+                        it ->
+                            it.file().equals(causeLocation.file())
+                                && it.line() == causeLocation.line()));
   }
 
   private boolean allAccept(
       Stream<UserFunction> functions,
-      String pattern,
-      Function<FunctionPromise, Optional<Boolean>> part) {
-    List<UserFunction> all = functions.toList();
-    return !all.isEmpty()
-        && all.stream()
+      String keyPattern,
+      Function<FunctionPromise, Optional<Boolean>> permission) {
+    List<UserFunction> functionList = functions.toList();
+    return !functionList.isEmpty()
+        && functionList.stream()
             .allMatch(
-                it ->
-                    part.apply(it.promise()).orElse(false)
-                        && isDecidedByPerson(DesignRecordKey.of(pattern, it.name())));
+                function ->
+                    permission.apply(function.promise()).orElse(false)
+                        && isDecidedByPerson(DesignRecordKey.of(keyPattern, function.name())));
   }
 
   private boolean isDecidedByPerson(String path) {

@@ -22,15 +22,19 @@ import java.util.stream.Stream;
 
 /** The risks that a fault destroys data: all of a store, or its latest writes in a failover. */
 final class DataLossRisks {
+
+  /** The prefix of the id of a risk that all data is lost. */
   static final String ALL = FunctionBehavior.StoreLoss.ALL;
+
+  /** The prefix of the id of a risk that the latest writes are lost. */
   static final String RECENT = FunctionBehavior.StoreLoss.RECENT;
 
   private final Design design;
-  private final Map<String, StoreRecovery.Backup> backups;
+  private final Map<String, StoreRecovery.Backup> backupByStore;
 
   DataLossRisks(Design design, List<StoreRecovery> recovery) {
     this.design = design;
-    this.backups =
+    this.backupByStore =
         recovery.stream()
             .collect(
                 Collectors.toMap(
@@ -44,46 +48,49 @@ final class DataLossRisks {
         .toList();
   }
 
-  private static Risk of(ErasureAtStart erased) {
+  private static Risk of(ErasureAtStart erasure) {
     return new Risk(
-        ALL + erased.service(),
-        List.of(erased.service()),
+        ALL + erasure.service(),
+        List.of(erasure.service()),
         Risk.Damage.ALL_DATA,
         Risk.Trigger.UPDATE,
         true,
         new RiskText(
-            "Whenever it restarts, " + erased.service() + " loses its data", erased.because()),
-        erased.fix(),
-        erased.evidence());
+            "Whenever it restarts, " + erasure.service() + " loses its data", erasure.because()),
+        erasure.fix(),
+        erasure.evidence());
   }
 
   private Optional<Risk> of(StoreAnalysis store) {
     Optional<JobQueues.Sign> queue =
         store.isCache() ? Optional.empty() : JobQueues.in(design, store.subject());
+    // Data that can be rebuilt is not at risk.
     if (store.isCache()
-        || (store.subject() instanceof Cluster it && StoreRole.isDisposable(design, it))) {
+        || (store.subject() instanceof Cluster cluster
+            && StoreRole.isDisposable(design, cluster))) {
       return Optional.empty();
     }
     if (queue.isEmpty()) {
-      return all(store).or(() -> recent(store));
+      return lossOfAllData(store).or(() -> lossOfRecentWrites(store));
     }
     String jobs = queue.get().isCertain() ? "its queued jobs" : "any jobs that are queued in it";
     return OrdinaryLosses.ofAllData(store)
-        .map(it -> risk(ALL, store, it, Risk.Damage.LOST_MESSAGES, "loses " + jobs))
+        .map(outcome -> risk(ALL, store, outcome, Risk.Damage.LOST_MESSAGES, "loses " + jobs))
         .or(
+            // A crash counts as well only if a known message path depends on the store.
             () ->
                 (carriesMessages(store)
                         ? OrdinaryLosses.inFailoverOrCrash(store)
                         : OrdinaryLosses.inFailover(store))
                     .map(
-                        it ->
+                        outcome ->
                             risk(
                                 RECENT,
                                 store,
-                                it,
+                                outcome,
                                 Risk.Damage.LOST_MESSAGES,
                                 "may lose the jobs that it has just accepted")))
-        .map(it -> withSign(it, queue.get()));
+        .map(it -> withQueueEvidence(it, queue.get()));
   }
 
   private boolean carriesMessages(StoreAnalysis store) {
@@ -92,7 +99,7 @@ final class DataLossRisks {
         .anyMatch(it -> it.id().equals(store.component()));
   }
 
-  private static Risk withSign(Risk risk, JobQueues.Sign queue) {
+  private static Risk withQueueEvidence(Risk risk, JobQueues.Sign queue) {
     return new Risk(
         risk.id(),
         risk.components(),
@@ -104,52 +111,58 @@ final class DataLossRisks {
         Stream.concat(risk.evidence().stream(), queue.evidence().stream()).distinct().toList());
   }
 
-  private Optional<Risk> all(StoreAnalysis store) {
+  private Optional<Risk> lossOfAllData(StoreAnalysis store) {
     return OrdinaryLosses.ofAllData(store)
         .map(
-            it ->
-                switch (backups.getOrDefault(store.component(), StoreRecovery.Backup.NOT_FOUND)) {
+            outcome ->
+                // A backup reduces the loss of all data to that of the recent writes.
+                switch (backupByStore.getOrDefault(
+                    store.component(), StoreRecovery.Backup.NOT_FOUND)) {
                   case CONTINUOUS ->
                       risk(
                           ALL,
                           store,
-                          it,
+                          outcome,
                           Risk.Damage.RECENT_DATA,
                           "needs a restore and loses the writes that were not yet archived");
                   case PERIODIC ->
                       risk(
                           ALL,
                           store,
-                          it,
+                          outcome,
                           Risk.Damage.RECENT_DATA,
                           "loses everything since its last backup");
                   case NONE, NOT_FOUND ->
-                      risk(ALL, store, it, Risk.Damage.ALL_DATA, "loses its data");
+                      risk(ALL, store, outcome, Risk.Damage.ALL_DATA, "loses its data");
                 });
   }
 
-  private Optional<Risk> recent(StoreAnalysis store) {
+  private Optional<Risk> lossOfRecentWrites(StoreAnalysis store) {
     return OrdinaryLosses.inFailover(store)
         .map(
-            it ->
+            outcome ->
                 risk(
                     RECENT,
                     store,
-                    it,
+                    outcome,
                     Risk.Damage.RECENT_DATA,
                     "may lose its latest acknowledged writes"));
   }
 
   private Risk risk(
-      String id, StoreAnalysis store, FailureOutcome outcome, Risk.Damage damage, String loss) {
+      String idPrefix,
+      StoreAnalysis store,
+      FailureOutcome outcome,
+      Risk.Damage damage,
+      String lossPhrase) {
     return new Risk(
-        id + store.component(),
+        idPrefix + store.component(),
         List.of(store.component()),
         damage,
         Risk.Trigger.of(outcome.fault()),
         outcome.certain(),
         new RiskText(
-            FaultWords.of(outcome.fault()).opening() + ", " + store.component() + " " + loss,
+            FaultWords.of(outcome.fault()).opening() + ", " + store.component() + " " + lossPhrase,
             outcome.because()),
         Remedies.durability(design, store, outcome),
         outcome.evidence());

@@ -18,10 +18,10 @@ final class DeliveryChanges {
   private DeliveryChanges() {}
 
   static Stream<SystemChanges.Sentence> between(List<Delivery> before, List<Delivery> after) {
-    Map<List<String>, List<Delivery>> earlier =
+    Map<List<String>, List<Delivery>> earlierByPath =
         before.stream().collect(Collectors.groupingBy(DeliveryChanges::key));
     return after.stream()
-        .flatMap(now -> weakened(earlier.getOrDefault(key(now), List.of()), now).stream())
+        .flatMap(now -> weakened(earlierByPath.getOrDefault(key(now), List.of()), now).stream())
         .distinct();
   }
 
@@ -36,7 +36,7 @@ final class DeliveryChanges {
       return Optional.empty();
     }
     Delivery old = before.get(0);
-    Optional<DeliveryCause> added =
+    Optional<DeliveryCause> newCause =
         now.causes().stream().filter(it -> !old.whole().has(it.hazard())).findFirst();
     String messages =
         "messages"
@@ -44,6 +44,7 @@ final class DeliveryChanges {
             + naming("on", now.path().channel())
             + naming("to", now.path().consumer());
     String change =
+        // The two guarantees are named only if the path was safe and its new guarantee is known.
         hasNewLoss(now, old) && !(isSafe(old.whole()) && now.guarantee() != Guarantee.UNKNOWN)
             ? messages + " have a new way to get lost"
             : "the guarantee for "
@@ -55,15 +56,15 @@ final class DeliveryChanges {
     return Optional.of(
         new SystemChanges.Sentence(
             change
-                + added
+                + newCause
                     .map(
-                        it ->
-                            (it.hazard().harm() == Hazard.Harm.LOSS
+                        cause ->
+                            (cause.hazard().harm() == Hazard.Harm.LOSS
                                     ? ": one is lost if "
                                     : ": one is repeated if ")
-                                + it.when())
+                                + cause.when())
                     .orElse(""),
-            added.map(DeliveryCause::evidence).orElseGet(now::evidence)));
+            newCause.map(DeliveryCause::evidence).orElseGet(now::evidence)));
   }
 
   /** Trading a loss for a repeat is no weakening, and neither is a fact that became unknown. */

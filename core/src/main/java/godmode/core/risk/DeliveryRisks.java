@@ -23,9 +23,12 @@ import java.util.stream.Stream;
  * {@link DataLossRisks}.
  */
 final class DeliveryRisks {
-  private static final String NOTIFICATION = "notification:";
+  private static final String NOTIFICATION_PREFIX = "notification:";
 
-  /** The channels of usage statistics, in which one missing message is not noticed. */
+  /**
+   * Matches the channels of usage statistics, in which one missing message is not noticed, such as
+   * {@code page-views} and {@code shop.clicks.topic}.
+   */
   private static final Pattern STATISTICS =
       Pattern.compile(
           "(?i)(.*[._:/-])?(visits?|clicks?|(page.?)?views|impressions?|analytics|metrics|stats"
@@ -58,7 +61,9 @@ final class DeliveryRisks {
     SHORT_LEASE("", Hazard.OUTLIVES_LEASE),
     HARMFUL_REPEAT("", Hazard.REPEAT_DOES_HARM);
 
+    /** The text that follows the condition of a loss in the headline. */
     private final String explanation;
+
     private final Hazard first;
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
@@ -79,13 +84,14 @@ final class DeliveryRisks {
     }
   }
 
+  /** One occurrence of a cause on a message path. */
   private record Seen(Group group, DeliveryCause cause, Delivery delivery) {}
 
   private DeliveryRisks() {}
 
   /** One for each cause in a component. A finding with the same cause takes its place. */
   static List<Risk> of(List<Delivery> deliveries, FindingRisks findings) {
-    Map<String, List<Seen>> byId = new LinkedHashMap<>();
+    Map<String, List<Seen>> occurrencesByRiskId = new LinkedHashMap<>();
     // A consumer's send that is not awaited is one cause on two paths.
     Set<SourceLocation> unawaitedWork =
         deliveries.stream()
@@ -93,21 +99,25 @@ final class DeliveryRisks {
                 it -> it.whole().cause(Hazard.WORK_NOT_AWAITED).flatMap(DeliveryCause::at).stream())
             .collect(Collectors.toSet());
     for (Delivery delivery : deliveries) {
+      // The sender of a request waits for a reply, and so notices a loss.
       if (delivery.path().carriesRequests()) {
         continue;
       }
+      // A notification changes nothing, so only the missed broadcast is reported.
       if (delivery.isNotification()) {
         delivery
             .whole()
             .cause(Hazard.NOT_DURABLE)
             .ifPresent(
-                it ->
-                    byId.computeIfAbsent(NOTIFICATION + it.component(), id -> new ArrayList<>())
-                        .add(new Seen(Group.TRANSIENT_MESSAGE, it, delivery)));
+                cause ->
+                    occurrencesByRiskId
+                        .computeIfAbsent(
+                            NOTIFICATION_PREFIX + cause.component(), id -> new ArrayList<>())
+                        .add(new Seen(Group.TRANSIENT_MESSAGE, cause, delivery)));
         continue;
       }
       String broker = delivery.path().broker().map(Cluster::id).orElse("");
-      Set<List<String>> changes = new HashSet<>();
+      Set<List<String>> reportedChanges = new HashSet<>();
       for (DeliveryCause cause : delivery.causes()) {
         if (cause.hazard() == Hazard.SEND_NOT_AWAITED
             && cause.at().filter(unawaitedWork::contains).isPresent()) {
@@ -116,20 +126,25 @@ final class DeliveryRisks {
         Stream.of(Group.values())
             .filter(it -> it.has(cause.hazard()))
             .filter(it -> !delivery.isBroadcast() || !isPartOfBroadcast(cause))
+            // An expired lease repeats the work, which does no harm if that is idempotent.
             .filter(it -> it != Group.SHORT_LEASE || !delivery.whole().idempotent())
             .filter(
-                it ->
-                    !findings.explains(it.id(cause.component()))
-                        && !findings.explains(it.id(broker)))
+                group ->
+                    !findings.explains(group.id(cause.component()))
+                        && !findings.explains(group.id(broker)))
             .findFirst()
-            .filter(it -> changes.add(List.of(cause.component(), cause.change())))
+            // Causes with the same remedy in one component are reported once for each path.
+            .filter(it -> reportedChanges.add(List.of(cause.component(), cause.change())))
             .ifPresent(
-                it ->
-                    byId.computeIfAbsent(it.id(cause.component()), id -> new ArrayList<>())
-                        .add(new Seen(it, cause, delivery)));
+                group ->
+                    occurrencesByRiskId
+                        .computeIfAbsent(group.id(cause.component()), id -> new ArrayList<>())
+                        .add(new Seen(group, cause, delivery)));
       }
     }
-    return byId.entrySet().stream().map(it -> risk(it.getKey(), it.getValue())).toList();
+    return occurrencesByRiskId.entrySet().stream()
+        .map(it -> risk(it.getKey(), it.getValue()))
+        .toList();
   }
 
   /** A channel that stores nothing has no use for confirmations and acknowledgments. */
@@ -142,24 +157,24 @@ final class DeliveryRisks {
 
   /** Whether a risk concerns only usage statistics, or messages that nobody is known to store. */
   static boolean isOfNotifications(Risk risk) {
-    return risk.id().startsWith(NOTIFICATION);
+    return risk.id().startsWith(NOTIFICATION_PREFIX);
   }
 
-  private static RiskText text(Seen seen) {
-    DeliveryCause cause = seen.cause;
+  private static RiskText text(Seen occurrence) {
+    DeliveryCause cause = occurrence.cause;
     String component = SharedPhrases.component(cause.component());
     if (cause.hazard() == Hazard.SENT_BEFORE_COMMIT) {
       return new RiskText(
           component + " sends a message before it commits its own change (a dual write)",
           "if the write then fails, the message is out although the change is not stored");
     }
-    if (cause.hazard() == Hazard.NOT_DURABLE && seen.delivery.isBroadcast()) {
+    if (cause.hazard() == Hazard.NOT_DURABLE && occurrence.delivery.isBroadcast()) {
       return new RiskText(
           "A subscriber misses what is published while it is disconnected",
           component + " uses a channel that does not keep messages for it");
     }
     // A condition can have its reason after a colon.
-    String[] parts = (cause.when() + seen.group.explanation).split(": ", 2);
+    String[] parts = (cause.when() + occurrence.group.explanation).split(": ", 2);
     return switch (cause.hazard().harm()) {
       case LOSS ->
           new RiskText("A message can be lost if " + parts[0], parts.length > 1 ? parts[1] : "");
@@ -167,26 +182,28 @@ final class DeliveryRisks {
       case HARMFUL_REPEAT ->
           new RiskText(
               "A message arrives again if "
-                  + seen.delivery.whole().repeats().get(0).when()
+                  + occurrence.delivery.whole().repeats().get(0).when()
                   + ", and "
                   + cause.when());
     };
   }
 
-  private static Risk risk(String id, List<Seen> all) {
-    Seen first = all.get(0);
+  private static Risk risk(String id, List<Seen> occurrences) {
+    Seen first = occurrences.get(0);
     DeliveryCause cause = first.cause;
     boolean isLoss = cause.hazard().harm() == Hazard.Harm.LOSS;
     boolean isOfStatistics =
-        all.stream().allMatch(it -> STATISTICS.matcher(it.delivery.path().channel()).matches());
+        occurrences.stream()
+            .allMatch(it -> STATISTICS.matcher(it.delivery.path().channel()).matches());
     return new Risk(
-        isOfStatistics ? NOTIFICATION + id : id,
+        isOfStatistics ? NOTIFICATION_PREFIX + id : id,
         List.of(cause.component()),
         isLoss ? Risk.Damage.LOST_MESSAGES : Risk.Damage.REPEATED_WORK,
         Risk.Trigger.MEMBER,
+        // A send before the commit does harm only if the commit fails or the consumer is faster.
         cause.hazard() != Hazard.SENT_BEFORE_COMMIT && !first.delivery.isNotification(),
         text(first),
         Fix.needsDecision(cause.change() + "."),
-        all.stream().flatMap(it -> it.cause.evidence().stream()).distinct().toList());
+        occurrences.stream().flatMap(it -> it.cause.evidence().stream()).distinct().toList());
   }
 }

@@ -23,57 +23,59 @@ import java.util.stream.Collectors;
 
 /** The risks that findings show, as {@code rule-risks.tsv} classifies them. */
 final class FindingRisks {
-  private static final String ID = "finding:";
-  private static final Map<String, Row> TABLE = read();
+  private static final String ID_PREFIX = "finding:";
+  private static final Map<String, Row> ROWS_BY_RULE = readTable();
 
   /**
+   * The classification of one rule.
+   *
    * @param explains the prefix of the computed risk that has the same cause; empty if there is none
    */
   private record Row(Risk.Damage damage, Risk.Trigger trigger, String explains) {}
 
   private final List<Finding> findings;
-  private final Set<String> accepted = new HashSet<>();
+  private final Set<String> acceptedRiskIds = new HashSet<>();
 
   FindingRisks(Design design, Review review) {
-    Review here = review.within(design);
+    Review deploymentReview = review.within(design);
     this.findings =
-        here.findings().stream()
-            .filter(it -> TABLE.containsKey(it.rule()))
+        deploymentReview.findings().stream()
+            .filter(it -> ROWS_BY_RULE.containsKey(it.rule()))
             .filter(
-                it ->
-                    it.severity().atLeast(Severity.WARNING)
-                        && Rules.stability(it.rule()) != Stability.PREVIEW)
+                finding ->
+                    finding.severity().atLeast(Severity.WARNING)
+                        && Rules.stability(finding.rule()) != Stability.PREVIEW)
             .toList();
-    here.accepted().stream()
+    deploymentReview.accepted().stream()
         .map(AcceptedFinding::finding)
-        .filter(it -> TABLE.containsKey(it.rule()))
-        .forEach(it -> accepted.add(explained(it)));
+        .filter(it -> ROWS_BY_RULE.containsKey(it.rule()))
+        .forEach(it -> acceptedRiskIds.add(explainedRiskId(it)));
   }
 
   private static Row row(Finding finding) {
-    return Objects.requireNonNull(TABLE.get(finding.rule()));
+    return Objects.requireNonNull(ROWS_BY_RULE.get(finding.rule()));
   }
 
-  private static String explained(Finding finding) {
+  private static String explainedRiskId(Finding finding) {
     return row(finding).explains + finding.component();
   }
 
   static String idBeforeComponent(Finding finding) {
-    return ID + finding.rule() + ":";
+    return ID_PREFIX + finding.rule() + ":";
   }
 
   static boolean isFromFinding(Risk risk) {
-    return risk.id().startsWith(ID);
+    return risk.id().startsWith(ID_PREFIX);
   }
 
   /** Whether a finding, open or accepted, has the cause of this computed risk. */
   boolean explains(String id) {
-    return isAccepted(id) || findings.stream().anyMatch(it -> explained(it).equals(id));
+    return isAccepted(id) || findings.stream().anyMatch(it -> explainedRiskId(it).equals(id));
   }
 
   /** Whether a finding with the cause of this computed risk is accepted. */
   boolean isAccepted(String id) {
-    return accepted.contains(id);
+    return acceptedRiskIds.contains(id);
   }
 
   /**
@@ -85,24 +87,27 @@ final class FindingRisks {
     computed.stream()
         .filter(it -> !isAccepted(it.id()))
         .forEach(it -> risks.putIfAbsent(it.id(), it));
-    Set<String> withFix = new HashSet<>();
+    Set<String> idsWithReplacedFix = new HashSet<>();
     for (Finding finding : findings) {
-      Risk same = risks.get(explained(finding));
-      if (same == null) {
+      Risk computedRisk = risks.get(explainedRiskId(finding));
+      if (computedRisk == null) {
         Risk risk = risk(finding, importance);
         risks.putIfAbsent(risk.id(), risk);
-      } else if (withFix.add(same.id()) && same.components().size() == 1) {
+      } else if (idsWithReplacedFix.add(computedRisk.id())
+          && computedRisk.components().size() == 1) {
+        // The first finding gives its fix, unless the risk is shared with components that it does
+        // not cover.
         risks.put(
-            same.id(),
+            computedRisk.id(),
             new Risk(
-                same.id(),
-                same.components(),
-                same.damage(),
-                same.trigger(),
-                same.certain(),
-                same.text(),
+                computedRisk.id(),
+                computedRisk.components(),
+                computedRisk.damage(),
+                computedRisk.trigger(),
+                computedRisk.certain(),
+                computedRisk.text(),
                 finding.remedy(),
-                same.evidence()));
+                computedRisk.evidence()));
       }
     }
     return List.copyOf(risks.values());
@@ -116,6 +121,7 @@ final class FindingRisks {
     return new Risk(
         idBeforeComponent(finding) + finding.component(),
         components,
+        // The table cannot know whether all functions need the component.
         row.damage == Risk.Damage.PARTIAL_OUTAGE ? importance.outageOf(components) : row.damage,
         row.trigger,
         finding.confidence() == Confidence.CERTAIN,
@@ -124,10 +130,14 @@ final class FindingRisks {
         finding.places());
   }
 
-  private static Map<String, Row> read() {
-    try (InputStream in =
+  /**
+   * Reads the columns rule, damage, trigger and explained risk ({@code -} for none), after a header
+   * line.
+   */
+  private static Map<String, Row> readTable() {
+    try (InputStream stream =
         Objects.requireNonNull(FindingRisks.class.getResourceAsStream("rule-risks.tsv"))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+      return new String(stream.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .skip(1)
           .map(line -> line.split("\t", -1))
@@ -136,15 +146,15 @@ final class FindingRisks {
                   cells -> cells[0],
                   cells ->
                       new Row(
-                          Risk.Damage.valueOf(constant(cells[1])),
-                          Risk.Trigger.valueOf(constant(cells[2])),
+                          Risk.Damage.valueOf(enumConstantName(cells[1])),
+                          Risk.Trigger.valueOf(enumConstantName(cells[2])),
                           cells[3].equals("-") ? "" : cells[3] + ":")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static String constant(String word) {
+  private static String enumConstantName(String word) {
     return word.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 }

@@ -34,10 +34,10 @@ final class Importance {
   Importance(Design design, ImpactAnalysis impact) {
     this.design = design;
     this.impact = impact;
-    List<SystemFunction> entered =
+    List<SystemFunction> requestedFunctions =
         impact.functions().stream().filter(SystemFunction::isAskedFor).toList();
     this.mainFunctions =
-        (entered.isEmpty() ? impact.functions() : entered)
+        (requestedFunctions.isEmpty() ? impact.functions() : requestedFunctions)
             .stream().map(SystemFunction::name).collect(Collectors.toSet());
   }
 
@@ -67,6 +67,7 @@ final class Importance {
   boolean isMinor(Risk risk) {
     boolean isOutage =
         risk.damage() == Risk.Damage.FULL_OUTAGE || risk.damage() == Risk.Damage.PARTIAL_OUTAGE;
+    // A missing backup is never minor, whatever the store is used for.
     if (risk.damage() == Risk.Damage.NO_BACKUP_FOUND) {
       return false;
     }

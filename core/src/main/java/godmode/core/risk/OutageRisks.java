@@ -34,15 +34,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The risks that a fault takes a component that functions need. Services with the same cause share
- * one entry.
+ * The risks that a fault stops a component that functions need. Services with the same cause share
+ * one risk.
  */
 final class OutageRisks {
+
+  /** The prefix of the id of a risk, before the component. */
   static final String ID = "outage:";
+
+  /** The id of the risk that the only host of a Compose project fails. */
   static final String ONE_HOST = "one-host";
 
   /** The faults in the order in which a message prefers them. */
-  private static final List<Fault> TOLD_FIRST =
+  private static final List<Fault> FAULTS_BY_PREFERENCE =
       List.of(Fault.NODE, Fault.MEMBER, Fault.MAINTENANCE, Fault.ZONE);
 
   private final Design design;
@@ -52,7 +56,10 @@ final class OutageRisks {
   private final FindingRisks findings;
 
   /**
-   * @param trigger the most ordinary of all faults that take the component
+   * A component with the fault that stops it.
+   *
+   * @param fault the fault that the message names
+   * @param trigger the most ordinary of all faults that stop the component
    */
   private record Weakness(RuleSubject node, Fault fault, Outage outage, Risk.Trigger trigger) {
     boolean isCertain() {
@@ -74,10 +81,14 @@ final class OutageRisks {
         .filter(it -> isWanted.test(it.id()) && !isAccepted(it) && !importance.isOptional(it.id()))
         .flatMap(
             it -> weakness(it, Outage.Likelihood.CERTAIN).or(() -> unluckyPlacement(it)).stream())
-        .forEach(it -> byCause.computeIfAbsent(cause(it), unused -> new ArrayList<>()).add(it));
+        .forEach(it -> byCause.computeIfAbsent(causeKey(it), unused -> new ArrayList<>()).add(it));
     return byCause.values().stream().map(this::risk).toList();
   }
 
+  /**
+   * Whether the design record requires surviving no failure, or a finding about the outage is
+   * accepted.
+   */
   private boolean isAccepted(RuleSubject node) {
     return node.fact(Attributes.SURVIVES)
             .value()
@@ -87,8 +98,8 @@ final class OutageRisks {
   }
 
   /**
-   * The replicas of a service usually land on different nodes, and are soon replaced if they do
-   * not.
+   * Finds an outage that depends on the scheduler. Only stores count: the replicas of a service
+   * usually land on different nodes, and are soon replaced if they do not.
    */
   private Optional<Weakness> unluckyPlacement(RuleSubject node) {
     return node instanceof Cluster ? weakness(node, Outage.Likelihood.POSSIBLE) : Optional.empty();
@@ -96,7 +107,7 @@ final class OutageRisks {
 
   private Optional<Weakness> weakness(RuleSubject node, Outage.Likelihood likelihood) {
     List<Fault> faults =
-        TOLD_FIRST.stream()
+        FAULTS_BY_PREFERENCE.stream()
             .filter(impact.faults()::contains)
             .filter(
                 fault ->
@@ -126,40 +137,42 @@ final class OutageRisks {
         .orElseGet(() -> node.facts().mentions(Attributes.PLATFORM));
   }
 
-  private List<Object> cause(Weakness it) {
-    String id = it.node.id();
-    if (isOnOneHost(it.node)) {
+  /** Returns a key that is equal for the weaknesses that share one risk. */
+  private List<Object> causeKey(Weakness weakness) {
+    String id = weakness.node.id();
+    if (isOnOneHost(weakness.node)) {
       return List.of("host");
     }
-    boolean isOwn =
-        it.node instanceof Cluster
+    // Stores, shared parts and services with storage each need a fix of their own.
+    boolean needsOwnRisk =
+        weakness.node instanceof Cluster
             || graph.part(id).isPresent()
-            || it.node.facts().mentions(Attributes.STORAGE);
-    return isOwn
+            || weakness.node.facts().mentions(Attributes.STORAGE);
+    return needsOwnRisk
         ? List.of("component", id)
         : List.of(
-            it.fault,
-            it.outage.likelihood(),
-            it.outage.because().replace(id, ""),
-            EmbeddedDatabase.isIn(it.node),
+            weakness.fault,
+            weakness.outage.likelihood(),
+            weakness.outage.because().replace(id, ""),
+            EmbeddedDatabase.isIn(weakness.node),
             importance.isTool(id) || importance.isDispensable(id));
   }
 
   private Risk risk(List<Weakness> unsorted) {
-    Map<String, Integer> stopped =
+    Map<String, Integer> stoppedCountById =
         unsorted.stream()
             .collect(
                 Collectors.toMap(
                     it -> it.node.id(),
                     it -> importance.functionsStopped(List.of(it.node.id())).size()));
-    List<Weakness> all =
+    List<Weakness> weaknesses =
         unsorted.stream()
             .sorted(
                 Comparator.comparing((Weakness it) -> -namedFunctionsStopped(it.node.id()))
-                    .thenComparing(it -> -stopped.getOrDefault(it.node.id(), 0)))
+                    .thenComparing(it -> -stoppedCountById.getOrDefault(it.node.id(), 0)))
             .toList();
-    List<String> ids = all.stream().map(it -> it.node.id()).toList();
-    Weakness first = all.get(0);
+    List<String> ids = weaknesses.stream().map(it -> it.node.id()).toList();
+    Weakness first = weaknesses.get(0);
     String id = first.node.id();
     if (isOnOneHost(first.node)) {
       return new Risk(
@@ -179,12 +192,15 @@ final class OutageRisks {
           first.outage.evidence());
     }
     boolean certain = first.isCertain() && impact.worstNeed(id).map(Step::certain).orElse(true);
+    // Only the first clause of the reason fits into the message.
     String because = first.outage.because().split("; ", 2)[0];
     String consequence = consequence(first);
     String detail = detail(first);
     RiskText text =
         new RiskText(
                 FaultWords.of(first.fault).opening() + ", " + consequence,
+                // The reason must name the component, unless the consequence already starts with
+                // it.
                 (consequence.startsWith(id + " ") && graph.part(id).isEmpty()
                         ? because
                         : ImpactWords.naming(id, because))
@@ -198,7 +214,8 @@ final class OutageRisks {
     List<SourceLocation> evidence =
         Stream.concat(
                 first.outage.evidence().stream(),
-                all.stream().skip(1).flatMap(it -> it.outage.evidence().stream().limit(1)))
+                // One line is enough for each further component.
+                weaknesses.stream().skip(1).flatMap(it -> it.outage.evidence().stream().limit(1)))
             .distinct()
             .toList();
     return new Risk(
@@ -228,7 +245,7 @@ final class OutageRisks {
         : recovery.detail();
   }
 
-  /** Counts those that certainly stop. */
+  /** Counts the user functions that certainly stop without a component. */
   private long namedFunctionsStopped(String component) {
     return FunctionBehavior.allOf(design).stream()
         .flatMap(it -> it.need(component).stream())
@@ -240,7 +257,7 @@ final class OutageRisks {
     String id = weakness.node.id();
     Optional<Wiring.Part> part = graph.part(id).filter(it -> !it.purpose().isEmpty());
     Recovery recovery = weakness.outage.recovery();
-    String lasting = recovery.seconds().isPresent() ? "" : ImpactWords.lasting(recovery);
+    String durationPhrase = recovery.seconds().isPresent() ? "" : ImpactWords.lasting(recovery);
     if (part.isPresent()) {
       List<String> users =
           graph.edges().stream()
@@ -251,38 +268,39 @@ final class OutageRisks {
       return (users.isEmpty() ? "whatever uses the " + part.get().noun() : ImpactWords.names(users))
           + " cannot "
           + part.get().purpose()
-          + lasting;
+          + durationPhrase;
     }
-    Map<String, Boolean> isCertain = new LinkedHashMap<>();
-    Set<String> inPart = new HashSet<>();
+    Map<String, Boolean> certaintyByFunction = new LinkedHashMap<>();
+    Set<String> partlyStoppedFunctions = new HashSet<>();
     for (FunctionBehavior function : FunctionBehavior.allOf(design)) {
       function
           .need(id)
           .filter(it -> it.effect() == ComponentNeed.Effect.STOPS)
           .ifPresent(
-              it -> {
+              need -> {
                 String name = '"' + function.name() + '"';
-                isCertain.put(name, weakness.isCertain() && it.certain());
-                if (it.certain() && it.extent() == ComponentNeed.Extent.SOME) {
-                  inPart.add(name);
+                certaintyByFunction.put(name, weakness.isCertain() && need.certain());
+                if (need.certain() && need.extent() == ComponentNeed.Extent.SOME) {
+                  partlyStoppedFunctions.add(name);
                 }
               });
     }
-    if (isCertain.isEmpty()) {
-      return id + " " + ImpactWords.verb(1, weakness.isCertain(), "stop") + lasting;
+    if (certaintyByFunction.isEmpty()) {
+      return id + " " + ImpactWords.verb(1, weakness.isCertain(), "stop") + durationPhrase;
     }
-    boolean isAnyCertain = isCertain.containsValue(true);
-    List<String> named =
-        isCertain.entrySet().stream()
+    boolean isAnyCertain = certaintyByFunction.containsValue(true);
+    // If some functions certainly stop, those that only may stop are left out.
+    List<String> namedFunctions =
+        certaintyByFunction.entrySet().stream()
             .filter(it -> it.getValue() == isAnyCertain)
             .map(Map.Entry::getKey)
             .toList();
-    return ImpactWords.names(named)
+    return ImpactWords.names(namedFunctions)
         + " "
-        + ImpactWords.verb(named.size(), isAnyCertain, "stop")
-        + (Collections.disjoint(named, inPart)
+        + ImpactWords.verb(namedFunctions.size(), isAnyCertain, "stop")
+        + (Collections.disjoint(namedFunctions, partlyStoppedFunctions)
             ? ""
-            : inPart.containsAll(named) ? " in part" : " at least in part")
-        + lasting;
+            : partlyStoppedFunctions.containsAll(namedFunctions) ? " in part" : " at least in part")
+        + durationPhrase;
   }
 }

@@ -12,6 +12,8 @@ import java.util.List;
 
 /** The risks of databases that can be restored only to their last scheduled backup. */
 final class PeriodicBackupRisks {
+
+  /** Scheduled backups usually run daily, so an RPO of at least a day accepts their loss. */
   private static final Duration USUAL_INTERVAL = Duration.ofDays(1);
 
   private PeriodicBackupRisks() {}

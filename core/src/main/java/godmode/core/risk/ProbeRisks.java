@@ -21,32 +21,33 @@ final class ProbeRisks {
     return graph.edges().stream()
         .filter(it -> it.basis() == Wiring.Basis.PROBE && isNeedless(it, graph))
         .map(
-            it ->
+            probe ->
                 new Risk(
-                    "probe:" + it.source() + ":" + it.target(),
-                    List.of(it.source()),
-                    importance.outageOf(List.of(it.source())),
+                    "probe:" + probe.source() + ":" + probe.target(),
+                    List.of(probe.source()),
+                    importance.outageOf(List.of(probe.source())),
                     Risk.Trigger.MEMBER,
                     true,
                     new RiskText(
                         "If "
-                            + it.target()
+                            + probe.target()
                             + " fails or is slow, every instance of "
-                            + it.source()
+                            + probe.source()
                             + " becomes unready and gets no requests",
-                        it.because()),
+                        probe.because()),
                     Fix.needsDecision(
                         "Let the readiness probe of "
-                            + it.source()
+                            + probe.source()
                             + " check only the process itself, if it can serve requests without "
-                            + it.target()
+                            + probe.target()
                             + "."),
-                    it.evidence()))
+                    probe.evidence()))
         .toList();
   }
 
+  /** Whether the probe checks something that no work waits for: a cache or an optional part. */
   private static boolean isNeedless(Edge probe, DependencyGraph graph) {
-    List<Edge> work =
+    List<Edge> workEdges =
         graph.edgesFrom(probe.source()).stream()
             .filter(it -> it.target().equals(probe.target()) && it.basis() != Wiring.Basis.PROBE)
             .toList();
@@ -55,7 +56,7 @@ final class ProbeRisks {
             .node(probe.target())
             .filter(it -> DependencyGraph.typeOf(it) == ComponentType.CACHE)
             .isPresent();
-    return work.stream().noneMatch(it -> it.type() == EdgeType.WAITS)
-        && (isCache || work.stream().anyMatch(it -> it.type() == EdgeType.OPTIONAL));
+    return workEdges.stream().noneMatch(it -> it.type() == EdgeType.WAITS)
+        && (isCache || workEdges.stream().anyMatch(it -> it.type() == EdgeType.OPTIONAL));
   }
 }

@@ -34,7 +34,10 @@ final class RecoveryFixes {
               "Set persistentVolumeReclaimPolicy: Retain on the existing PersistentVolumes. A class affects only new volumes, and an existing claim must keep its class."),
           Optional.empty());
 
-  /** The advice for further kinds of stores follows once these are fixed. */
+  /**
+   * Limits the length of a fix. The advice for further kinds of stores appears once these are
+   * fixed.
+   */
   private static final int ACTIONS_MAX = 3;
 
   private final Design design;
@@ -46,10 +49,13 @@ final class RecoveryFixes {
   /** The fix that backs up some stores and protects some. */
   Fix of(List<StoreRecovery> toBackUp, List<StoreRecovery> toProtect) {
     List<Advice> advice = new ArrayList<>();
-    toProtect.forEach(it -> advice.add(stated(it, Purpose.PROTECTION).orElse(RETAIN_VOLUMES)));
+    toProtect.forEach(
+        it -> advice.add(detectedAdvice(it, Purpose.PROTECTION).orElse(RETAIN_VOLUMES)));
     List<Advice> backups =
         toBackUp.stream()
-            .map(it -> stated(it, Purpose.BACKUP).orElseGet(() -> generalBackup(it, toBackUp)))
+            .map(
+                it ->
+                    detectedAdvice(it, Purpose.BACKUP).orElseGet(() -> generalBackup(it, toBackUp)))
             .toList();
     advice.addAll(0, backups);
     List<String> actions =
@@ -67,7 +73,8 @@ final class RecoveryFixes {
                   edit.value(),
                   List.of(edit.at())));
     }
-    if (toBackUp.stream().anyMatch(it -> stated(it, Purpose.BACKUP).isEmpty())) {
+    // General advice names no setting, so a person has to choose how to follow it.
+    if (toBackUp.stream().anyMatch(it -> detectedAdvice(it, Purpose.BACKUP).isEmpty())) {
       fix = fix.needingDecision();
     }
     return toBackUp.stream().anyMatch(it -> design.cluster(it.component()).isPresent())
@@ -75,7 +82,7 @@ final class RecoveryFixes {
         : fix;
   }
 
-  private Optional<Advice> stated(StoreRecovery store, Purpose purpose) {
+  private Optional<Advice> detectedAdvice(StoreRecovery store, Purpose purpose) {
     return design.installationsOf(store.component()).stream()
         .flatMap(it -> it.precautions().stream())
         .filter(Advice.class::isInstance)
@@ -85,20 +92,21 @@ final class RecoveryFixes {
   }
 
   /** The stores that have no advice of their own and run on the same platform share a sentence. */
-  private Advice generalBackup(StoreRecovery store, List<StoreRecovery> all) {
+  private Advice generalBackup(StoreRecovery store, List<StoreRecovery> allStores) {
     Orchestrator platform = platform(store);
-    String copy =
-        copy(
-            all.stream()
-                .filter(it -> platform(it) == platform && stated(it, Purpose.BACKUP).isEmpty())
+    String whatToCopy =
+        describeWhatToCopy(
+            allStores.stream()
+                .filter(
+                    it -> platform(it) == platform && detectedAdvice(it, Purpose.BACKUP).isEmpty())
                 .map(StoreRecovery::component)
                 .toList());
     String action =
         switch (platform) {
           case MANAGED, CONTAINER_SERVICE -> "Switch on the provider's backups";
-          case KUBERNETES -> "On a schedule, copy " + copy + " out of the cluster";
+          case KUBERNETES -> "On a schedule, copy " + whatToCopy + " out of the cluster";
           case COMPOSE, SWARM, MACHINES ->
-              "On a schedule, copy " + copy + " to another machine or to object storage";
+              "On a schedule, copy " + whatToCopy + " to another machine or to object storage";
         };
     return new Advice(Purpose.BACKUP, action + ", and try a restore.", List.of(), Optional.empty());
   }
@@ -113,18 +121,19 @@ final class RecoveryFixes {
   }
 
   /** The files do not show whether what an application keeps on a volume is worth a backup. */
-  private String copy(List<String> components) {
-    List<String> withFiles = components.stream().filter(this::keepsFiles).toList();
+  private String describeWhatToCopy(List<String> components) {
+    List<String> componentsWithFiles = components.stream().filter(this::keepsFiles).toList();
     List<String> parts = new ArrayList<>();
-    if (withFiles.size() < components.size()) {
+    if (componentsWithFiles.size() < components.size()) {
       parts.add("a dump or a snapshot of the data");
     }
-    if (!withFiles.isEmpty()) {
-      parts.add("any irreplaceable files of " + ImpactWords.names(withFiles));
+    if (!componentsWithFiles.isEmpty()) {
+      parts.add("any irreplaceable files of " + ImpactWords.names(componentsWithFiles));
     }
     return SharedPhrases.list(parts);
   }
 
+  /** Whether a component is a service or an object store, which has files instead of a dump. */
   private boolean keepsFiles(String component) {
     return design
         .cluster(component)

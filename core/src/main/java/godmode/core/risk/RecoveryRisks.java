@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 
 /** The risks that follow from missing backups and from unprotected stores. */
 final class RecoveryRisks {
+
+  /** The most stores that a message names. */
   private static final int NAMED_MAX = 3;
 
   private final Design design;
@@ -39,33 +41,45 @@ final class RecoveryRisks {
     if (stores.isEmpty()) {
       return List.of();
     }
-    RecoveryRisks all = new RecoveryRisks(design);
+    RecoveryRisks builder = new RecoveryRisks(design);
     List<Risk> risks = new ArrayList<>();
-    all.byPlatform(stores, RecoveryRisks::isSwitchedOff)
-        .forEach((platform, off) -> risks.add(all.switchedOff(platform, off)));
-    all.byPlatform(stores, all::isDeletedForGood)
-        .forEach((platform, lost) -> risks.add(all.deleted(platform, lost)));
-    List<StoreRecovery> beside =
+    builder
+        .byPlatform(stores, RecoveryRisks::isSwitchedOff)
+        .forEach(
+            (platform, storesWithoutBackups) ->
+                risks.add(builder.switchedOff(platform, storesWithoutBackups)));
+    builder
+        .byPlatform(stores, builder::isDeletedForGood)
+        .forEach(
+            (platform, deletableStores) -> risks.add(builder.deleted(platform, deletableStores)));
+    List<StoreRecovery> backedUpOnSameVolume =
         stores.stream()
-            .filter(it -> liesOnlyOn(it, Separation.SAME_VOLUME) && !all.isDeletedForGood(it))
+            .filter(
+                it ->
+                    hasBestSeparation(it, Separation.SAME_VOLUME) && !builder.isDeletedForGood(it))
             .toList();
-    List<StoreRecovery> onHost =
-        stores.stream().filter(it -> liesOnlyOn(it, Separation.SAME_HOST)).toList();
-    List<StoreRecovery> notFound =
+    List<StoreRecovery> backedUpOnSameHost =
+        stores.stream().filter(it -> hasBestSeparation(it, Separation.SAME_HOST)).toList();
+    List<StoreRecovery> withoutKnownBackup =
         stores.stream()
-            .filter(it -> isNotFound(it) && !all.isDeletedForGood(it))
-            .sorted(Comparator.comparing(all::isBucket))
+            .filter(it -> isNotFound(it) && !builder.isDeletedForGood(it))
+            // Buckets come last, so that the message names the databases first.
+            .sorted(Comparator.comparing(builder::isBucket))
             .toList();
-    List<StoreRecovery> apart =
+    List<StoreRecovery> remainingStores =
         stores.stream()
-            .filter(it -> !all.isDeletedForGood(it) && !beside.contains(it) && !onHost.contains(it))
+            .filter(
+                it ->
+                    !builder.isDeletedForGood(it)
+                        && !backedUpOnSameVolume.contains(it)
+                        && !backedUpOnSameHost.contains(it))
             .toList();
-    risks.addAll(PeriodicBackupRisks.of(design, apart));
-    if (!beside.isEmpty()) {
-      risks.add(besideData(beside));
+    risks.addAll(PeriodicBackupRisks.of(design, remainingStores));
+    if (!backedUpOnSameVolume.isEmpty()) {
+      risks.add(besideData(backedUpOnSameVolume));
     }
-    if (!notFound.isEmpty() || !onHost.isEmpty()) {
-      risks.add(all.notFound(notFound, onHost));
+    if (!withoutKnownBackup.isEmpty() || !backedUpOnSameHost.isEmpty()) {
+      risks.add(builder.notFound(withoutKnownBackup, backedUpOnSameHost));
     }
     return risks;
   }
@@ -77,6 +91,10 @@ final class RecoveryRisks {
         .collect(Collectors.groupingBy(this::platform, TreeMap::new, Collectors.toList()));
   }
 
+  /**
+   * Returns the managed service as part of an id, or {@code volumes} for a store that is not
+   * managed.
+   */
   private String platform(StoreRecovery store) {
     return design
         .cluster(store.component())
@@ -100,11 +118,12 @@ final class RecoveryRisks {
     return store.methods().stream().allMatch(it -> it.mode() == Precaution.Mode.UNUSED);
   }
 
-  private static boolean liesOnlyOn(StoreRecovery store, Separation place) {
+  /** Whether this is how far the safest backup of the store is kept from its data. */
+  private static boolean hasBestSeparation(StoreRecovery store, Separation separation) {
     return store.made().stream()
         .map(Precaution.Backup::separation)
         .min(Comparator.naturalOrder())
-        .equals(Optional.of(place));
+        .equals(Optional.of(separation));
   }
 
   private static Optional<Fate> deletionWithoutSnapshot(StoreRecovery store) {
@@ -113,16 +132,20 @@ final class RecoveryRisks {
         .filter(it -> it.outcome() == Deletion.Outcome.DELETED && !it.leavesSnapshot());
   }
 
-  /** A presumed deletion of a store whose backups were merely not found has no evidence at all. */
+  /**
+   * Whether one deletion can destroy the store and all its backups. A presumed deletion of a store
+   * whose backups were merely not found does not count, because it has no evidence at all.
+   */
   private boolean isDeletedForGood(StoreRecovery store) {
+    // Nothing shows that a bucket without known users holds data of the system.
     if (design.cluster(store.component()).filter(design::isUnattachedBucket).isPresent()) {
       return false;
     }
-    boolean takesBackups =
+    boolean deletesBackupsToo =
         !store.made().isEmpty()
             && store.made().stream().allMatch(it -> it.separation().goesWithStore());
     return deletionWithoutSnapshot(store)
-        .filter(it -> takesBackups || (it.isCertain() && isNotFound(store)))
+        .filter(it -> deletesBackupsToo || (it.isCertain() && isNotFound(store)))
         .isPresent();
   }
 
@@ -134,7 +157,8 @@ final class RecoveryRisks {
     return isDeclared
         ? "no backup is made"
         : "backups are switched off"
-            + common(stores.stream().map(StoreRecovery::because))
+            + commonClause(stores.stream().map(StoreRecovery::because))
+                // The reason is left out if it would only repeat the message.
                 .filter(it -> !it.contains("switched off"))
                 .map(it -> " (" + it + ")")
                 .orElse("");
@@ -158,26 +182,27 @@ final class RecoveryRisks {
 
   private Risk deleted(String platform, List<StoreRecovery> stores) {
     List<Fate> fates = stores.stream().flatMap(it -> it.deletion().stream()).toList();
-    List<StoreRecovery> notFound = stores.stream().filter(RecoveryRisks::isNotFound).toList();
+    List<StoreRecovery> withoutKnownBackup =
+        stores.stream().filter(RecoveryRisks::isNotFound).toList();
     String cause =
-        common(fates.stream().map(Fate::because)).orElse("nothing prevents the deletion");
+        commonClause(fates.stream().map(Fate::because)).orElse("nothing prevents the deletion");
     String headline =
         "One "
             + (platform.equals("volumes") ? "removal from the files" : "destroy or replacement")
             + " deletes the data of "
             + names(stores);
     RiskText text =
-        notFound.isEmpty()
+        withoutKnownBackup.isEmpty()
             ? new RiskText(
                 headline + " together with " + (stores.size() == 1 ? "its" : "their") + " backups",
                 cause)
             : new RiskText(
                 headline, cause + ", and no backup that would remain was found in this repository");
-    boolean isCertain = notFound.isEmpty() && fates.stream().allMatch(Fate::isCertain);
+    boolean isCertain = withoutKnownBackup.isEmpty() && fates.stream().allMatch(Fate::isCertain);
     // Of a claim, the claim itself decides; of a cloud resource, the argument that drops its data.
     List<SourceLocation> causes = fates.stream().flatMap(it -> it.evidence().stream()).toList();
     List<SourceLocation> evidence =
-        (notFound.isEmpty()
+        (withoutKnownBackup.isEmpty()
                 ? Stream.of(causes, evidence(stores))
                 : Stream.of(evidence(stores), causes))
             .flatMap(List::stream)
@@ -185,7 +210,9 @@ final class RecoveryRisks {
             .toList();
     // A backup that was merely not found may be made elsewhere.
     Risk.Damage damage =
-        notFound.size() == stores.size() ? Risk.Damage.NO_BACKUP_FOUND : Risk.Damage.NO_RESTORE;
+        withoutKnownBackup.size() == stores.size()
+            ? Risk.Damage.NO_BACKUP_FOUND
+            : Risk.Damage.NO_RESTORE;
     return new Risk(
         "deletion:" + platform,
         ids(stores),
@@ -193,7 +220,7 @@ final class RecoveryRisks {
         Risk.Trigger.MISTAKE,
         isCertain,
         text,
-        fixes.of(notFound, stores),
+        fixes.of(withoutKnownBackup, stores),
         evidence);
   }
 
@@ -212,28 +239,30 @@ final class RecoveryRisks {
         evidence(stores));
   }
 
-  private Risk notFound(List<StoreRecovery> stores, List<StoreRecovery> onHost) {
-    String local = " backups of " + names(onHost) + " stay on the host that holds the data";
+  private Risk notFound(List<StoreRecovery> stores, List<StoreRecovery> backedUpOnSameHost) {
+    String sameHostClause =
+        " backups of " + names(backedUpOnSameHost) + " stay on the host that holds the data";
     String message =
         stores.isEmpty()
-            ? "The" + local
+            ? "The" + sameHostClause
             : "No backup of "
                 + (stores.stream().allMatch(it -> design.service(it.component()).isPresent())
                     ? "the files of "
                     : "")
                 + names(stores)
                 + " was found in this repository"
-                + (onHost.isEmpty() ? "" : ", and the" + local);
-    List<StoreRecovery> all = Stream.concat(stores.stream(), onHost.stream()).toList();
+                + (backedUpOnSameHost.isEmpty() ? "" : ", and the" + sameHostClause);
+    List<StoreRecovery> allStores =
+        Stream.concat(stores.stream(), backedUpOnSameHost.stream()).toList();
     return new Risk(
         "no-backup-found",
-        ids(all),
+        ids(allStores),
         Risk.Damage.NO_BACKUP_FOUND,
         Risk.Trigger.MISTAKE,
         false,
         message,
         stores.isEmpty() ? RecoveryFixes.COPY_ELSEWHERE : fixes.of(stores, List.of()),
-        evidence(all));
+        evidence(allStores));
   }
 
   private static Risk risk(
@@ -254,7 +283,8 @@ final class RecoveryRisks {
         evidence);
   }
 
-  private static Optional<String> common(Stream<String> clauses) {
+  /** Returns the clause if all are the same and it is not empty. */
+  private static Optional<String> commonClause(Stream<String> clauses) {
     List<String> distinct = clauses.distinct().toList();
     return distinct.stream().findFirst().filter(it -> distinct.size() == 1 && !it.isEmpty());
   }

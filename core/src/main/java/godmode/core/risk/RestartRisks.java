@@ -19,6 +19,8 @@ import java.util.Optional;
 
 /** The risk that nothing starts a crashed container again. */
 final class RestartRisks {
+
+  /** The most containers that a message names. */
   private static final int NAMED_MAX = 3;
 
   private RestartRisks() {}
@@ -28,8 +30,8 @@ final class RestartRisks {
     return restarts.value().equals(Optional.of(false))
         && restarts.origins().stream()
             .allMatch(
-                it ->
-                    it instanceof FactOrigin.Detected detected
+                origin ->
+                    origin instanceof FactOrigin.Detected detected
                         && detected.directness() == InferenceLevel.DEFAULT);
   }
 
@@ -44,15 +46,16 @@ final class RestartRisks {
     List<RuleSubject> unattended =
         DependencyGraph.of(design).nodes().stream()
             .filter(
-                it ->
-                    hasNoPolicy(it.fact(Attributes.RESTARTS))
-                        && it.fact(Attributes.ORCHESTRATOR)
+                node ->
+                    hasNoPolicy(node.fact(Attributes.RESTARTS))
+                        && node.fact(Attributes.ORCHESTRATOR)
                             .value()
                             .equals(Optional.of(Orchestrator.COMPOSE)))
             .filter(
                 it ->
                     impact.outage(it.id(), Fault.MEMBER).isPresent() && !importance.isTool(it.id()))
             .toList();
+    // A design record that requires surviving no failure accepts this outage.
     if (unattended.isEmpty()
         || design.fact(Attributes.SURVIVES_FAILURES).value().equals(Optional.of(0))) {
       return List.of();

@@ -25,8 +25,11 @@ final class RiskRanking {
   private RiskRanking() {}
 
   /**
-   * @param emptiesDatabase a database holds all history, and a broker only what is unread
-   * @param functions how many it stops
+   * A risk with the properties that rank it.
+   *
+   * @param emptiesDatabase ranks higher, because a database holds all history, and a broker only
+   *     what is unread
+   * @param functions how many functions it stops
    */
   private record Rated(
       Risk risk, boolean isMinor, boolean emptiesDatabase, boolean concernsStore, int functions) {
@@ -67,14 +70,14 @@ final class RiskRanking {
     Importance importance = new Importance(design, impact);
     List<Risk> computed = new ArrayList<>(new DataLossRisks(design, recovery).risks());
     // The loss of a store's only node is one cause, whatever else it stops.
-    Set<String> lostWithNode =
+    Set<String> outageIdsWithDataLoss =
         computed.stream()
             .filter(it -> it.damage() == Risk.Damage.ALL_DATA && it.trigger() == Risk.Trigger.NODE)
             .map(it -> OutageRisks.ID + it.component())
             .collect(Collectors.toSet());
     new OutageRisks(design, impact, importance, findings)
         .risks(isWanted).stream()
-            .filter(it -> !lostWithNode.contains(it.id()))
+            .filter(it -> !outageIdsWithDataLoss.contains(it.id()))
             .forEach(computed::add);
     computed.addAll(ProbeRisks.of(design, importance));
     computed.addAll(DeliveryRisks.of(deliveries, findings));
@@ -82,32 +85,39 @@ final class RiskRanking {
       computed.addAll(RecoveryRisks.of(design, recovery));
       computed.addAll(RestartRisks.of(design, impact, importance));
     }
-    Map<List<Object>, List<Risk>> alike = new LinkedHashMap<>();
+    Map<List<Object>, List<Risk>> risksByLikeness = new LinkedHashMap<>();
     AcceptedByFunctions accepted = new AcceptedByFunctions(design, impact, review.declared());
     List<DismissedRisk> dismissed = DismissedRisk.allOf(review.declared());
     findings.mergedWith(computed, importance).stream()
         .filter(it -> !accepted.includes(it))
         .filter(
-            it ->
+            risk ->
                 dismissed.stream()
-                    .noneMatch(one -> one.covers(it.id(), it.cause(), it.components())))
+                    .noneMatch(
+                        dismissal -> dismissal.covers(risk.id(), risk.cause(), risk.components())))
         .filter(it -> it.components().isEmpty() || it.components().stream().anyMatch(isWanted))
         .map(
-            it ->
+            risk ->
                 new Rated(
-                    it,
-                    importance.isMinor(it) || isTemplate(it) || DeliveryRisks.isOfNotifications(it),
-                    it.damage() == Risk.Damage.ALL_DATA
+                    risk,
+                    importance.isMinor(risk)
+                        || isTemplate(risk)
+                        || DeliveryRisks.isOfNotifications(risk),
+                    risk.damage() == Risk.Damage.ALL_DATA
                         && design
-                            .cluster(it.component())
+                            .cluster(risk.component())
                             .map(store -> store.type() == ComponentType.DATABASE)
+                            // A service that loses its data has an embedded database.
                             .orElse(true),
-                    importance.concernsStore(it),
-                    importance.functionsStopped(it.components()).size()))
+                    importance.concernsStore(risk),
+                    importance.functionsStopped(risk.components()).size()))
         .sorted(Rated.ORDER)
         .forEach(
-            it -> alike.computeIfAbsent(it.likeness(), unused -> new ArrayList<>()).add(it.risk));
-    return alike.values().stream().map(RiskRanking::folded).toList();
+            it ->
+                risksByLikeness
+                    .computeIfAbsent(it.likeness(), unused -> new ArrayList<>())
+                    .add(it.risk));
+    return risksByLikeness.values().stream().map(RiskRanking::mergeAlike).toList();
   }
 
   /** A name with a placeholder belongs to a template that nothing here is known to fill in. */
@@ -116,8 +126,8 @@ final class RiskRanking {
   }
 
   /**
-   * Nobody expects backups of a development setup. But where it is the main one, people often
-   * deploy that one.
+   * Nobody expects backups of a development setup. But if it is the main or the only kind of setup,
+   * people often deploy it.
    */
   private static boolean mayRunInProduction(Design design, Review review) {
     return !design.environment().isForDevelopment()
@@ -125,7 +135,7 @@ final class RiskRanking {
         || review.designs().stream().allMatch(it -> it.environment().isForDevelopment());
   }
 
-  private static Risk folded(List<Risk> alike) {
+  private static Risk mergeAlike(List<Risk> alike) {
     Risk first = alike.get(0);
     if (alike.size() == 1) {
       return first;

@@ -108,11 +108,12 @@ public final class SystemAnalysis {
     return risks;
   }
 
-  /** The risks of some components, told without the others that share their causes. */
+  /** Returns the risks of some components, without naming the others that share their causes. */
   List<Risk> risksOf(Predicate<String> isWanted) {
-    List<MessagePath> unused = MessagePath.withoutBroker(design);
-    List<Delivery> used = deliveries().stream().filter(it -> !unused.contains(it.path())).toList();
-    return RiskRanking.of(design, analysis(), recovery(), used, review, isWanted);
+    List<MessagePath> pathsWithoutBroker = MessagePath.withoutBroker(design);
+    List<Delivery> usedDeliveries =
+        deliveries().stream().filter(it -> !pathsWithoutBroker.contains(it.path())).toList();
+    return RiskRanking.of(design, analysis(), recovery(), usedDeliveries, review, isWanted);
   }
 
   /** Sentences on what the limits of the analysis leave out. */

@@ -46,12 +46,16 @@ public record SystemChanges(
   public static List<SystemChanges> between(
       List<SystemAnalysis> before, List<SystemAnalysis> after) {
     return after.stream()
-        .map(now -> between(earlier(now, before, after), now))
+        .map(now -> between(earlierDeployment(now, before, after), now))
         .filter(it -> !it.newRisks.isEmpty() || !it.sentences.isEmpty())
         .toList();
   }
 
-  private static Optional<SystemAnalysis> earlier(
+  /**
+   * Finds the deployment of the same name, or else one that was renamed: its name is gone, and it
+   * shares a component.
+   */
+  private static Optional<SystemAnalysis> earlierDeployment(
       SystemAnalysis now, List<SystemAnalysis> before, List<SystemAnalysis> after) {
     return before.stream()
         .filter(it -> it.environment().equals(now.environment()))
@@ -71,20 +75,20 @@ public record SystemChanges(
   }
 
   private static SystemChanges between(Optional<SystemAnalysis> before, SystemAnalysis now) {
-    Set<String> known =
+    Set<String> knownKeys =
         before.stream()
             .flatMap(it -> it.risks().stream())
             .flatMap(SystemChanges::keys)
             .collect(Collectors.toSet());
-    Set<String> withNewRisk =
+    Set<String> componentsWithNewRisk =
         now.risks().stream()
             .flatMap(
-                risk -> risk.components().stream().filter(it -> !known.contains(key(risk, it))))
+                risk -> risk.components().stream().filter(it -> !knownKeys.contains(key(risk, it))))
             .collect(Collectors.toSet());
     List<Risk> newRisks =
-        now.risksOf(withNewRisk::contains).stream()
+        now.risksOf(componentsWithNewRisk::contains).stream()
             .filter(it -> it.damage() != Risk.Damage.UNLIKELY_OUTAGE)
-            .filter(it -> isNew(it, known))
+            .filter(it -> isNew(it, knownKeys))
             .toList();
     List<Sentence> sentences =
         before.stream()
@@ -100,10 +104,10 @@ public record SystemChanges(
   }
 
   /** One more container on the only host is no new risk. */
-  private static boolean isNew(Risk risk, Set<String> known) {
+  private static boolean isNew(Risk risk, Set<String> knownKeys) {
     return risk.id().equals(OutageRisks.ONE_HOST)
-        ? known.stream().noneMatch(it -> it.startsWith(OutageRisks.ONE_HOST))
-        : !keys(risk).allMatch(known::contains);
+        ? knownKeys.stream().noneMatch(it -> it.startsWith(OutageRisks.ONE_HOST))
+        : !keys(risk).allMatch(knownKeys::contains);
   }
 
   /** Services can join or leave a shared entry, so each is compared on its own. */
@@ -114,37 +118,39 @@ public record SystemChanges(
   }
 
   private static String key(Risk risk, String component) {
+    // An unlikely outage has its own key, so that it counts as new when it becomes certain.
     return risk.cause()
         + (risk.damage() == Risk.Damage.UNLIKELY_OUTAGE ? " by chance " : " ")
         + component;
   }
 
   private static Stream<Sentence> newNeeds(SystemAnalysis old, SystemAnalysis now) {
-    Set<String> functions =
+    Set<String> oldFunctionNames =
         old.functions().stream().map(SystemFunction::name).collect(Collectors.toSet());
     List<Sentence> sentences = new ArrayList<>();
     for (RuleSubject node : now.graph().nodes()) {
-      Map<String, Step> was = old.analysis().neededBy(node.id());
-      List<Map.Entry<String, Step>> added =
+      Map<String, Step> oldNeeds = old.analysis().neededBy(node.id());
+      List<Map.Entry<String, Step>> newlyStoppedFunctions =
           now.analysis().neededBy(node.id()).entrySet().stream()
               .filter(
-                  it ->
-                      functions.contains(it.getKey())
-                          && stops(it.getValue())
-                          && !stops(was.get(it.getKey())))
+                  need ->
+                      oldFunctionNames.contains(need.getKey())
+                          && stops(need.getValue())
+                          && !stops(oldNeeds.get(need.getKey())))
               .toList();
-      if (!added.isEmpty()) {
-        boolean certain = added.stream().allMatch(it -> it.getValue().certain());
+      if (!newlyStoppedFunctions.isEmpty()) {
+        boolean certain = newlyStoppedFunctions.stream().allMatch(it -> it.getValue().certain());
         sentences.add(
             new Sentence(
-                ImpactWords.names(added.stream().map(Map.Entry::getKey).toList())
+                ImpactWords.names(newlyStoppedFunctions.stream().map(Map.Entry::getKey).toList())
                     + (certain
-                        ? " now also " + ImpactWords.verb(added.size(), true, "stop")
+                        ? " now also "
+                            + ImpactWords.verb(newlyStoppedFunctions.size(), true, "stop")
                         : " may now also stop")
                     + " when "
                     + node.id()
                     + " is down",
-                added.get(0).getValue().evidence()));
+                newlyStoppedFunctions.get(0).getValue().evidence()));
       }
     }
     return sentences.stream();
@@ -154,7 +160,10 @@ public record SystemChanges(
     return step != null && step.type() == EdgeType.WAITS;
   }
 
-  /** The comparison of stores already covers these. */
+  /**
+   * Describes the services that stop surviving a fault. Stores are left out, because their own
+   * comparison covers them.
+   */
   private static Stream<Sentence> lostTolerance(SystemAnalysis old, SystemAnalysis now) {
     return now.graph().nodes().stream()
         .filter(it -> !(it instanceof Cluster) && old.graph().node(it.id()).isPresent())
@@ -170,6 +179,8 @@ public record SystemChanges(
                     .filter(
                         fault ->
                             old.outage(node.id(), fault)
+                                // An outage that was only possible counts as survived; a certain or
+                                // unknown one does not.
                                 .filter(it -> it.likelihood() != Outage.Likelihood.POSSIBLE)
                                 .isEmpty())
                     .limit(1)

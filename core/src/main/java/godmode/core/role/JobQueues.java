@@ -20,10 +20,16 @@ import java.util.regex.Pattern;
 
 /** Decides whether Redis or Valkey holds a queue of background jobs. */
 public final class JobQueues {
+
+  /**
+   * Finds a job library in a name such as {@code sidekiq} or {@code celeryworker}; group 1 is the
+   * library.
+   */
   private static final Pattern LIBRARY =
       Pattern.compile(
           "(?i)(?<![a-z])(sidekiq|resque|bullmq|rq|asynq|celery|dramatiq|huey)(worker)?(?![a-z])");
 
+  /** Finds the whole word in a name such as {@code redis-queue} or {@code broker}. */
   private static final Pattern PURPOSE = Pattern.compile("(?i)(?<![a-z])(queues?|broker)(?![a-z])");
 
   /** These libraries work with no other kind of store. */
@@ -32,21 +38,22 @@ public final class JobQueues {
   private JobQueues() {}
 
   /**
-   * What shows a queue.
+   * The evidence that a store holds a queue.
    *
-   * @param because one clause
-   * @param library empty if it is not known
+   * @param because the reason as one clause
+   * @param library the job library; empty if it is not known
    */
   public record Sign(
       String because, String library, boolean isCertain, List<SourceLocation> evidence) {}
 
+  /** Returns the strongest evidence that the subject holds a queue; empty if there is none. */
   public static Optional<Sign> in(Design design, RuleSubject subject) {
     if (!(subject instanceof Cluster store) || !isRedis(store)) {
       return Optional.empty();
     }
-    Optional<StoreRole> corrected = StoreRole.corrected(store);
-    if (corrected.isPresent()) {
-      return corrected
+    Optional<StoreRole> declaredRole = StoreRole.corrected(store);
+    if (declaredRole.isPresent()) {
+      return declaredRole
           .filter(StoreRole.QUEUE::equals)
           .map(
               unused ->
@@ -57,34 +64,37 @@ public final class JobQueues {
                       places(store.fact(Attributes.STORE_ROLE))));
     }
     List<String> users = StoreUsers.of(design, store.id());
-    boolean isOnly = design.clusters().stream().filter(JobQueues::isRedis).count() == 1;
-    Optional<Sign> consumed = byConsumer(design, store);
+    boolean isOnlyRedis = design.clusters().stream().filter(JobQueues::isRedis).count() == 1;
+    Optional<Sign> consumerSign = byConsumer(design, store);
     return design.services().stream()
-        .filter(it -> isOnly || users.contains(it.id()))
+        // A service without a known connection can only mean the one Redis that there is.
+        .filter(it -> isOnlyRedis || users.contains(it.id()))
         .flatMap(
             user ->
                 sign(design, user, users.contains(user.id()))
                     .filter(it -> !hasOtherPlace(design, user, store, it))
                     .stream())
         .min(Comparator.comparing(it -> !it.isCertain()))
-        .filter(it -> it.isCertain() || consumed.isEmpty())
-        .or(() -> consumed)
+        // A known consumer is better evidence than an uncertain library.
+        .filter(it -> it.isCertain() || consumerSign.isEmpty())
+        .or(() -> consumerSign)
         .or(() -> byName(store));
   }
 
   private static Optional<Sign> byConsumer(Design design, Cluster store) {
     return MessagePath.allOf(design).stream()
+        // A channel that is not durable, such as Pub/Sub, stores no jobs.
         .filter(it -> it.notDurable().isEmpty())
         .flatMap(it -> it.receiver().stream())
         .filter(it -> it.broker().component().equals(store.id()))
         .findFirst()
         .map(
-            it ->
+            consumer ->
                 new Sign(
-                    it.handler().owner() + " takes its jobs from it",
-                    it.handler().trigger().library(),
+                    consumer.handler().owner() + " takes its jobs from it",
+                    consumer.handler().trigger().library(),
                     true,
-                    List.of(it.at())));
+                    List.of(consumer.at())));
   }
 
   private static Optional<Sign> byName(Cluster store) {
@@ -94,35 +104,35 @@ public final class JobQueues {
   }
 
   private static Optional<Sign> sign(Design design, Service user, boolean isLinked) {
-    Fact<String> named = user.fact(Attributes.JOB_LIBRARY);
-    Fact<String> use = user.fact(Attribute.setting("uses-redis", "as"));
+    Fact<String> jobLibrary = user.fact(Attributes.JOB_LIBRARY);
+    Fact<String> redisUse = user.fact(Attribute.setting("uses-redis", "as"));
     boolean isCertain =
         isLinked
-            && (named.value().isPresent() || use.value().isPresent())
+            && (jobLibrary.value().isPresent() || redisUse.value().isPresent())
             && !isReadWithoutJobs(design, user);
-    if (named.value().isPresent()) {
-      String library = named.value().get();
+    if (jobLibrary.value().isPresent()) {
+      String library = jobLibrary.value().get();
       return Optional.of(
           new Sign(
               SharedPhrases.component(user.id()) + " uses " + library,
               library,
               isCertain,
-              places(named)));
+              places(jobLibrary)));
     }
-    if (use.value().equals(Optional.of("queue"))) {
+    if (redisUse.value().equals(Optional.of("queue"))) {
       return Optional.of(
           new Sign(
               SharedPhrases.component(user.id()) + " uses a job library",
               "",
               isCertain,
-              places(use)));
+              places(redisUse)));
     }
-    Matcher name = LIBRARY.matcher(user.id());
-    return name.find()
+    Matcher libraryInName = LIBRARY.matcher(user.id());
+    return libraryInName.find()
         ? Optional.of(
             new Sign(
                 "the name of " + user.id() + " suggests a job queue",
-                name.group(1),
+                libraryInName.group(1),
                 false,
                 List.of()))
         : Optional.empty();
@@ -133,9 +143,11 @@ public final class JobQueues {
     return design.wiring().stream()
             .anyMatch(
                 detected ->
-                    detected.wiring() instanceof Handler code && code.owner().equals(user.id()))
+                    detected.wiring() instanceof Handler handler
+                        && handler.owner().equals(user.id()))
         && MessagePath.allOf(design).stream()
             .flatMap(it -> it.ends().stream())
+            // A broker of unknown technology (the empty name) may be Redis.
             .noneMatch(it -> List.of("", "redis", "valkey").contains(it.broker().technology()));
   }
 
@@ -143,14 +155,14 @@ public final class JobQueues {
    * With a second such store, or a broker that the library supports, the queue may be in either.
    */
   private static boolean hasOtherPlace(Design design, Service user, Cluster store, Sign sign) {
-    boolean takesBroker = !ONLY_REDIS.matcher(sign.library()).matches();
+    boolean supportsOtherBrokers = !ONLY_REDIS.matcher(sign.library()).matches();
     return design.clusters().stream()
         .filter(other -> !other.id().equals(store.id()))
         .anyMatch(
             other ->
                 isRedis(other)
                     ? StoreUsers.of(design, other.id()).contains(user.id())
-                    : takesBroker
+                    : supportsOtherBrokers
                         && (other.runs("rabbitmq")
                             || (other.runs("sqs-sns")
                                 && StoreUsers.of(design, other.id()).contains(user.id()))));
