@@ -5,11 +5,15 @@ import godmode.core.resource.FieldRule;
 import godmode.core.resource.Resource;
 import java.util.List;
 
-/** Answers whether a resource is changed in place, from the rules of its fields. */
+/**
+ * Judges what the changed fields of a resource do when they are applied: change it in place,
+ * interrupt it, replace it, or get rejected. The results go to {@code verdicts}.
+ */
 record FieldEffects(Verdicts verdicts) {
 
   /** Judges a resource that both revisions have. */
   void ofResource(Resource before, Resource after) {
+    // A store that is only a replica in both revisions has no data of its own to lose.
     if (before.lacksOwnData() && after.lacksOwnData()) {
       return;
     }
@@ -31,13 +35,14 @@ record FieldEffects(Verdicts verdicts) {
   }
 
   private void judge(FieldChange change, String label, Deletion.Fate ifReplaced) {
+    // Unpredictable changes are reported by Transitions, whether or not their values are known.
     if (!change.isKnown() && change.rule().behavior() != FieldRule.Behavior.UNPREDICTABLE) {
       verdicts.cannotJudge(
           change.name() + " may change, and the files do not show both values", change.at());
       return;
     }
     String cause = change.phrase();
-    String store = verdicts.name();
+    String storeName = verdicts.name();
     switch (change.rule().behavior()) {
       case IN_PLACE, UNPREDICTABLE -> {}
       case REPLACE -> replace(change, label, ifReplaced);
@@ -46,9 +51,11 @@ record FieldEffects(Verdicts verdicts) {
       case UNKNOWN ->
           verdicts.cannotJudge(Sentences.because(cause, change.rule().because()), change.at());
       case REJECT -> add(Effect.REJECTED, change, change.phraseOf(label) + " is refused");
-      case INTERRUPT -> add(Effect.INTERRUPTS, change, cause + " interrupts writes to " + store);
-      case START_EMPTY -> add(Effect.STARTS_EMPTY, change, store + " starts empty after " + cause);
-      case OVERWRITE -> add(Effect.DESTROYS, change, store + " loses its data after " + cause);
+      case INTERRUPT ->
+          add(Effect.INTERRUPTS, change, cause + " interrupts writes to " + storeName);
+      case START_EMPTY ->
+          add(Effect.STARTS_EMPTY, change, storeName + " starts empty after " + cause);
+      case OVERWRITE -> add(Effect.DESTROYS, change, storeName + " loses its data after " + cause);
     }
   }
 
@@ -63,13 +70,16 @@ record FieldEffects(Verdicts verdicts) {
   }
 
   private void replace(FieldChange change, String label, Deletion.Fate fate) {
-    String replaces = change.phrase() + " replaces " + label;
+    String replacementClause = change.phrase() + " replaces " + label;
     switch (fate.outcome()) {
-      case DELETED -> replace(Effect.DESTROYS, change, replaces + " and deletes its data", fate);
-      case KEPT -> replace(Effect.STARTS_EMPTY, change, replaces + " with an empty one", fate);
-      case REFUSED -> replace(Effect.REJECTED, change, replaces + ", which is refused", fate);
+      case DELETED ->
+          replace(Effect.DESTROYS, change, replacementClause + " and deletes its data", fate);
+      case KEPT ->
+          replace(Effect.STARTS_EMPTY, change, replacementClause + " with an empty one", fate);
+      case REFUSED ->
+          replace(Effect.REJECTED, change, replacementClause + ", which is refused", fate);
       case UNKNOWN ->
-          verdicts.cannotJudge(Sentences.because(replaces, fate.because()), change.at());
+          verdicts.cannotJudge(Sentences.because(replacementClause, fate.because()), change.at());
     }
   }
 

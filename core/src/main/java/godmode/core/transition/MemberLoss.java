@@ -17,7 +17,7 @@ record MemberLoss(StoreAnalysis before, StoreAnalysis after) {
   static Optional<MemberLoss> of(
       Revision before, Installation old, Revision after, Installation current) {
     return analysis(before, old)
-        .flatMap(then -> analysis(after, current).map(now -> new MemberLoss(then, now)));
+        .flatMap(earlier -> analysis(after, current).map(later -> new MemberLoss(earlier, later)));
   }
 
   private static Optional<StoreAnalysis> analysis(Revision revision, Installation member) {
@@ -30,11 +30,12 @@ record MemberLoss(StoreAnalysis before, StoreAnalysis after) {
                     .map(cluster -> FailureModel.of(design, cluster)));
   }
 
+  /** Whether the removal of members causes this kind of loss. */
   Truth includes(UpgradeRule.Loss loss) {
-    int old = number(counted(before, loss));
-    int left = number(remaining(loss));
+    int countBefore = orZero(relevantCount(before, loss));
+    int countAfter = orZero(remaining(loss));
     // A cluster that is scaled to zero is stopped on purpose, and comes back as it was.
-    if (number(after.members()) == 0 || left == 0 || left >= old) {
+    if (orZero(after.members()) == 0 || countAfter == 0 || countAfter >= countBefore) {
       return Truth.NO;
     }
     return switch (loss) {
@@ -42,16 +43,19 @@ record MemberLoss(StoreAnalysis before, StoreAnalysis after) {
       case QUORUM ->
           Truth.of(
               Quorum.of(before)
-                  .filter(it -> it.spare().matches(spare -> old - left > spare))
+                  .filter(it -> it.spare().matches(spare -> countBefore - countAfter > spare))
                   .isPresent());
       case COPIES ->
-          before.replication().spareCopies().matches(spare -> old - left > spare)
+          // With fewer removed members, the result depends on where the copies are and who moved
+          // them.
+          before.replication().spareCopies().matches(spare -> countBefore - countAfter > spare)
               ? Truth.YES
               : Truth.MAYBE;
     };
   }
 
-  private static DerivedValue<Integer> counted(StoreAnalysis cluster, UpgradeRule.Loss loss) {
+  /** The number that matters for a kind of loss: voters for the quorum, else members. */
+  private static DerivedValue<Integer> relevantCount(StoreAnalysis cluster, UpgradeRule.Loss loss) {
     return loss == UpgradeRule.Loss.QUORUM
         ? Quorum.of(cluster).map(it -> it.voters().size()).orElse(cluster.replication().voters())
         : cluster.members();
@@ -63,18 +67,18 @@ record MemberLoss(StoreAnalysis before, StoreAnalysis after) {
             && Quorum.of(after).isEmpty()
             && !before.replication().dedicatedVoters()
         ? after.members()
-        : counted(after, loss);
+        : relevantCount(after, loss);
   }
 
-  private static int number(DerivedValue<Integer> count) {
+  private static int orZero(DerivedValue<Integer> count) {
     return count.value().orElse(0);
   }
 
   /** The numbers that the texts of a rule can name in braces. */
   Map<String, String> words(UpgradeRule.Loss loss) {
     return Map.of(
-        "before", String.valueOf(number(counted(before, loss))),
-        "after", String.valueOf(number(remaining(loss))));
+        "before", String.valueOf(orZero(relevantCount(before, loss))),
+        "after", String.valueOf(orZero(remaining(loss))));
   }
 
   List<SourceLocation> evidence(UpgradeRule.Loss loss) {

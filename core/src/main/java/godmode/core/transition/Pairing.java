@@ -23,26 +23,30 @@ final class Pairing<T> {
     this.added = after;
   }
 
-  /** Pairs what is left and has the same key, if it is the only one of its revision. */
+  /**
+   * Pairs the unpaired items that share a key, if exactly one item of each revision has that key.
+   */
   Pairing<T> by(Function<T, List<?>> key) {
     return byAny(item -> List.of(key.apply(item)));
   }
 
-  /** The same for items with any number of keys. */
+  /** Like {@link #by}, for items with any number of keys. */
   Pairing<T> byAny(Function<T, List<?>> keys) {
-    Map<Object, List<T>> old = index(removed, keys);
+    Map<Object, List<T>> removedByKey = index(removed, keys);
     Set<T> paired = Collections.newSetFromMap(new IdentityHashMap<>());
     index(added, keys)
         .forEach(
-            (key, current) -> {
-              List<T> former = old.getOrDefault(key, List.of());
-              if (former.size() == 1
-                  && current.size() == 1
-                  && !paired.contains(former.get(0))
-                  && !paired.contains(current.get(0))) {
-                pairs.add(new Pair<>(former.get(0), current.get(0)));
-                paired.add(former.get(0));
-                paired.add(current.get(0));
+            (key, addedWithKey) -> {
+              List<T> removedWithKey = removedByKey.getOrDefault(key, List.of());
+              // A key must be unambiguous, and another key may have paired one of the items
+              // already.
+              if (removedWithKey.size() == 1
+                  && addedWithKey.size() == 1
+                  && !paired.contains(removedWithKey.get(0))
+                  && !paired.contains(addedWithKey.get(0))) {
+                pairs.add(new Pair<>(removedWithKey.get(0), addedWithKey.get(0)));
+                paired.add(removedWithKey.get(0));
+                paired.add(addedWithKey.get(0));
               }
             });
     removed = removed.stream().filter(item -> !paired.contains(item)).toList();

@@ -10,7 +10,7 @@ import java.util.Optional;
  * An edit that advice proposes, before any file has it.
  *
  * @param store the id of the component
- * @param values for the names in braces in its steps
+ * @param values the values for the placeholders in the steps of the edit
  */
 public record PlannedEdit(String store, EditKind kind, Map<String, String> values) {
   public PlannedEdit {

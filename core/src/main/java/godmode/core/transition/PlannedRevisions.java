@@ -7,11 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A plan holds two revisions: the objects that it deletes, and those that replace them. */
+/**
+ * Turns a Terraform plan into two revisions that can be compared: the objects that it deletes, and
+ * those that replace them.
+ */
 final class PlannedRevisions {
   private PlannedRevisions() {}
 
-  /** Both revisions are in the same file. */
+  /** Cites all evidence as part of the new revision, because both sides come from the same file. */
   static Transition citingThePlan(Transition transition) {
     return transition.citing(
         Stream.concat(transition.evidence().stream(), transition.formerEvidence().stream())
@@ -19,26 +22,26 @@ final class PlannedRevisions {
             .toList());
   }
 
-  /** A revision that declares only the objects on one side of the plans in another. */
+  /** A revision that declares only the objects on one side of the plans in {@code withPlans}. */
   static Revision of(Revision withPlans, Presence side) {
     List<Installation> installations = new ArrayList<>();
-    for (Installation whole : withPlans.installations()) {
+    for (Installation installation : withPlans.installations()) {
       List<Resource> resources =
-          whole.resources().stream()
+          installation.resources().stream()
               .filter(it -> it.presence() == side)
               .map(Resource::declared)
               .toList();
       if (!resources.isEmpty()) {
         installations.add(
             new Installation(
-                whole.name(),
-                whole.component(),
+                installation.name(),
+                installation.component(),
                 "", // so that no other store of the product is taken for its successor
-                whole.source(),
-                whole.server(),
+                installation.source(),
+                installation.server(),
                 resources,
                 List.of(),
-                whole.at()));
+                installation.at()));
       }
     }
     return new Revision(withPlans.designs(), installations, withPlans.unreadFiles());

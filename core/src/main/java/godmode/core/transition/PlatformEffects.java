@@ -15,24 +15,24 @@ final class PlatformEffects {
 
   /** The transitions that the edit causes; empty if they are unknown. */
   static Optional<List<Transition>> of(EditKind kind, List<Installation> installations) {
-    List<Transition> found = new ArrayList<>();
+    List<Transition> transitions = new ArrayList<>();
     List<UnjudgedChange> unjudged = new ArrayList<>();
-    boolean isWritten = false;
+    boolean isEditApplicable = false;
     for (Installation installation : installations) {
-      FieldEffects effects = new FieldEffects(new Verdicts(installation, found, unjudged));
+      FieldEffects effects = new FieldEffects(new Verdicts(installation, transitions, unjudged));
       for (PossibleEdit edit : installation.possibleEdits()) {
         for (Resource resource : installation.resources()) {
           if (edit.kind() == kind && resource.id().equals(edit.resource())) {
-            isWritten = true;
-            effects.ofResource(resource, with(edit.field(), resource));
+            isEditApplicable = true;
+            effects.ofResource(resource, withField(edit.field(), resource));
           }
         }
       }
     }
-    return isWritten && unjudged.isEmpty() ? Optional.of(found) : Optional.empty();
+    return isEditApplicable && unjudged.isEmpty() ? Optional.of(transitions) : Optional.empty();
   }
 
-  private static Resource with(Field edited, Resource resource) {
+  private static Resource withField(Field edited, Resource resource) {
     List<Field> fields = new ArrayList<>(resource.fields());
     fields.removeIf(field -> field.name().equals(edited.name()));
     fields.add(edited);

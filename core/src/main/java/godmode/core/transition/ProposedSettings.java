@@ -18,55 +18,60 @@ import java.util.Optional;
 record ProposedSettings(String store, String product, UpgradeGuide guide) {
 
   /**
-   * The warning and the steps of each rule that the values meet. Advice must be safe, so a rule
-   * that only may hold gives its steps, too.
+   * The warning and the steps of each upgrade rule that the values trigger. Advice must be safe, so
+   * a rule that only may hold gives its steps, too.
    *
-   * @param values by any spelling of their settings
+   * @param values the proposed values, keyed by any spelling of their settings
    */
   List<String> steps(Map<String, String> values, List<Installation> installations) {
     Optional<Installation> member =
         installations.stream().filter(it -> it.server().isPresent()).findFirst();
     Server server = member.flatMap(Installation::server).orElseGet(this::unknownServer);
     Map<String, Server.Fact> facts = new HashMap<>(server.facts());
-    List<String> edited = new ArrayList<>();
+    List<String> editedSettings = new ArrayList<>();
     values.forEach(
         (key, value) ->
             guide.settings().stream()
                 .filter(setting -> setting.isCalled(key))
                 .forEach(
                     setting -> {
-                      edited.add(setting.name());
+                      editedSettings.add(setting.name());
                       facts.put(
                           setting.name(), new Server.Fact(key, setting.value(value), server.at()));
                     }));
     ServerChange change = new ServerChange(server, new Server(product, facts, server.at()));
-    String storage =
+    String storageLabel =
         member
             .flatMap(it -> it.storage().stream().map(Resource::label).findFirst())
             .orElse("its volume");
     List<String> steps = new ArrayList<>();
-    for (String setting : edited.stream().sorted().toList()) {
+    for (String setting : editedSettings.stream().sorted().toList()) {
       guide.rules().stream()
           .filter(rule -> rule.topic().equals(setting) && change.meets(rule) != Truth.NO)
+          // The first rule of a topic decides, and one without an effect says that the change is
+          // safe.
           .findFirst()
           .filter(rule -> rule.effect().isPresent())
-          .ifPresent(rule -> steps.addAll(steps(rule, change, storage)));
+          .ifPresent(rule -> steps.addAll(steps(rule, change, storageLabel)));
     }
     return steps;
   }
 
-  private List<String> steps(UpgradeRule rule, ServerChange change, String storage) {
-    Map<String, String> words = new HashMap<>(change.words(rule));
-    words.put("store", store);
-    words.put("storage", storage);
-    List<String> steps = new ArrayList<>(rule.stepsWith(words));
+  private List<String> steps(UpgradeRule rule, ServerChange change, String storageLabel) {
+    Map<String, String> placeholders = new HashMap<>(change.words(rule));
+    placeholders.put("store", store);
+    placeholders.put("storage", storageLabel);
+    List<String> steps = new ArrayList<>(rule.stepsWith(placeholders));
     if (change.meets(rule) == Truth.YES) {
-      steps.add(0, EditSteps.warning(rule.messageWith(words)));
+      steps.add(0, EditSteps.warning(rule.messageWith(placeholders)));
     }
     return steps;
   }
 
-  /** A server on a host, or one that only the design record names. */
+  /**
+   * A server with unknown settings, for a store on a plain host or one that only the design record
+   * names.
+   */
   private Server unknownServer() {
     SourceLocation nowhere = SourceLocation.startOf(store);
     Map<String, Server.Fact> facts = new HashMap<>();

@@ -8,16 +8,19 @@ import java.util.stream.Stream;
 
 /** A version of a server. With fewer than three numbers it is a series, such as {@code 8.4}. */
 public record Release(List<Integer> numbers) {
-  private static final Pattern NUMBERS = Pattern.compile("\\d{1,6}(\\.\\d{1,6}){0,3}");
+
+  /** Matches one to four numbers with dots between them, such as {@code 8} or {@code 8.4.2}. */
+  private static final Pattern DOTTED_NUMBERS = Pattern.compile("\\d{1,6}(\\.\\d{1,6}){0,3}");
+
   private static final int FULL_LENGTH = 3;
-  private static final int HIGHEST = 999_999;
+  private static final int MAX_NUMBER = 999_999;
 
   public Release {
     numbers = List.copyOf(numbers);
   }
 
   public static boolean isVersion(String text) {
-    return NUMBERS.matcher(text).matches();
+    return DOTTED_NUMBERS.matcher(text).matches();
   }
 
   /**
@@ -34,7 +37,7 @@ public record Release(List<Integer> numbers) {
 
   /** The first and the last release that this series can have. */
   List<Release> bounds() {
-    return List.of(filledWith(0), filledWith(HIGHEST));
+    return List.of(filledWith(0), filledWith(MAX_NUMBER));
   }
 
   private Release filledWith(int number) {

@@ -21,16 +21,24 @@ final class RemainingResources {
 
   private record Scope(Environment environment, String name) {}
 
-  private final Set<Placed> declared = new HashSet<>();
+  private final Set<Placed> declaredAfter = new HashSet<>();
   private final Set<Placed> declaredBefore = new HashSet<>();
-  private final Set<ResourceId> newInSomeEnvironment = new HashSet<>();
+  private final Set<ResourceId> newlyDeclaredIds = new HashSet<>();
+
+  /** The declared ids with their scope erased, to match an old id whose scope was unknown. */
   private final Set<Placed> declaredInAnyScope = new HashSet<>();
-  private final Map<String, Environment> environments = new HashMap<>();
-  private final Map<Scope, List<Resource>> ranges = new HashMap<>();
+
+  private final Map<String, Environment> oldEnvironmentsByName = new HashMap<>();
+
+  /**
+   * Entries that name no single object, but mark a range of ids as released, unreadable, switched
+   * off or protected.
+   */
+  private final Map<Scope, List<Resource>> markersByScope = new HashMap<>();
 
   RemainingResources(Revision before, Revision after) {
     for (Installation installation : before.installations()) {
-      environments.put(installation.environment().name(), installation.environment());
+      oldEnvironmentsByName.put(installation.environment().name(), installation.environment());
       installation
           .resources()
           .forEach(it -> declaredBefore.add(new Placed(installation.environment(), it.id())));
@@ -42,34 +50,37 @@ final class RemainingResources {
 
   private void add(Environment environment, Resource resource) {
     if (!resource.isInUse()) {
-      ranges
+      markersByScope
           .computeIfAbsent(
               new Scope(environment, resource.id().scope()), unused -> new ArrayList<>())
           .add(resource);
     } else if (resource.presence() == Resource.Presence.DECLARED) {
       for (ResourceId id : InstallationMatching.ids(resource).toList()) {
         Placed placed = new Placed(environment, id);
-        declared.add(placed);
+        declaredAfter.add(placed);
         declaredInAnyScope.add(new Placed(environment, id.inUnknownScope()));
         if (!declaredBefore.contains(placed)) {
-          newInSomeEnvironment.add(id);
+          newlyDeclaredIds.add(id);
         }
       }
     }
   }
 
-  /** A resource that appears in another environment at the same time has probably moved there. */
+  /**
+   * Whether the new revision declares the id. An unknown scope on either side matches any scope. A
+   * resource that appears in another environment at the same time has probably moved there.
+   */
   boolean declares(Environment environment, ResourceId id) {
-    return declared.contains(new Placed(environment, id))
-        || declared.contains(new Placed(environment, id.inUnknownScope()))
+    return declaredAfter.contains(new Placed(environment, id))
+        || declaredAfter.contains(new Placed(environment, id.inUnknownScope()))
         || declaredInAnyScope.contains(new Placed(environment, id))
-        || newInSomeEnvironment.contains(id)
-        || newInSomeEnvironment.contains(id.inUnknownScope());
+        || newlyDeclaredIds.contains(id)
+        || newlyDeclaredIds.contains(id.inUnknownScope());
   }
 
   /** An environment of the old revision. */
   Environment environmentNamed(String name) {
-    return environments.getOrDefault(name, Environment.DEFAULT);
+    return oldEnvironmentsByName.getOrDefault(name, Environment.DEFAULT);
   }
 
   /** Whether the old revision already had a resource, so that it may have been filled since. */
@@ -77,13 +88,16 @@ final class RemainingResources {
     return declaredBefore.contains(new Placed(environment, id));
   }
 
-  /** What releases the resource, or may hold it without our seeing it. */
+  /**
+   * The marker that releases the resource, or that may hide it in an unreadable file. A release
+   * takes precedence.
+   */
   Optional<Resource> covering(Environment environment, ResourceId id) {
     return including(environment, id)
         .filter(
-            it ->
-                it.presence() == Resource.Presence.RELEASED
-                    || it.presence() == Resource.Presence.UNREADABLE)
+            marker ->
+                marker.presence() == Resource.Presence.RELEASED
+                    || marker.presence() == Resource.Presence.UNREADABLE)
         .min(Comparator.comparing(Resource::presence));
   }
 
@@ -102,8 +116,10 @@ final class RemainingResources {
   }
 
   private Stream<Resource> including(Environment environment, ResourceId id) {
+    // A marker with an empty scope applies to all scopes.
     return Stream.of(id.scope(), "")
-        .flatMap(scope -> ranges.getOrDefault(new Scope(environment, scope), List.of()).stream())
+        .flatMap(
+            scope -> markersByScope.getOrDefault(new Scope(environment, scope), List.of()).stream())
         .filter(it -> it.id().includes(id));
   }
 }

@@ -11,7 +11,11 @@ import godmode.core.resource.ResourceId;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers whether a revision deletes storage: itself, through an owner or with its enclosure. */
+/**
+ * Answers whether a revision deletes storage: directly, through an owner (an object that applies
+ * it, such as a Helm release), or with its enclosure (an object that contains it, such as a
+ * namespace).
+ */
 record Removals(RemainingResources remaining) {
   private static final Fate KEPT = Fate.of(Outcome.KEPT, "");
 
@@ -30,57 +34,67 @@ record Removals(RemainingResources remaining) {
             .map(Deletion::owners)
             .orElse(List.of());
     boolean isDeclared = declared.isPresent() || remaining.declares(environment, storage.id());
-    Optional<Fate> refusal = remaining.protection(environment, storage.id());
-    if (!isDeclared && refusal.isPresent()) {
-      return refusal.get();
+    Optional<Fate> protection = remaining.protection(environment, storage.id());
+    if (!isDeclared && protection.isPresent()) {
+      return protection.get();
     }
-    Fate own =
+    Fate ownFate =
+        // Storage that the files only refer to is not deleted by removing the reference.
         storage.presence() == Presence.DECLARED
             ? fateOf(deletion, isDeclared, newOwners, environment)
             : KEPT;
-    return own.outcome() == Outcome.DELETED
-        ? own
+    return ownFate.outcome() == Outcome.DELETED
+        ? ownFate
         : deletion
             .enclosure()
             .map(
-                it ->
+                enclosure ->
                     fateOf(
-                        it.deletion(),
-                        remaining.declares(environment, it.id()),
+                        enclosure.deletion(),
+                        remaining.declares(environment, enclosure.id()),
                         List.of(),
                         environment))
             .filter(fate -> fate.outcome() == Outcome.DELETED)
-            .orElse(own);
+            .orElse(ownFate);
   }
 
-  /** The outermost object that its owner no longer applies decides. */
+  /**
+   * Walks the owners from the outermost inward, and then the resource itself. The first object that
+   * its parent stops applying decides.
+   */
   private Fate fateOf(
       Deletion deletion, boolean isDeclared, List<Owner> newOwners, Environment environment) {
     List<Owner> owners = deletion.owners();
     for (int level = 0; level <= owners.size(); level++) {
-      Optional<Owner> parent = at(owners, level - 1);
-      Optional<Owner> self = at(owners, level);
-      if (parent.filter(it -> !stays(it, environment)).isPresent()) {
+      Optional<Owner> parent = ownerAt(owners, level - 1);
+      // This is empty at the last level, which stands for the resource itself.
+      Optional<Owner> ownerAtLevel = ownerAt(owners, level);
+      if (parent.filter(it -> !isOwnerDeclared(it, environment)).isPresent()) {
         continue; // it was left behind, and nothing applies its removal
       }
-      boolean stays = self.map(it -> stays(it, environment)).orElse(isDeclared);
-      if (stays && parent.filter(it -> isHandedOver(it, self, newOwners)).isEmpty()) {
+      boolean isStillDeclared =
+          ownerAtLevel.map(it -> isOwnerDeclared(it, environment)).orElse(isDeclared);
+      // An object that moves to another owner is still removed by its old one.
+      if (isStillDeclared
+          && parent.filter(it -> isHandedOver(it, ownerAtLevel, newOwners)).isEmpty()) {
         continue;
       }
-      Fate fate = self.map(it -> fateWithout(it, environment)).orElse(deletion.onRemoval());
-      Optional<Presence> ofParent =
+      Fate fate = ownerAtLevel.map(it -> fateWithout(it, environment)).orElse(deletion.onRemoval());
+      Optional<Presence> parentPresence =
           parent
               .flatMap(it -> remaining.covering(environmentOf(it, environment), it.id()))
               .map(Resource::presence);
-      if (fate.outcome() == Outcome.KEPT || ofParent.equals(Optional.of(Presence.RELEASED))) {
+      if (fate.outcome() == Outcome.KEPT || parentPresence.equals(Optional.of(Presence.RELEASED))) {
         continue;
       }
-      if (ofParent.isPresent()) {
+      // The parent is unreadable, so it may or may not apply the object.
+      if (parentPresence.isPresent()) {
         return Fate.of(Outcome.UNKNOWN, "the files do not show what its owner applies now");
       }
       if (!isDeclared) {
         return fate;
       }
+      // The resource is still declared, so whoever declares it may adopt it before the deletion.
       return fate.outcome() == Outcome.DELETED
           ? fate.unless("something else takes it over first")
           : KEPT;
@@ -94,12 +108,12 @@ record Removals(RemainingResources remaining) {
         : owner.onRemoval();
   }
 
-  private boolean stays(Owner owner, Environment environment) {
+  private boolean isOwnerDeclared(Owner owner, Environment environment) {
     return remaining.declares(environmentOf(owner, environment), owner.id());
   }
 
-  private Environment environmentOf(Owner owner, Environment ofResource) {
-    return owner.environment().map(remaining::environmentNamed).orElse(ofResource);
+  private Environment environmentOf(Owner owner, Environment resourceEnvironment) {
+    return owner.environment().map(remaining::environmentNamed).orElse(resourceEnvironment);
   }
 
   /**
@@ -110,10 +124,11 @@ record Removals(RemainingResources remaining) {
   private static boolean isHandedOver(Owner parent, Optional<Owner> object, List<Owner> newOwners) {
     List<ResourceId> ids = newOwners.stream().map(Owner::id).toList();
     int level = object.map(it -> ids.indexOf(it.id())).orElse(ids.size());
+    // Level 0 has no parent, and -1 means that the object is not among the new owners.
     return level > 0 && ids.stream().noneMatch(parent.id()::mayBe);
   }
 
-  private static Optional<Owner> at(List<Owner> owners, int level) {
+  private static Optional<Owner> ownerAt(List<Owner> owners, int level) {
     return level >= 0 && level < owners.size() ? Optional.of(owners.get(level)) : Optional.empty();
   }
 }

@@ -24,6 +24,8 @@ public record Revision(
         designs,
         topology.installations().stream().filter(it -> !it.hasOnlyPrecautions()).toList(),
         topology.unread().stream()
+            // A file with only an unreadable detail, or one that was left out on purpose, counts as
+            // read.
             .filter(it -> !it.isDetail() && !it.isLeftOut())
             .map(UnreadInput::at)
             .map(it -> it.file())

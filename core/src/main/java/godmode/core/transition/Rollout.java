@@ -16,7 +16,7 @@ import java.util.Set;
 /** What it takes to restart the members of a store, as an edit of its settings does. */
 record Rollout(Cluster store, StoreAnalysis analysis) {
   /** Changing these replaces no running member. */
-  private static final Set<Attribute<?>> WITHOUT_RESTART =
+  private static final Set<Attribute<?>> CHANGED_WITHOUT_RESTART =
       Set.of(
           Attributes.MAX_UNAVAILABLE,
           Attributes.UNREADY_ADDRESSES,
@@ -28,12 +28,14 @@ record Rollout(Cluster store, StoreAnalysis analysis) {
           Attributes.SENTINEL_QUORUM,
           Attributes.MEMBERS);
 
+  /** Whether a change of the attribute restarts the members. */
   static boolean isCausedBy(Attribute<?> changed) {
-    return !WITHOUT_RESTART.contains(changed);
+    return !CHANGED_WITHOUT_RESTART.contains(changed);
   }
 
   /** The step that keeps the data through the restart; none if a volume does. */
   Optional<String> backup() {
+    // Providers and plain machines restart in place, and a stateless product has nothing to lose.
     boolean keepsData =
         runsOn(Orchestrator.MANAGED)
             || runsOn(Orchestrator.MACHINES)
@@ -50,6 +52,7 @@ record Rollout(Cluster store, StoreAnalysis analysis) {
 
   /** The steps that keep the store available, or say that it will not be. */
   List<String> restart() {
+    // The provider manages the restart.
     if (runsOn(Orchestrator.MANAGED)) {
       return List.of();
     }
@@ -85,7 +88,10 @@ record Rollout(Cluster store, StoreAnalysis analysis) {
     return store.fact(Attributes.MEMBERS).value().equals(Optional.of(count));
   }
 
-  /** Members that elect a leader, or have none, take over from each other within seconds. */
+  /**
+   * Whether writes depend on one primary. Members that elect a leader, or have none, take over from
+   * each other within seconds. A database of an unknown family is assumed to have a primary.
+   */
   private boolean hasPrimary() {
     var family = analysis.replication().family();
     return family.is(ReplicationFamily.PRIMARY_REPLICA)

@@ -15,7 +15,11 @@ import java.util.stream.Stream;
 
 /** A server in two revisions, against which the conditions of rules are tested. */
 record ServerChange(Server before, Server after) {
-  /** Whether a condition holds. */
+
+  /**
+   * Whether a condition holds. The order matters: the minimum of several values is their
+   * conjunction.
+   */
   enum Truth {
     NO,
     /** The files leave it open. */
@@ -33,14 +37,17 @@ record ServerChange(Server before, Server after) {
       return Truth.NO;
     }
     List<Truth> conditions = new ArrayList<>();
-    conditions.add(versions(rule));
+    conditions.add(meetsVersions(rule));
     rule.changes().map(this::changes).ifPresent(conditions::add);
-    rule.from().facts().forEach((name, wanted) -> conditions.add(has(before, name, wanted)));
-    rule.to().facts().forEach((name, wanted) -> conditions.add(has(after, name, wanted)));
+    rule.from().facts().forEach((name, expected) -> conditions.add(has(before, name, expected)));
+    rule.to().facts().forEach((name, expected) -> conditions.add(has(after, name, expected)));
     return conditions.stream().min(Comparator.naturalOrder()).orElseThrow();
   }
 
-  /** Conditions on unknown values may hold, even if both revisions have the same ones. */
+  /**
+   * Whether anything changes that the rule tests. Without this check, conditions on unknown values
+   * could hold for a server that stays the same.
+   */
   private boolean changesWhatItTests(UpgradeRule rule) {
     return Stream.of(
             Set.of(Server.NAME, Server.VERSION),
@@ -59,17 +66,21 @@ record ServerChange(Server before, Server after) {
     return old.isKnown() && current.isKnown() && !mayBeImported(fact) ? Truth.YES : Truth.MAYBE;
   }
 
-  /** A setting that goes as an import of variables comes has probably moved there, or back. */
+  /**
+   * Whether a setting disappears just as an import of variables appears, or the reverse. It has
+   * then probably moved, and kept its value.
+   */
   private boolean mayBeImported(String fact) {
     if (before.value(Server.IMPORTS).equals(after.value(Server.IMPORTS))) {
       return false;
     }
     if (fact.equals(Server.FOLDER)) {
+      // The folder follows from the data directory, which the imported variables may set.
       return !before.value(Server.DIRECTORY).equals(after.value(Server.DIRECTORY));
     }
-    boolean importsNow = before.value(Server.IMPORTS).equals(FieldValue.UNSET);
-    return isWritten(importsNow ? before : after, fact)
-        && !isWritten(importsNow ? after : before, fact);
+    boolean isImportAdded = before.value(Server.IMPORTS).equals(FieldValue.UNSET);
+    return isWritten(isImportAdded ? before : after, fact)
+        && !isWritten(isImportAdded ? after : before, fact);
   }
 
   /** Only a setting that the files write has a spelling of its own. */
@@ -77,30 +88,36 @@ record ServerChange(Server before, Server after) {
     return !server.fact(fact).spelling().equals(fact);
   }
 
-  private static Truth has(Server server, String fact, String wanted) {
+  /**
+   * Tests a condition on a fact: {@code -} means unset, {@code *} is any text, and a leading {@code
+   * !} negates.
+   */
+  private static Truth has(Server server, String fact, String expected) {
     FieldValue value = server.value(fact);
     if (!value.isKnown()) {
       return Truth.MAYBE;
     }
-    boolean isNegated = wanted.startsWith("!");
-    return Truth.of(matches(value.compared(), wanted.substring(isNegated ? 1 : 0)) != isNegated);
+    boolean isNegated = expected.startsWith("!");
+    return Truth.of(matches(value.compared(), expected.substring(isNegated ? 1 : 0)) != isNegated);
   }
 
-  private static boolean matches(String value, String wanted) {
-    if (value.isEmpty() || wanted.equals("-")) {
-      return value.isEmpty() && wanted.equals("-");
+  private static boolean matches(String value, String expected) {
+    if (value.isEmpty() || expected.equals("-")) {
+      return value.isEmpty() && expected.equals("-");
     }
-    return wanted.contains("*")
-        ? value.matches(Pattern.quote(wanted).replace("*", "\\E.*\\Q"))
-        : BooleanSettingParser.isSame(value, wanted);
+    return expected.contains("*")
+        // Quotes the text, but leaves the quotation for each asterisk, which becomes a wildcard.
+        ? value.matches(Pattern.quote(expected).replace("*", "\\E.*\\Q"))
+        : BooleanSettingParser.isSame(value, expected);
   }
 
   /** A tag such as {@code 7} stands for any release of its series, so both ends are tested. */
-  private Truth versions(UpgradeRule rule) {
+  private Truth meetsVersions(UpgradeRule rule) {
     boolean isSameProgram = changes(Server.NAME) == Truth.NO;
     boolean isSameVersion = isSameProgram && changes(Server.VERSION) == Truth.NO;
     boolean comparesVersions =
         rule.from().versions().isPresent() && rule.to().versions().isPresent();
+    // A step needs two different versions of one program, and two ranges need a change of version.
     if ((!rule.step().isAny() && (!isSameProgram || isSameVersion))
         || (comparesVersions && isSameVersion)) {
       return Truth.NO;
@@ -109,21 +126,22 @@ record ServerChange(Server before, Server after) {
       return Truth.YES;
     }
     List<Boolean> outcomes = new ArrayList<>();
-    for (Release old : release(before).bounds()) {
-      for (Release current : release(after).bounds()) {
+    for (Release oldRelease : release(before).bounds()) {
+      for (Release newRelease : release(after).bounds()) {
         outcomes.add(
-            includes(rule.from(), before, old)
-                && includes(rule.to(), after, current)
-                && rule.step().holds(old, current));
+            includes(rule.from(), before, oldRelease)
+                && includes(rule.to(), after, newRelease)
+                && rule.step().holds(oldRelease, newRelease));
       }
     }
     if (!outcomes.contains(true)) {
       return Truth.NO;
     }
-    boolean needsOld = !rule.step().isAny() || rule.from().versions().isPresent();
-    boolean needsNew = !rule.step().isAny() || rule.to().versions().isPresent();
-    boolean isOpen = (needsOld && !hasVersion(before)) || (needsNew && !hasVersion(after));
-    return isOpen || outcomes.contains(false) ? Truth.MAYBE : Truth.YES;
+    boolean needsOldVersion = !rule.step().isAny() || rule.from().versions().isPresent();
+    boolean needsNewVersion = !rule.step().isAny() || rule.to().versions().isPresent();
+    boolean lacksNeededVersion =
+        (needsOldVersion && !hasVersion(before)) || (needsNewVersion && !hasVersion(after));
+    return lacksNeededVersion || outcomes.contains(false) ? Truth.MAYBE : Truth.YES;
   }
 
   private static boolean includes(UpgradeRule.Side side, Server server, Release release) {
@@ -155,7 +173,7 @@ record ServerChange(Server before, Server after) {
     return hasVersion(before) && hasVersion(after);
   }
 
-  /** What the texts of a rule can name in braces. */
+  /** The values for the placeholders in the texts of a rule. */
   Map<String, String> words(UpgradeRule rule) {
     Map<String, String> words = new HashMap<>();
     words.put("old", title(before));
@@ -168,8 +186,10 @@ record ServerChange(Server before, Server after) {
     rule.changes()
         .ifPresent(
             fact -> {
-              Server written = after.fact(fact).spelling().equals(fact) ? before : after;
-              words.put("setting", written.fact(fact).spelling());
+              // The setting is named as the files spell it, in the old revision if the new one
+              // lacks it.
+              Server serverWithSetting = after.fact(fact).spelling().equals(fact) ? before : after;
+              words.put("setting", serverWithSetting.fact(fact).spelling());
               words.put("before", before.value(fact).shown());
               words.put("after", after.value(fact).shown());
             });

@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 final class ServerEffects {
   private final Revision before;
   private final Revision after;
+
+  /** The clusters whose loss of members is judged already, since each member is an installation. */
   private final Set<List<?>> countedClusters = new HashSet<>();
 
   ServerEffects(Revision before, Revision after) {
@@ -31,53 +33,60 @@ final class ServerEffects {
 
   /** Judges the server of an installation, unless the verdicts so far leave it without its data. */
   void judge(Installation old, Installation current, Verdicts verdicts) {
-    Optional<Resource> storage =
+    Optional<Resource> keptStorage =
         old.storage().stream()
             .flatMap(it -> AbandonedStorage.same(it, current).stream())
             .findFirst();
     boolean losesData =
         verdicts.transitions().stream()
             .anyMatch(it -> it.effect() == Effect.DESTROYS || it.effect() == Effect.STARTS_EMPTY);
-    if (storage.isEmpty() || losesData || old.server().isEmpty() || current.server().isEmpty()) {
+    if (keptStorage.isEmpty()
+        || losesData
+        || old.server().isEmpty()
+        || current.server().isEmpty()) {
       return;
     }
     ServerChange change = new ServerChange(old.server().get(), current.server().get());
     Optional<UpgradeGuide> guide = UpgradeGuides.bundled().of(change.after().product());
-    boolean isRelated = guide.equals(UpgradeGuides.bundled().of(change.before().product()));
-    if (!isRelated) {
+    boolean sharesGuide = guide.equals(UpgradeGuides.bundled().of(change.before().product()));
+    if (!sharesGuide) {
       verdicts.cannotJudge(
-          "another product takes over " + storage.get().label(), change.after().at());
+          "another product takes over " + keptStorage.get().label(), change.after().at());
       return;
     }
     // Data outside the volume does not outlive the container, whatever else changes.
     if (change.before().value(Server.FOLDER).equals(FieldValue.UNSET)) {
       return;
     }
-    Map<String, List<UpgradeRule>> topics =
+    Map<String, List<UpgradeRule>> rulesByTopic =
         guide.map(UpgradeGuide::rules).orElse(List.of()).stream()
             .collect(
                 Collectors.groupingBy(UpgradeRule::topic, LinkedHashMap::new, Collectors.toList()));
-    List<UpgradeRule> aboutMembers = topics.remove(UpgradeRule.MEMBERS);
-    Judgement judgement = new Judgement(change, storage.get().label(), verdicts);
-    judgement.ofData(List.copyOf(topics.values()));
-    if (aboutMembers != null
+    List<UpgradeRule> memberRules = rulesByTopic.remove(UpgradeRule.MEMBERS);
+    Judgement judgement = new Judgement(change, keptStorage.get().label(), verdicts);
+    judgement.ofData(List.copyOf(rulesByTopic.values()));
+    if (memberRules != null
         && countedClusters.add(List.of(current.environment(), current.component()))) {
       MemberLoss.of(before, old, after, current)
-          .ifPresent(loss -> judgement.ofMembers(old.component(), aboutMembers, loss));
+          .ifPresent(loss -> judgement.ofMembers(old.component(), memberRules, loss));
     }
   }
 
-  /** The rules applied to one server. */
+  /**
+   * Applies the upgrade rules to one server.
+   *
+   * @param storage the label of the storage that the server keeps
+   */
   private record Judgement(ServerChange change, String storage, Verdicts verdicts) {
     void ofData(List<List<UpgradeRule>> topics) {
       Truth isMoved = change.changes(Server.FOLDER);
-      List<UpgradeRule> open = new ArrayList<>();
+      List<UpgradeRule> undecidedRules = new ArrayList<>();
       boolean isMoveExplained = false;
       for (List<UpgradeRule> rules : topics) {
-        Optional<UpgradeRule> deciding =
-            decide(rules.stream().filter(it -> counts(it, isMoved)).toList(), open);
-        if (deciding.isPresent()) {
-          UpgradeRule rule = deciding.get();
+        Optional<UpgradeRule> decidingRule =
+            decide(rules.stream().filter(it -> isRelevant(it, isMoved)).toList(), undecidedRules);
+        if (decidingRule.isPresent()) {
+          UpgradeRule rule = decidingRule.get();
           isMoveExplained |= rule.appliesIfMoved();
           report(rule, change.words(rule), verdicts.name(), place(rule));
           if (rule.effect().filter(Effect::isDangerous).isPresent()) {
@@ -87,8 +96,8 @@ final class ServerEffects {
       }
       if (isMoved == Truth.YES && !isMoveExplained) {
         reportMove();
-      } else if (!open.isEmpty()) {
-        verdicts.cannotJudge(whyOpen(open.get(0)), place(open.get(0)));
+      } else if (!undecidedRules.isEmpty()) {
+        verdicts.cannotJudge(whyUndecided(undecidedRules.get(0)), place(undecidedRules.get(0)));
       } else if (isMoved == Truth.MAYBE && !isMoveExplained) {
         verdicts.cannotJudge(
             "its data directory may move, and the files do not show both places",
@@ -96,36 +105,41 @@ final class ServerEffects {
       }
     }
 
-    private static boolean counts(UpgradeRule rule, Truth isMoved) {
+    /**
+     * After a certain move of the data directory, the server sees no old data, so few rules apply.
+     */
+    private static boolean isRelevant(UpgradeRule rule, Truth isMoved) {
       return isMoved == Truth.YES ? rule.appliesIfMoved() : !rule.topic().equals(Server.FOLDER);
     }
 
     /**
      * The first rule that holds, unless one before it may make the change safe.
      *
-     * @param open receives a dangerous rule that may hold, if none decides
+     * @param undecidedRules receives a dangerous rule that may hold, if none decides
      */
-    private Optional<UpgradeRule> decide(List<UpgradeRule> rules, List<UpgradeRule> open) {
-      List<UpgradeRule> possible = new ArrayList<>();
+    private Optional<UpgradeRule> decide(
+        List<UpgradeRule> rules, List<UpgradeRule> undecidedRules) {
+      List<UpgradeRule> possibleDangers = new ArrayList<>();
       boolean mayBeSafe = false;
       for (UpgradeRule rule : rules) {
         Truth holds = change.meets(rule);
         if (holds == Truth.YES && (!mayBeSafe || rule.effect().isEmpty())) {
+          // A certain danger makes possible ones irrelevant, but a harmless result does not.
           if (rule.effect().filter(Effect::isDangerous).isEmpty()) {
-            open.addAll(possible);
+            undecidedRules.addAll(possibleDangers);
           }
           return Optional.of(rule);
         }
         mayBeSafe |= holds == Truth.MAYBE && rule.effect().isEmpty();
         if (holds != Truth.NO && rule.effect().filter(Effect::isDangerous).isPresent()) {
-          possible.add(rule);
+          possibleDangers.add(rule);
         }
       }
-      open.addAll(possible);
+      undecidedRules.addAll(possibleDangers);
       return Optional.empty();
     }
 
-    private String whyOpen(UpgradeRule rule) {
+    private String whyUndecided(UpgradeRule rule) {
       if (rule.changes().isPresent()) {
         return change.words(rule).get("setting")
             + " may change, and the files do not show all that this depends on";
@@ -142,8 +156,8 @@ final class ServerEffects {
 
     private void reportMove() {
       Server.Fact folder = change.after().fact(Server.FOLDER);
-      String old = change.before().value(Server.FOLDER).shown();
-      String looks =
+      String oldFolder = change.before().value(Server.FOLDER).shown();
+      String newLocation =
           folder.value().equals(FieldValue.UNSET)
               ? change.after().value(Server.DIRECTORY).shown() + ", which is not on " + storage
               : describe(folder.value().shown()) + " of " + storage;
@@ -152,7 +166,7 @@ final class ServerEffects {
           true,
           "data directory",
           "%s starts empty: it looks for its data in %s, but the data lies in %s of the volume"
-              .formatted(verdicts.name(), looks, describe(old)),
+              .formatted(verdicts.name(), newLocation, describe(oldFolder)),
           List.of(
               "Keep the data directory and the mount as they were.",
               "Or stop the server, back up the volume and move the files to the new place before"
@@ -165,33 +179,34 @@ final class ServerEffects {
     }
 
     void ofMembers(String cluster, List<UpgradeRule> rules, MemberLoss loss) {
-      Optional<UpgradeRule> open = Optional.empty();
+      Optional<UpgradeRule> undecidedRule = Optional.empty();
       for (UpgradeRule rule : rules) {
-        UpgradeRule.Loss lost = rule.loses().orElseThrow();
-        Truth holds = change.meets(rule) == Truth.YES ? loss.includes(lost) : Truth.NO;
+        UpgradeRule.Loss lossKind = rule.loses().orElseThrow();
+        Truth holds = change.meets(rule) == Truth.YES ? loss.includes(lossKind) : Truth.NO;
         if (holds == Truth.YES) {
-          report(rule, loss.words(lost), cluster, place(loss, lost));
+          report(rule, loss.words(lossKind), cluster, place(loss, lossKind));
           return;
         }
-        open = holds == Truth.MAYBE ? Optional.of(rule) : open;
+        undecidedRule = holds == Truth.MAYBE ? Optional.of(rule) : undecidedRule;
       }
-      open.flatMap(UpgradeRule::loses)
+      undecidedRule
+          .flatMap(UpgradeRule::loses)
           .ifPresent(
-              lost ->
+              lossKind ->
                   verdicts.cannotJudge(
                       "members are removed, and the files do not show whether their data was moved",
-                      place(loss, lost)));
+                      place(loss, lossKind)));
     }
 
-    private SourceLocation place(MemberLoss loss, UpgradeRule.Loss lost) {
-      return loss.evidence(lost).stream().findFirst().orElse(change.after().at());
+    private SourceLocation place(MemberLoss loss, UpgradeRule.Loss lossKind) {
+      return loss.evidence(lossKind).stream().findFirst().orElse(change.after().at());
     }
 
     private void report(
         UpgradeRule rule, Map<String, String> words, String store, SourceLocation at) {
-      Map<String, String> all = new LinkedHashMap<>(words);
-      all.put("store", store);
-      all.put("storage", storage);
+      Map<String, String> placeholders = new LinkedHashMap<>(words);
+      placeholders.put("store", store);
+      placeholders.put("storage", storage);
       rule.effect()
           .ifPresent(
               effect ->
@@ -199,8 +214,8 @@ final class ServerEffects {
                       effect,
                       rule.isCertain(),
                       rule.topic(),
-                      rule.messageWith(all),
-                      rule.stepsWith(all),
+                      rule.messageWith(placeholders),
+                      rule.stepsWith(placeholders),
                       List.of(at)));
     }
   }

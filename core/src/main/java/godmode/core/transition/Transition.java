@@ -31,9 +31,17 @@ public record Transition(
     formerEvidence = List.copyOf(formerEvidence);
   }
 
-  public Transition in(Environment deployment) {
+  public Transition in(Environment newEnvironment) {
     return new Transition(
-        deployment, component, effect, isCertain, topic, message, steps, evidence, formerEvidence);
+        newEnvironment,
+        component,
+        effect,
+        isCertain,
+        topic,
+        message,
+        steps,
+        evidence,
+        formerEvidence);
   }
 
   /** The same transition with only these places of the new revision. */

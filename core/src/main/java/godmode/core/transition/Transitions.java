@@ -19,7 +19,8 @@ import java.util.Set;
 /**
  * What applying a revision does to a system that runs an earlier one.
  *
- * @param found the worst first
+ * @param found the transitions, the worst first
+ * @param unjudged the changes that may be dangerous, but cannot be judged from the files
  */
 public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged) {
   /** The rule that reports a dangerous transition. */
@@ -28,7 +29,7 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
   public static final Transitions NONE = new Transitions(List.of(), List.of());
 
   private static final Comparator<Transition> WORST_FIRST =
-      Comparator.comparing((Transition it) -> it.environment().isForDevelopment())
+      Comparator.comparing((Transition transition) -> transition.environment().isForDevelopment())
           .thenComparing(Transition::effect)
           .thenComparing(Transition::environment)
           .thenComparing(Transition::component);
@@ -51,46 +52,52 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
   /** Compares two revisions, and adds what the plans do that only the new one has. */
   public static Transitions between(Revision before, Revision after) {
     Transitions compared = compare(before, after);
-    List<Transition> found = new ArrayList<>(planned(after).found());
-    found.removeAll(new HashSet<>(planned(before).found()));
-    found.addAll(compared.found());
-    found.sort(WORST_FIRST);
-    return new Transitions(found, compared.unjudged());
+    List<Transition> transitions = new ArrayList<>(planned(after).found());
+    transitions.removeAll(new HashSet<>(planned(before).found()));
+    transitions.addAll(compared.found());
+    transitions.sort(WORST_FIRST);
+    return new Transitions(transitions, compared.unjudged());
   }
 
   private static Transitions compare(Revision before, Revision after) {
     Pairing<Installation> installations =
         InstallationMatching.of(before.installations(), after.installations());
+    // A resource in a file that became unreadable only seems to be removed.
     Set<String> newlyUnread = new HashSet<>(after.unreadFiles());
     newlyUnread.removeAll(before.unreadFiles());
     AbandonedStorage abandoned =
         new AbandonedStorage(new RemainingResources(before, after), newlyUnread);
     ServerEffects servers = new ServerEffects(before, after);
-    List<Transition> found = new ArrayList<>();
+    List<Transition> transitions = new ArrayList<>();
     List<UnjudgedChange> unjudged = new ArrayList<>();
     for (Pairing.Pair<Installation> pair : installations.pairs()) {
-      List<Transition> ofPair = new ArrayList<>();
-      Verdicts verdicts = new Verdicts(pair.after(), ofPair, unjudged);
+      List<Transition> pairTransitions = new ArrayList<>();
+      Verdicts verdicts = new Verdicts(pair.after(), pairTransitions, unjudged);
       abandoned.judge(pair.before(), Optional.of(pair.after()), verdicts);
       judgeWhatStays(pair.before(), pair.after(), verdicts);
       servers.judge(pair.before(), pair.after(), verdicts);
-      if (!ofPair.isEmpty() && getsFirstEnvironment(pair.before(), pair.after())) {
+      // The transitions of a pair count only if both sides are the same, comparable deployment.
+      if (!pairTransitions.isEmpty() && getsFirstEnvironment(pair.before(), pair.after())) {
         verdicts.cannotJudge(
             "it now has the values of an environment, which may be a second deployment",
             pair.after().at());
         continue;
       }
       Optional<FieldChange> unpredictable =
-          ofPair.isEmpty() ? Optional.empty() : unpredictableChange(pair.before(), pair.after());
+          pairTransitions.isEmpty()
+              ? Optional.empty()
+              : unpredictableChange(pair.before(), pair.after());
       unpredictable.ifPresentOrElse(
           change -> verdicts.cannotJudge(change.rule().because(), change.at()),
-          () -> found.addAll(ofPair));
+          () -> transitions.addAll(pairTransitions));
     }
     for (Installation removed : installations.removed()) {
-      abandoned.judge(removed, Optional.empty(), new Verdicts(removed, found, unjudged));
+      abandoned.judge(removed, Optional.empty(), new Verdicts(removed, transitions, unjudged));
     }
     return new Transitions(
-        found.stream()
+        transitions.stream()
+            // Losing rebuildable data is harmless, but a rejected change still fails the
+            // deployment.
             .filter(it -> it.effect() == Effect.REJECTED || !isDisposable(it, before, after))
             .map(it -> inItsDeployment(it, before, after))
             .distinct()
@@ -110,11 +117,12 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
   /** A change after which the two revisions of an installation cannot be compared. */
   private static Optional<FieldChange> unpredictableChange(
       Installation before, Installation after) {
-    return FieldChange.between(unpredictable(before), unpredictable(after), after.at()).stream()
+    return FieldChange.between(unpredictableFields(before), unpredictableFields(after), after.at())
+        .stream()
         .findFirst();
   }
 
-  private static List<Field> unpredictable(Installation installation) {
+  private static List<Field> unpredictableFields(Installation installation) {
     return installation.resources().stream()
         .flatMap(resource -> resource.fields().stream())
         .filter(field -> field.rule().behavior() == FieldRule.Behavior.UNPREDICTABLE)
@@ -122,15 +130,16 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
   }
 
   private static void judgeWhatStays(Installation before, Installation after, Verdicts verdicts) {
-    FieldEffects fields = new FieldEffects(verdicts);
+    FieldEffects fieldEffects = new FieldEffects(verdicts);
     for (Resource old : before.resources().stream().filter(Resource::isInUse).toList()) {
       Optional<Resource> current = AbandonedStorage.same(old, after);
       // The fields of an object that is only referred to are not in the files.
       if (old.presence() == Resource.Presence.DECLARED) {
         current
             .filter(it -> it.presence() == Resource.Presence.DECLARED)
+            // If the scope is known on one side only, the two may be different objects.
             .filter(it -> it.id().hasUnknownScope() == old.id().hasUnknownScope())
-            .ifPresent(it -> fields.ofResource(old, it));
+            .ifPresent(it -> fieldEffects.ofResource(old, it));
       }
     }
   }
@@ -152,14 +161,14 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
 
   /** The transitions that differ only in their environment, the worst first. */
   public List<List<Transition>> grouped() {
-    Map<List<String>, List<Transition>> alike = new LinkedHashMap<>();
+    Map<List<String>, List<Transition>> groups = new LinkedHashMap<>();
     for (Transition transition : found) {
-      alike
+      groups
           .computeIfAbsent(
               List.of(transition.component(), transition.message()), unused -> new ArrayList<>())
           .add(transition);
     }
-    return List.copyOf(alike.values());
+    return List.copyOf(groups.values());
   }
 
   /** Whether there is nothing to say. */

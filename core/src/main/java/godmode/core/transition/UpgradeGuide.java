@@ -13,14 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which changes of version, image, settings and size a product survives with its data. The README
- * of the catalog describes the notation.
+ * Describes which changes of version, image, settings and size a product survives with its data.
+ * The README of the catalog describes the notation.
  *
- * @param charts by publisher and name: {@code bitnami/redis}
- * @param operators by API group and kind
- * @param migrators words in images, commands and kinds of objects that convert the data
+ * @param charts the charts that run it, by publisher and name: {@code bitnami/redis}
+ * @param operators the operators that run it, by API group and kind
+ * @param migrators words that mark an image, a command or a kind of object as converting the data
  * @param edits the settings that each kind of proposed edit changes, with their new values
- * @param rules of each topic, the first that holds decides
+ * @param rules the rules; within each topic, the first that holds decides
  */
 public record UpgradeGuide(
     List<ImagePattern> images,
@@ -34,24 +34,28 @@ public record UpgradeGuide(
   /**
    * What the name and tag of an image show.
    *
-   * @param says facts; {@code $1} is a group of the pattern
+   * @param says the values of facts, by name; {@code $1} is a group of the pattern
    */
   public record ImagePattern(Pattern pattern, Map<String, String> says) {}
 
   /**
-   * A setting that rules ask for.
+   * A setting that rules test.
    *
    * @param spellings its names as a variable, an option or a key of a file
-   * @param byDefault empty if it has none; {@code {hostname}} stands for the host name
+   * @param byDefault its default, or empty if it has none; {@code {hostname}} stands for the host
+   *     name
    */
   public record Setting(String name, List<String> spellings, String byDefault, boolean isSecret) {
     /** Whether a key means this setting. Case is ignored, and so is the kind of separator. */
     public boolean isCalled(String key) {
       return spellings.stream()
-          .anyMatch(it -> it.length() == key.length() && plain(it).equalsIgnoreCase(plain(key)));
+          .anyMatch(
+              it ->
+                  it.length() == key.length()
+                      && withUnderscores(it).equalsIgnoreCase(withUnderscores(key)));
     }
 
-    private static String plain(String name) {
+    private static String withUnderscores(String name) {
       return name.replace('.', '_').replace('-', '_');
     }
 
@@ -66,9 +70,9 @@ public record UpgradeGuide(
   /**
    * Which server a chart runs.
    *
-   * @param image its default, without a tag
-   * @param imagePath the value that replaces the image
-   * @param tagPath the value that replaces the tag
+   * @param image the default image, without a tag
+   * @param imagePath the path of the value that replaces the image
+   * @param tagPath the path of the value that replaces the tag
    * @param tags the default tag from each version of the chart on; {@code $chart} is that version
    */
   public record Chart(
@@ -97,10 +101,10 @@ public record UpgradeGuide(
     return facts;
   }
 
-  private static String expand(String value, Matcher matched) {
+  private static String expand(String value, Matcher match) {
     String expanded = value;
-    for (int group = 1; group <= matched.groupCount(); group++) {
-      expanded = expanded.replace("$" + group, String.valueOf(matched.group(group)));
+    for (int group = 1; group <= match.groupCount(); group++) {
+      expanded = expanded.replace("$" + group, String.valueOf(match.group(group)));
     }
     return expanded;
   }

@@ -10,6 +10,7 @@ public interface UpgradeGuides {
 
   /** The guides of the bundled catalog; none if it is not on the class path. */
   static UpgradeGuides bundled() {
+    // The holder class loads the guides on first use, and only once.
     final class Once {
       static final UpgradeGuides GUIDES =
           ServiceLoader.load(UpgradeGuides.class, UpgradeGuides.class.getClassLoader())

@@ -12,10 +12,12 @@ import java.util.regex.Pattern;
 /**
  * What one kind of change does to a server that keeps its storage.
  *
+ * @param from the conditions on the old server
+ * @param to the conditions on the new server
  * @param changes a fact that must have another value afterwards
  * @param loses what the cluster must lose with the members that are removed
- * @param appliesIfMoved whether it also holds if the data directory moves within the volume
- * @param effect empty if the change is safe
+ * @param appliesIfMoved whether the rule also holds if the data directory moves within the volume
+ * @param effect the effect of the change; empty if it is safe
  */
 public record UpgradeRule(
     Side from,
@@ -30,6 +32,7 @@ public record UpgradeRule(
     List<String> steps,
     SourceCitations provenance) {
 
+  /** Matches a placeholder such as {@code {store}}. Group 1 is its name. */
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
 
   /** The topic of rules about the number of members. */
@@ -42,7 +45,7 @@ public record UpgradeRule(
    */
   public record Side(Optional<VersionRange> versions, Map<String, String> facts) {}
 
-  /** What goes with the members that are removed. */
+  /** What a cluster loses with the members that are removed. */
   public enum Loss {
     /** The remaining voters are no majority of the old ones. */
     QUORUM,
@@ -52,21 +55,22 @@ public record UpgradeRule(
     MEMBERS
   }
 
-  String messageWith(Map<String, String> words) {
-    return fill(message, words);
+  String messageWith(Map<String, String> placeholders) {
+    return fill(message, placeholders);
   }
 
-  List<String> stepsWith(Map<String, String> words) {
-    return steps.stream().map(step -> fill(step, words)).toList();
+  List<String> stepsWith(Map<String, String> placeholders) {
+    return steps.stream().map(step -> fill(step, placeholders)).toList();
   }
 
-  private static String fill(String text, Map<String, String> words) {
+  private static String fill(String text, Map<String, String> placeholders) {
     return PLACEHOLDER
         .matcher(text)
-        .replaceAll(it -> Matcher.quoteReplacement(words.getOrDefault(it.group(1), it.group())));
+        .replaceAll(
+            it -> Matcher.quoteReplacement(placeholders.getOrDefault(it.group(1), it.group())));
   }
 
-  /** Rules of one topic exclude each other. */
+  /** The fact that the rule is about. Rules of one topic exclude each other. */
   String topic() {
     return loses.isPresent() ? MEMBERS : changes.orElse(Server.VERSION);
   }

@@ -4,7 +4,10 @@ import godmode.core.evidence.Installation;
 import godmode.core.fact.SourceLocation;
 import java.util.List;
 
-/** Collects what a change does to one installation. */
+/**
+ * Collects what a change does to one installation. Results are appended to the two lists, which the
+ * caller owns.
+ */
 record Verdicts(Installation subject, List<Transition> transitions, List<UnjudgedChange> unjudged) {
 
   /** The name of the installation in a sentence. */

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the version of one program must change for a rule to hold. Each part that is given counts.
+ * How the version of one program must change for a rule to hold. All given conditions must hold.
  *
- * @param raises the last part of the version that counts as a step up
- * @param lowers the same for a step down
+ * @param raises the version must rise in this part or a more significant one
+ * @param lowers the version must fall in this part or a more significant one
  * @param skips series of which one must lie between the old and the new version
- * @param lowersBelow versions of which one must be undercut
+ * @param lowersBelow versions of which one must be crossed by a downgrade
  */
 public record VersionStep(
     Optional<Part> raises, Optional<Part> lowers, List<Release> skips, List<Release> lowersBelow) {
@@ -20,13 +20,14 @@ public record VersionStep(
     MINOR,
     PATCH;
 
-    int order(Release one, Release other) {
-      int length = this == MAJOR ? 1 : this == MINOR ? 2 : 3;
-      return one.upTo(length).orderAgainst(other);
+    /** Compares two releases up to and including this part. */
+    int order(Release first, Release second) {
+      int numberCount = this == MAJOR ? 1 : this == MINOR ? 2 : 3;
+      return first.upTo(numberCount).orderAgainst(second);
     }
   }
 
-  /** Whether it asks for nothing. */
+  /** Whether it has no conditions, so that any pair of versions qualifies. */
   public boolean isAny() {
     return raises.isEmpty() && lowers.isEmpty() && skips.isEmpty() && lowersBelow.isEmpty();
   }
@@ -42,7 +43,7 @@ public record VersionStep(
 
   List<Release> skipped(Release old, Release current) {
     return skips.stream()
-        .filter(stop -> old.orderAgainst(stop) < 0 && current.orderAgainst(stop) > 0)
+        .filter(series -> old.orderAgainst(series) < 0 && current.orderAgainst(series) > 0)
         .toList();
   }
 }

@@ -1,6 +1,6 @@
 package godmode.core.vocabulary;
 
-/** What a new process of an application finds of the rows that an earlier one has stored. */
+/** What happens to an application's stored rows when its process starts again. */
 public enum DataAtStart {
   KEPT,
   /** It drops its tables, and creates empty ones. */

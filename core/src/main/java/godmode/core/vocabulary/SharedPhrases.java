@@ -20,10 +20,10 @@ public final class SharedPhrases {
 
   /** Separated by commas, but for the last item, which follows {@code beforeLast}. */
   public static String joined(List<String> items, String beforeLast) {
-    int last = items.size() - 1;
-    return last < 1
+    int lastIndex = items.size() - 1;
+    return lastIndex < 1
         ? String.join("", items)
-        : String.join(", ", items.subList(0, last)) + beforeLast + items.get(last);
+        : String.join(", ", items.subList(0, lastIndex)) + beforeLast + items.get(lastIndex);
   }
 
   /** For a cell of a table: {@code a, b, c}, or {@code a, b and 3 more} beyond {@code max}. */
@@ -33,9 +33,10 @@ public final class SharedPhrases {
 
   /** The first names, and how many more there are. */
   public static String some(List<String> names, int shown) {
-    int more = names.size() - shown;
-    return more > 1
-        ? String.join(", ", names.subList(0, shown)) + " and " + more + " more"
+    int hiddenCount = names.size() - shown;
+    // A single further name is about as short as "and 1 more".
+    return hiddenCount > 1
+        ? String.join(", ", names.subList(0, shown)) + " and " + hiddenCount + " more"
         : list(names);
   }
 

@@ -2,14 +2,17 @@ package godmode.core.vocabulary;
 
 /** How members are kept on different nodes or zones, from the weakest to the strongest. */
 public enum SpreadConstraint {
-  /** Constraints put too many members on one. */
+
+  /** Constraints force too many members onto one node or zone. */
   PINNED,
   NONE,
   /** The scheduler tries to spread them, and may fail. */
   PREFERRED,
-  /** Evenly over those that exist, however few they are. */
+
+  /** Members are spread evenly over the nodes or zones that exist, however few they are. */
   EXISTING,
-  /** Evenly over a fixed number. */
+
+  /** Members are spread evenly over a fixed number of nodes or zones. */
   EVEN,
   /** At most one member on each. */
   ONE_EACH;

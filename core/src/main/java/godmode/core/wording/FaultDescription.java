@@ -28,7 +28,7 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
   public static Optional<FaultDescription> of(StoreAnalysis store, Fault fault) {
     return store
         .outcome(fault)
-        .filter(unused -> !isOnlyProtocol(store))
+        .filter(unused -> !isOnlyKnownByItsApi(store))
         .map(
             outcome ->
                 new FaultDescription(
@@ -40,7 +40,7 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
   /**
    * A client of a cloud API may talk to any compatible server, unless a file creates the service.
    */
-  private static boolean isOnlyProtocol(StoreAnalysis store) {
+  private static boolean isOnlyKnownByItsApi(StoreAnalysis store) {
     return store.replication().family().is(ReplicationFamily.SERVERLESS)
         && store.subject().fact(Attributes.ORCHESTRATOR).isAbsent()
         && !RequirementEnvironments.isPlanned(store.subject());
@@ -50,6 +50,7 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
   public static Optional<String> caveat(Cluster store) {
     return store
         .technology()
+        // A managed service decides about storage itself.
         .filter(unused -> store.fact(Attributes.MANAGED_SERVICE).isAbsent())
         .flatMap(product -> storedMessages(product.id()))
         .map(messages -> "Only " + messages + " reach its disk.");
@@ -91,18 +92,20 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
   }
 
   /**
-   * The same, with the condition under which writes continue.
+   * Like {@link #effect()}, with a qualifier for writes that continue.
    *
-   * @param where such as {@code " on the majority side"}
+   * @param qualifier such as {@code " on the majority side"}
    */
-  public String effect(String where) {
-    String may = outcome.certain() ? "" : "may ";
+  public String effect(String qualifier) {
+    String mayPrefix = outcome.certain() ? "" : "may ";
     List<String> clauses = new ArrayList<>();
     boolean readsStop = outcome.reads() == Reads.STOP;
     switch (outcome.writes()) {
       case CONTINUE -> {
+        // During a restart of all members nothing continues, so the text describes the state
+        // afterwards.
         if (outcome.fault() != Fault.RESTART) {
-          clauses.add("writes continue" + where + pause());
+          clauses.add("writes continue" + qualifier + pause());
         } else if (outcome.loss() != Loss.ALL) {
           clauses.add(
               outcome.loss() == Loss.NONE
@@ -110,7 +113,7 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
                   : "it starts again");
         }
       }
-      case STOP -> clauses.add((readsStop ? "reads and writes " : "writes ") + may + "stop");
+      case STOP -> clauses.add((readsStop ? "reads and writes " : "writes ") + mayPrefix + "stop");
       case SPLIT -> clauses.add("both sides can accept conflicting writes");
       case UNKNOWN -> clauses.add("the effect on writes is unknown");
     }
@@ -157,7 +160,7 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
     return explained(effect());
   }
 
-  /** The same with the effect on data only. */
+  /** Like {@link #explained()}, with the effect on data only. */
   public String explainedLoss() {
     return explained(loss());
   }

@@ -8,7 +8,9 @@ import java.util.List;
 
 /** What a class of data guarantees, as phrases for a document; empty while it is not decided. */
 public final class GuaranteePhrases {
-  private static final String STALE = "stale-at-most ";
+
+  /** Begins a value of the design record such as {@code stale-at-most 5s}. */
+  private static final String BOUNDED_STALENESS_PREFIX = "stale-at-most ";
 
   private final DataClassGuarantee guarantee;
 
@@ -19,8 +21,10 @@ public final class GuaranteePhrases {
   /** What reads return: {@code must return the latest acknowledged write}. */
   public String reads() {
     String reads = guarantee.reads();
-    if (reads.startsWith(STALE)) {
-      return "may return data that is up to " + reads.substring(STALE.length()) + " old";
+    if (reads.startsWith(BOUNDED_STALENESS_PREFIX)) {
+      return "may return data that is up to "
+          + reads.substring(BOUNDED_STALENESS_PREFIX.length())
+          + " old";
     }
     return switch (reads) {
       case "latest" -> "must return the latest acknowledged write";
@@ -29,7 +33,9 @@ public final class GuaranteePhrases {
     };
   }
 
-  /** What both sides of a partition should do; empty where nothing can be separated. */
+  /**
+   * What both sides of a partition should do; empty for a single copy, which cannot be partitioned.
+   */
   public String partitioned() {
     if (guarantee.isSingle()) {
       return "";
@@ -38,7 +44,7 @@ public final class GuaranteePhrases {
       case "refuse" ->
           guarantee.reads().equals("any")
               ? "the minority side must refuse writes and may answer reads"
-              : guarantee.reads().startsWith(STALE)
+              : guarantee.reads().startsWith(BOUNDED_STALENESS_PREFIX)
                   ? "the minority side must refuse writes, and reads once its data is too old"
                   : "the minority side must refuse requests";
       case "serve" -> "both sides should continue to answer";
@@ -46,7 +52,10 @@ public final class GuaranteePhrases {
     };
   }
 
-  /** {@code CP, PC/EC}; that there is no choice where nothing can be separated. */
+  /**
+   * The CAP and PACELC classes, such as {@code CP, PC/EC}, or a note that a single copy has no
+   * choice.
+   */
   public String choice() {
     if (guarantee.isSingle()) {
       return "no choice, no replicas";
@@ -70,6 +79,7 @@ public final class GuaranteePhrases {
 
   /** How conflicting writes are resolved; nothing where there are none. */
   public String conflicts() {
+    // Only a store that serves on both sides of a partition can get conflicting writes.
     if (guarantee.cap().filter("AP"::equals).isEmpty()) {
       return "";
     }
