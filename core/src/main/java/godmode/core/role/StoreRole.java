@@ -44,12 +44,13 @@ public enum StoreRole {
             () ->
                 design.internalStoreReason(store).isPresent()
                     ? Optional.empty()
-                    : Optional.of(shown(design, store).orElseGet(() -> presumed(design, store))));
+                    : Optional.of(
+                        fromEvidence(design, store).orElseGet(() -> presumedRole(design, store))));
   }
 
   /** False if only the usual purpose of the product, or a name, suggests the role. */
   public static boolean isCertain(Design design, Cluster store) {
-    return corrected(store).or(() -> shown(design, store)).isPresent();
+    return corrected(store).or(() -> fromEvidence(design, store)).isPresent();
   }
 
   /** The role that the design record gives it under {@code map}. */
@@ -57,7 +58,8 @@ public enum StoreRole {
     return store.fact(Attributes.STORE_ROLE).value().flatMap(StoreRole::named);
   }
 
-  private static Optional<StoreRole> shown(Design design, Cluster store) {
+  /** Returns the role that the files show; empty if they only suggest one. */
+  private static Optional<StoreRole> fromEvidence(Design design, Cluster store) {
     StoreAnalysis analysis = FailureModel.of(design, store);
     if (analysis.isCache()) {
       return Optional.of(CACHE);
@@ -65,9 +67,9 @@ public enum StoreRole {
     if (store.type() == ComponentType.BROKER) {
       return Optional.of(QUEUE);
     }
-    Optional<JobQueues.Sign> jobs = JobQueues.in(design, store);
-    if (jobs.isPresent()) {
-      return jobs.filter(JobQueues.Sign::isCertain).map(unused -> QUEUE);
+    Optional<JobQueues.Sign> jobQueueSign = JobQueues.in(design, store);
+    if (jobQueueSign.isPresent()) {
+      return jobQueueSign.filter(JobQueues.Sign::isCertain).map(unused -> QUEUE);
     }
     if (store.type() == ComponentType.DATABASE
         || store.type() == ComponentType.OBJECT_STORE
@@ -77,8 +79,8 @@ public enum StoreRole {
     return Optional.of(CACHE).filter(unused -> isMeantToForget(store, analysis));
   }
 
-  /** A search index is usually derived from other data. */
-  private static StoreRole presumed(Design design, Cluster store) {
+  /** Returns the usual role of such a store. A search index is usually derived from other data. */
+  private static StoreRole presumedRole(Design design, Cluster store) {
     if (JobQueues.in(design, store).isPresent()) {
       return QUEUE;
     }
@@ -97,16 +99,15 @@ public enum StoreRole {
         || store.declared().get(Attributes.CACHE_ONLY).value().equals(Optional.of(false))
         || (store.isManaged()
             && eviction.value().equals(Optional.of("noeviction"))
+            // Only a policy that somebody wrote shows an intention; a default does not.
             && eviction.origins().stream()
                 .anyMatch(
-                    it ->
-                        it instanceof FactOrigin.Detected detected
+                    origin ->
+                        origin instanceof FactOrigin.Detected detected
                             && detected.directness() == InferenceLevel.STATED));
   }
 
-  /**
-   * Who runs a cache without persistence, or lets it evict any key, has chosen to lose its data.
-   */
+  /** A cache without persistence, or one that may evict any key, is meant to lose its data. */
   private static boolean isMeantToForget(Cluster store, StoreAnalysis analysis) {
     return store.type() == ComponentType.CACHE
         && (analysis.storage().is(Storage.MEMORY)
@@ -122,7 +123,7 @@ public enum StoreRole {
    * none.
    */
   public static boolean isDisposable(Design design, Cluster store) {
-    return corrected(store).or(() -> shown(design, store)).equals(Optional.of(CACHE))
+    return corrected(store).or(() -> fromEvidence(design, store)).equals(Optional.of(CACHE))
         || (corrected(store).isEmpty() && onlyPassesOn(design, store));
   }
 
@@ -131,14 +132,17 @@ public enum StoreRole {
     if (!store.runs("nats")) {
       return false;
     }
-    List<MessagePath> received =
+    List<MessagePath> consumedPaths =
         MessagePath.allOf(design).stream()
             .filter(
-                it ->
-                    it.receiver().isPresent()
-                        && it.broker().filter(broker -> broker.id().equals(store.id())).isPresent())
+                path ->
+                    path.receiver().isPresent()
+                        && path.broker()
+                            .filter(broker -> broker.id().equals(store.id()))
+                            .isPresent())
             .toList();
-    return !received.isEmpty() && received.stream().allMatch(MessagePath::dropsWithoutConsumer);
+    return !consumedPaths.isEmpty()
+        && consumedPaths.stream().allMatch(MessagePath::dropsWithoutConsumer);
   }
 
   @Override

@@ -11,8 +11,12 @@ final class Entry {
   /** The entries of a collection, or those of a file or call that a scalar holds. */
   final List<Entry> children = new ArrayList<>();
 
+  /** The offset in the text at which the value starts. */
   int start;
+
+  /** The offset after the last character of the value. */
   int end;
+
   boolean isCollection;
 
   /** Whether the line breaks of the value are part of it, as in a script. */

@@ -10,17 +10,24 @@ import java.util.StringTokenizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The secrets of one file: where they stand, and their values. Immutable. */
+/**
+ * The secrets of one file: where they stand, and their values. A secret variable is one whose value
+ * is declared secret or used as a secret, possibly in another file. Immutable.
+ */
 public final class FileSecrets {
-  /** Among the secret variables, it says that every value of the file is secret. */
+
+  /** If this is among the secret variables, every value of the file is secret. */
   static final String WHOLE_FILE = "/";
 
   /** Shorter secrets are not searched for in other texts. */
-  private static final int LENGTH_MIN = 6;
+  private static final int MIN_SECRET_LENGTH = 6;
 
   private static final String SEPARATORS = " \t\n\u000B\f\r\"',;:=/@()[]{}";
 
-  /** The value of a command-line option (group 1), or a string with a digit in a call (group 2). */
+  /**
+   * Matches the value of a command-line option (group 1), as in {@code --flag value}, or a string
+   * with a digit in a call (group 2), as in {@code connect("abc123")}.
+   */
   private static final Pattern ARGUMENT =
       Pattern.compile(
           "(?<![\\w-])--?[\\w.-]++(?:=|[\\s\"',]++)[\"']?([^\\s\"',\\]/$-][^\\s\"',\\]]*+)"
@@ -28,11 +35,11 @@ public final class FileSecrets {
 
   private final String text;
   private final int[] lineStarts;
-  private final BitSet hidden;
-  private final Set<String> variables;
+  private final BitSet hiddenCharacters;
+  private final Set<String> ownSecretVariables;
 
-  /** The secret values, by their first characters. */
-  private final Map<String, Set<String>> values = new HashMap<>();
+  /** The secret values, by their first {@link #MIN_SECRET_LENGTH} characters. */
+  private final Map<String, Set<String>> valuesByPrefix = new HashMap<>();
 
   /** Scans the lines of a file, which have no line endings. */
   public FileSecrets(List<String> lines) {
@@ -40,7 +47,9 @@ public final class FileSecrets {
   }
 
   /**
-   * @param secretVariables what other files say to be secret
+   * Scans the lines of a file, with what other files say about it.
+   *
+   * @param secretVariables the variables that other files declare secret
    */
   FileSecrets(List<String> lines, Set<String> secretVariables) {
     text = String.join("\n", lines);
@@ -49,19 +58,22 @@ public final class FileSecrets {
       lineStarts[i + 1] = lineStarts[i] + lines.get(i).length() + 1;
     }
     SecretScan scan = new SecretScan(text, secretVariables);
-    hidden = scan.hidden;
-    variables = scan.variables;
+    hiddenCharacters = scan.hidden;
+    ownSecretVariables = scan.variables;
     remember(scan.values);
   }
 
-  /** How the secret variables name a file that consists of secrets. */
+  /**
+   * Returns the entry that marks a whole file as secret among the secret variables: {@code
+   * /db.env}.
+   */
   static String fileVariable(String path) {
     return WHOLE_FILE + path.substring(path.lastIndexOf('/') + 1);
   }
 
   /** The variables, parameters, Helm values and files that this file says to be secret. */
   Set<String> variables() {
-    return variables;
+    return ownSecretVariables;
   }
 
   /**
@@ -69,9 +81,10 @@ public final class FileSecrets {
    * or one that is also the name of a database, cannot: that would garble the report and reveal it.
    */
   private void remember(Set<String> candidates) {
-    candidates.removeIf(value -> value.length() < LENGTH_MIN || isOrdinary(value));
+    candidates.removeIf(value -> value.length() < MIN_SECRET_LENGTH || isOrdinary(value));
+    // A secret that does not look random is dropped if the visible text has the same word.
     if (!candidates.stream().allMatch(SecretNames::looksRandom)) {
-      StringTokenizer words = new StringTokenizer(Secrets.mask(text, hidden), SEPARATORS);
+      StringTokenizer words = new StringTokenizer(Secrets.mask(text, hiddenCharacters), SEPARATORS);
       while (words.hasMoreTokens()) {
         String word = words.nextToken();
         if (candidates.contains(word) && !SecretNames.looksRandom(word)) {
@@ -80,35 +93,39 @@ public final class FileSecrets {
       }
     }
     for (String value : candidates) {
-      values.computeIfAbsent(value.substring(0, LENGTH_MIN), unused -> new HashSet<>()).add(value);
+      valuesByPrefix
+          .computeIfAbsent(value.substring(0, MIN_SECRET_LENGTH), unused -> new HashSet<>())
+          .add(value);
     }
   }
 
+  /** Whether a value is plain words or a number, such as {@code postgres} or {@code 123456}. */
   private static boolean isOrdinary(String value) {
     return value.matches("[A-Za-z][a-z ]*+|\\d++");
   }
 
   /**
-   * The characters to hide when a line is quoted. Besides recognized secrets, these are arguments
-   * that look like passwords, unless they are what the finding is about.
+   * Returns the characters to hide when a line is quoted. Besides recognized secrets, these are
+   * arguments that look like passwords, unless they are what the finding is about.
    *
-   * @param index of the line, from 0
-   * @param judged the index of the character that the finding points at, or -1
+   * @param lineIndex the index of the line, from 0
+   * @param findingColumn the index of the character that the finding points at, or -1
    */
-  public BitSet hidden(int index, int judged) {
-    int start = lineStarts[index];
-    int end = lineStarts[index + 1] - 1;
+  public BitSet hidden(int lineIndex, int findingColumn) {
+    int start = lineStarts[lineIndex];
+    int end = lineStarts[lineIndex + 1] - 1;
     String line = text.substring(start, end);
-    BitSet bits = occurrences(line);
-    bits.or(hidden.get(start, end));
+    BitSet hiddenInLine = occurrences(line);
+    hiddenInLine.or(hiddenCharacters.get(start, end));
     for (Matcher argument = ARGUMENT.matcher(line); argument.find(); ) {
       int group = argument.group(1) == null ? 2 : 1;
-      boolean isJudged = argument.start() <= judged && judged < argument.end();
-      if (!isJudged && looksLikePassword(argument.group(group))) {
-        bits.set(argument.start(group), argument.end(group));
+      boolean isSubjectOfFinding =
+          argument.start() <= findingColumn && findingColumn < argument.end();
+      if (!isSubjectOfFinding && looksLikePassword(argument.group(group))) {
+        hiddenInLine.set(argument.start(group), argument.end(group));
       }
     }
-    return bits;
+    return hiddenInLine;
   }
 
   /** In {@code -c wal_level=LOGICAL}, the name and the value are judged apart. */
@@ -122,20 +139,21 @@ public final class FileSecrets {
   }
 
   /** Replaces the secrets of this file wherever they occur in a text. */
-  public String redact(String other) {
-    return Secrets.mask(other, occurrences(other));
+  public String redact(String output) {
+    return Secrets.mask(output, occurrences(output));
   }
 
   /** Where the secrets of this file occur in a text. */
-  public BitSet occurrences(String other) {
-    BitSet bits = new BitSet();
-    for (int i = 0; !values.isEmpty() && i + LENGTH_MIN <= other.length(); i++) {
-      for (String value : values.getOrDefault(other.substring(i, i + LENGTH_MIN), Set.of())) {
-        if (other.startsWith(value, i)) {
-          bits.set(i, i + value.length());
+  public BitSet occurrences(String output) {
+    BitSet secretCharacters = new BitSet();
+    for (int i = 0; !valuesByPrefix.isEmpty() && i + MIN_SECRET_LENGTH <= output.length(); i++) {
+      for (String value :
+          valuesByPrefix.getOrDefault(output.substring(i, i + MIN_SECRET_LENGTH), Set.of())) {
+        if (output.startsWith(value, i)) {
+          secretCharacters.set(i, i + value.length());
         }
       }
     }
-    return bits;
+    return secretCharacters;
   }
 }

@@ -9,35 +9,58 @@ import java.util.regex.Pattern;
  * Finds which text belongs to which key in YAML, JSON, HCL and files of assignments, from
  * indentation, brackets and quotes. Unlike the readers, it accepts any text: templates, malformed
  * files and files inside strings have secrets too.
+ *
+ * <p>As in YAML, a block is nested by indentation and a flow by brackets. All positions are offsets
+ * in the text, and no method reads beyond its {@code limit}.
  */
 final class Outline {
   /** Deeper values count as one scalar. */
-  private static final int DEPTH_MAX = 100;
+  private static final int MAX_DEPTH = 100;
 
+  /** A key in double quotes (group 1), in single quotes (group 2), or without quotes (group 3). */
   private static final String NAME =
       "(?:\"([^\"\\n]{0,200}+)\"|'([^'\\n]{0,200}+)'|([\\w./$<-]{1,200}+))";
+
+  /**
+   * Matches a key with its separator: {@code a: }, {@code "a":}, {@code a =} or {@code export a=}.
+   * Group 4 is the colon of YAML and JSON.
+   */
   private static final Pattern KEY =
       Pattern.compile(
           "(?:\\? ++|export )?" + NAME + "(?:\\s*+(:)(?:(?!\\S)|(?<=[\"']:))|[ \\t]*+=(?!=))");
+
+  /**
+   * Matches the head of an HCL block, such as {@code resource "aws_db_instance" "main"}: group 1 is
+   * the type, and group 2 the labels.
+   */
   private static final Pattern HCL_BLOCK =
       Pattern.compile("(\\w++)((?:[ \\t]++\"?[\\w-]++\"?){0,2})[ \\t]*+(?=\\{(?!\\{))");
+
+  /**
+   * Matches a YAML anchor such as {@code &defaults} (group 1 is its name), or a tag other than
+   * CloudFormation's {@code !Ref}, which belongs to the value.
+   */
   private static final Pattern ANCHOR_OR_TAG =
       Pattern.compile("(?:&([\\w.-]++)|!(?!Ref\\b)[!\\w:]*+)(?!\\S)");
+
+  /** Matches the header of a YAML block scalar, such as {@code |} or {@code >-}. */
   private static final Pattern BLOCK_SCALAR =
       Pattern.compile("[|>][-+\\d]{0,2}[ \\t]*+(?:#.*+)?(?=\\n|$)");
+
+  /** Matches the start of a here document, such as {@code <<-EOT}; group 1 is its terminator. */
   private static final Pattern HEREDOC = Pattern.compile("<<-?[\"']?(\\w++)[\"']?[ \\t]*+\\n");
 
   private final String text;
   private final Map<Pattern, Matcher> matchers = new HashMap<>();
 
-  /** The one that was tried last. */
-  private Matcher matcher;
+  /** The matcher that was tried last, whose groups the callers of {@link #matches} read. */
+  private Matcher lastMatcher;
 
   private int depth;
 
   private Outline(String text) {
     this.text = text;
-    this.matcher = KEY.matcher(text);
+    this.lastMatcher = KEY.matcher(text);
   }
 
   /** The root, whose children are the documents of a text with lines separated by line feeds. */
@@ -47,6 +70,7 @@ final class Outline {
     root.isCollection = true;
     for (int from = 0; from < text.length(); ) {
       int to = from;
+      // A document ends at a line of three dashes that white space follows.
       do {
         to = text.indexOf("\n---", to + 1);
       } while (to >= 0 && !outline.isSpace(to + 4));
@@ -57,40 +81,42 @@ final class Outline {
       document.end = to;
       int first = outline.skipBlank(from, to);
       boolean hasMarker = text.startsWith("---", first) && outline.isSpace(first + 3);
-      outline.block(document, hasMarker ? first + 3 : first, to);
+      outline.readBlock(document, hasMarker ? first + 3 : first, to);
       from = to;
     }
     return root;
   }
 
   /** Reads entries that are nested by indentation. */
-  private void block(Entry parent, int from, int to) {
-    if (++depth > DEPTH_MAX) {
+  private void readBlock(Entry parent, int from, int to) {
+    if (++depth > MAX_DEPTH) {
       parent.isCollection = false;
     } else {
-      for (int at = skipBlank(from, to); at < to; at = skipBlank(at, to)) {
-        at = Math.max(at + 1, blockEntry(parent, at, to));
+      for (int position = skipBlank(from, to); position < to; position = skipBlank(position, to)) {
+        // Advances by at least one character, so that malformed text cannot loop forever.
+        position = Math.max(position + 1, readBlockEntry(parent, position, to));
       }
     }
     depth--;
   }
 
-  private int blockEntry(Entry parent, int at, int limit) {
-    if (isItem(at)) {
-      return blockValue(parent.add(""), at + 1, indentedEnd(at, false, limit), limit, true);
+  private int readBlockEntry(Entry parent, int position, int limit) {
+    if (isItem(position)) {
+      return readBlockValue(
+          parent.add(""), position + 1, indentedEnd(position, false, limit), limit, true);
     }
-    if (matches(KEY, at, limit)) {
-      int from = matcher.end();
-      boolean isYaml = matcher.start(4) >= 0;
+    if (matches(KEY, position, limit)) {
+      int from = lastMatcher.end();
+      boolean isYaml = lastMatcher.start(4) >= 0;
       Entry entry = parent.add(matchedKey());
       // The ':' of an explicit key stands on a line of its own, in the column of the '?'.
-      int head = text.charAt(at) == '?' ? from - 1 : at;
-      return blockValue(entry, from, indentedEnd(head, isYaml, limit), limit, false);
+      int indentedFrom = text.charAt(position) == '?' ? from - 1 : position;
+      return readBlockValue(entry, from, indentedEnd(indentedFrom, isYaml, limit), limit, false);
     }
-    if (matches(HCL_BLOCK, at, limit)) {
-      return hclBlock(parent, limit);
+    if (matches(HCL_BLOCK, position, limit)) {
+      return readHclBlock(parent, limit);
     }
-    return blockValue(parent.add(""), at, lineEnd(at, limit), limit, false);
+    return readBlockValue(parent.add(""), position, lineEnd(position, limit), limit, false);
   }
 
   /**
@@ -99,143 +125,156 @@ final class Outline {
    * @param end of the lines that are indented below its key
    * @param limit how far brackets and quotes may reach beyond that
    */
-  private int blockValue(Entry entry, int from, int end, int limit, boolean isItem) {
+  private int readBlockValue(Entry entry, int from, int end, int limit, boolean isItem) {
     entry.start = skipBlank(from, end);
     entry.end = end;
-    int at = skipAnchorAndTag(entry, entry.start, end);
-    if (at >= end) {
+    int position = skipAnchorAndTag(entry, entry.start, end);
+    if (position >= end) {
       return end;
     }
-    if (opensCollection(at)) {
-      int close = flow(entry, at, limit);
+    if (opensCollection(position)) {
+      int close = readFlow(entry, position, limit);
       // Text after the bracket, as in Spring's {cipher}SECRET, makes it a string.
       entry.isCollection &= isSpace(close);
       entry.end = Math.max(end, close);
       return entry.end;
     }
-    if (text.startsWith("<<", at) && matches(HEREDOC, at, limit)) {
-      return heredoc(entry, limit);
+    if (text.startsWith("<<", position) && matches(HEREDOC, position, limit)) {
+      return readHeredoc(entry, limit);
     }
     int firstLineEnd = lineEnd(from, end);
-    boolean mayNest = isItem || at > firstLineEnd;
-    if ("|>".indexOf(text.charAt(at)) >= 0 && matches(BLOCK_SCALAR, at, end)) {
-      entry.start = matcher.end();
-      entry.isLiteral = text.charAt(at) == '|';
-      block(entry, entry.start, end);
-    } else if (mayNest && (isItem(at) || (at > firstLineEnd && text.startsWith("{{", at)))) {
+    // A nested collection starts on the line of a list item, or on a later line than its key.
+    boolean mayNest = isItem || position > firstLineEnd;
+    if ("|>".indexOf(text.charAt(position)) >= 0 && matches(BLOCK_SCALAR, position, end)) {
+      entry.start = lastMatcher.end();
+      entry.isLiteral = text.charAt(position) == '|';
+      readBlock(entry, entry.start, end);
+      // A template action on a line of its own may print entries.
+    } else if (mayNest
+        && (isItem(position) || (position > firstLineEnd && text.startsWith("{{", position)))) {
       entry.isCollection = true;
-      block(entry, at, end);
-    } else if (mayNest && matches(KEY, at, end)) {
-      entry.isCollection = matcher.start(4) >= 0;
-      block(entry, at, end);
-    } else if (isQuote(at)) {
-      quoted(entry, at, limit);
+      readBlock(entry, position, end);
+    } else if (mayNest && matches(KEY, position, end)) {
+      // Assignments below a key are the lines of a file in a string, and no collection.
+      entry.isCollection = lastMatcher.start(4) >= 0;
+      readBlock(entry, position, end);
+    } else if (isQuote(position)) {
+      readQuoted(entry, position, limit);
     } else {
-      block(entry, lineEnd(at, end), end);
+      // The further lines of a plain scalar may hold a file with keys of its own.
+      readBlock(entry, lineEnd(position, end), end);
     }
     return Math.max(end, entry.end);
   }
 
-  private void quoted(Entry entry, int open, int limit) {
+  private void readQuoted(Entry entry, int open, int limit) {
     int close = closingQuote(open, limit);
     // A quote with text after it opens another string: this one was not closed.
     if (close < limit && skipBlank(close + 1, limit) >= lineEnd(close, limit)) {
       entry.end = close + 1;
+      // The string holds JSON, whose keys may name secrets.
       if (opensCollection(open + 1)) {
-        flow(entry.add(""), open + 1, close);
+        readFlow(entry.add(""), open + 1, close);
       }
     }
   }
 
   /** Reads the entries between a bracket and its counterpart, and returns where that ends. */
-  private int flow(Entry parent, int open, int limit) {
-    parent.isCollection = depth < DEPTH_MAX;
+  private int readFlow(Entry parent, int open, int limit) {
+    parent.isCollection = depth < MAX_DEPTH;
     parent.end = limit;
-    if (depth >= DEPTH_MAX) {
+    if (depth >= MAX_DEPTH) {
       return limit;
     }
     depth++;
-    Entry unfinished = null;
-    int at = skipBlank(open + 1, limit);
-    for (; at < limit && "}])".indexOf(text.charAt(at)) < 0; at = skipBlank(at, limit)) {
-      int start = at;
-      Entry continued = unfinished;
-      unfinished = null;
-      if (text.startsWith("//", at)) {
-        at = lineEnd(at, limit);
-      } else if (text.startsWith("/*", at)) {
-        at = after("*/", at, limit);
-      } else if (matches(KEY, at, limit)) {
-        boolean isYaml = matcher.start(4) >= 0;
+    // A plain YAML scalar continues on the next line until a comma or another key follows.
+    Entry openScalar = null;
+    int position = skipBlank(open + 1, limit);
+    for (;
+        position < limit && "}])".indexOf(text.charAt(position)) < 0;
+        position = skipBlank(position, limit)) {
+      int start = position;
+      Entry continuedScalar = openScalar;
+      openScalar = null;
+      if (text.startsWith("//", position)) {
+        position = lineEnd(position, limit);
+      } else if (text.startsWith("/*", position)) {
+        position = positionAfter("*/", position, limit);
+      } else if (matches(KEY, position, limit)) {
+        boolean isYaml = lastMatcher.start(4) >= 0;
         Entry entry = parent.add(matchedKey());
-        at = flowValue(entry, skipBlank(matcher.end(), limit), limit);
-        unfinished = isYaml && !entry.isCollection ? entry : null;
-      } else if (matches(HCL_BLOCK, at, limit)) {
-        at = hclBlock(parent, limit);
-      } else if (text.charAt(at) != ',' && continued != null) {
-        at = flowValue(new Entry(""), at, limit);
-        continued.end = at;
-        unfinished = continued;
-      } else if (text.charAt(at) != ',') {
-        at = flowValue(parent.add(""), at, limit);
+        position = readFlowValue(entry, skipBlank(lastMatcher.end(), limit), limit);
+        openScalar = isYaml && !entry.isCollection ? entry : null;
+      } else if (matches(HCL_BLOCK, position, limit)) {
+        position = readHclBlock(parent, limit);
+      } else if (text.charAt(position) != ',' && continuedScalar != null) {
+        position = readFlowValue(new Entry(""), position, limit);
+        continuedScalar.end = position;
+        openScalar = continuedScalar;
+      } else if (text.charAt(position) != ',') {
+        position = readFlowValue(parent.add(""), position, limit);
       }
-      at = Math.max(at, start + 1);
+      position = Math.max(position, start + 1);
     }
     depth--;
-    parent.end = Math.min(at + 1, limit);
+    parent.end = Math.min(position + 1, limit);
     return parent.end;
   }
 
-  private int flowValue(Entry entry, int from, int limit) {
+  private int readFlowValue(Entry entry, int from, int limit) {
     entry.start = from;
     int first = skipAnchorAndTag(entry, from, limit);
     if (first < limit && opensCollection(first)) {
-      return flow(entry, first, limit);
+      return readFlow(entry, first, limit);
     }
     if (text.startsWith("<<", first) && matches(HEREDOC, first, limit)) {
-      return heredoc(entry, limit);
+      return readHeredoc(entry, limit);
     }
-    int at = first;
-    while (at < limit && ",\n}])".indexOf(text.charAt(at)) < 0 && !text.startsWith(" #", at)) {
-      char c = text.charAt(at);
-      if (c == '"' || (c == '\'' && at == first)) {
-        at = closingQuote(at, limit) + 1;
-      } else if (text.startsWith("{{", at)) {
-        at = after("}}", at, limit);
+    int position = first;
+    while (position < limit
+        && ",\n}])".indexOf(text.charAt(position)) < 0
+        && !text.startsWith(" #", position)) {
+      char c = text.charAt(position);
+      // A single quote within a value is an apostrophe.
+      if (c == '"' || (c == '\'' && position == first)) {
+        position = closingQuote(position, limit) + 1;
+      } else if (text.startsWith("{{", position)) {
+        position = positionAfter("}}", position, limit);
       } else if (c == '(' || c == '[' || c == '{') {
-        at = flow(entry.add(""), at, limit);
+        position = readFlow(entry.add(""), position, limit);
       } else {
-        at++;
+        position++;
       }
     }
-    entry.end = Math.min(at, limit);
+    entry.end = Math.min(position, limit);
     return entry.end;
   }
 
   /** Each label of the matched block is a level, as in Terraform's JSON syntax. */
-  private int hclBlock(Entry parent, int limit) {
-    int open = matcher.end();
-    Entry entry = parent.add(matcher.group(1));
-    for (String label : matcher.group(2).split("[\\s\"]+", 0)) {
+  private int readHclBlock(Entry parent, int limit) {
+    int open = lastMatcher.end();
+    Entry entry = parent.add(lastMatcher.group(1));
+    for (String label : lastMatcher.group(2).split("[\\s\"]+", 0)) {
       if (!label.isEmpty()) {
         entry.isCollection = true;
         entry = entry.add(label);
       }
     }
     entry.start = open;
-    return flow(entry, open, limit);
+    return readFlow(entry, open, limit);
   }
 
-  private int heredoc(Entry entry, int limit) {
-    String terminator = matcher.group(1);
-    entry.start = matcher.end();
+  private int readHeredoc(Entry entry, int limit) {
+    String terminator = lastMatcher.group(1);
+    entry.start = lastMatcher.end();
     entry.isLiteral = true;
-    int at = entry.start;
-    while (at < limit && !text.substring(at, lineEnd(at, limit)).strip().equals(terminator)) {
-      at = lineEnd(at, limit) + 1;
+    int position = entry.start;
+    while (position < limit
+        && !text.substring(position, lineEnd(position, limit)).strip().equals(terminator)) {
+      position = lineEnd(position, limit) + 1;
     }
-    entry.end = Math.min(at, limit);
-    block(entry, entry.start, entry.end);
+    entry.end = Math.min(position, limit);
+    readBlock(entry, entry.start, entry.end);
     return lineEnd(entry.end, limit);
   }
 
@@ -243,103 +282,107 @@ final class Outline {
    * The end of the last line that belongs to the key or item at a position. Comments and template
    * actions may have any indentation, and a YAML list need not be indented below its key.
    */
-  private int indentedEnd(int at, boolean mayHoldList, int limit) {
-    int column = at - (text.lastIndexOf('\n', at) + 1);
-    int end = lineEnd(at, limit);
-    for (int previous = end; previous < limit; ) {
-      int first = previous + 1;
-      while (first < limit && text.charAt(first) != '\n' && isSpace(first)) {
-        first++;
+  private int indentedEnd(int position, boolean mayHoldList, int limit) {
+    int column = position - (text.lastIndexOf('\n', position) + 1);
+    int end = lineEnd(position, limit);
+    for (int previousLineEnd = end; previousLineEnd < limit; ) {
+      int contentStart = previousLineEnd + 1;
+      while (contentStart < limit && text.charAt(contentStart) != '\n' && isSpace(contentStart)) {
+        contentStart++;
       }
-      int indentation = first - previous - 1;
-      int next = lineEnd(first, limit);
-      if (first < next) {
+      int indentation = contentStart - previousLineEnd - 1;
+      int contentEnd = lineEnd(contentStart, limit);
+      if (contentStart < contentEnd) {
         if (indentation > column
-            || text.charAt(previous - 1) == '\\'
-            || (mayHoldList && indentation == column && isItem(first))) {
-          end = next;
-        } else if (text.charAt(first) != '#' && !text.startsWith("{{", first)) {
+            || text.charAt(previousLineEnd - 1) == '\\'
+            || (mayHoldList && indentation == column && isItem(contentStart))) {
+          end = contentEnd;
+        } else if (text.charAt(contentStart) != '#' && !text.startsWith("{{", contentStart)) {
           break;
         }
       }
-      previous = next;
+      previousLineEnd = contentEnd;
     }
     return end;
   }
 
   private int skipAnchorAndTag(Entry entry, int from, int limit) {
-    int at = from;
-    while (at < limit && "&!".indexOf(text.charAt(at)) >= 0 && matches(ANCHOR_OR_TAG, at, limit)) {
-      if (matcher.start(1) >= 0) {
-        entry.anchor = matcher.group(1);
+    int position = from;
+    while (position < limit
+        && "&!".indexOf(text.charAt(position)) >= 0
+        && matches(ANCHOR_OR_TAG, position, limit)) {
+      if (lastMatcher.start(1) >= 0) {
+        entry.anchor = lastMatcher.group(1);
       }
-      at = skipBlank(matcher.end(), limit);
+      position = skipBlank(lastMatcher.end(), limit);
     }
-    return at;
+    return position;
   }
 
   /** Skips white space and comments. */
   private int skipBlank(int from, int limit) {
-    int at = from;
-    while (at < limit) {
-      if (text.charAt(at) == '#' && (at == 0 || isSpace(at - 1))) {
-        at = lineEnd(at, limit);
-      } else if (isSpace(at)) {
-        at++;
+    int position = from;
+    while (position < limit) {
+      if (text.charAt(position) == '#' && (position == 0 || isSpace(position - 1))) {
+        position = lineEnd(position, limit);
+      } else if (isSpace(position)) {
+        position++;
       } else {
         break;
       }
     }
-    return Math.min(at, limit);
+    return Math.min(position, limit);
   }
 
   private int closingQuote(int open, int limit) {
     char quote = text.charAt(open);
-    for (int at = open + 1; at < limit; at++) {
-      if (quote == '"' ? text.charAt(at) == '\\' : text.startsWith("''", at)) {
-        at++;
-      } else if (text.charAt(at) == quote) {
-        return at;
+    for (int position = open + 1; position < limit; position++) {
+      // Double quotes escape with a backslash, and single quotes by doubling.
+      if (quote == '"' ? text.charAt(position) == '\\' : text.startsWith("''", position)) {
+        position++;
+      } else if (text.charAt(position) == quote) {
+        return position;
       }
     }
     return limit;
   }
 
-  private int after(String terminator, int from, int limit) {
-    int at = from;
-    while (at < limit && !text.startsWith(terminator, at)) {
-      at++;
+  private int positionAfter(String terminator, int from, int limit) {
+    int position = from;
+    while (position < limit && !text.startsWith(terminator, position)) {
+      position++;
     }
-    return Math.min(limit, at + terminator.length());
+    return Math.min(limit, position + terminator.length());
   }
 
-  private int lineEnd(int at, int limit) {
-    int end = text.indexOf('\n', at);
+  private int lineEnd(int position, int limit) {
+    int end = text.indexOf('\n', position);
     return end < 0 ? limit : Math.min(end, limit);
   }
 
-  private boolean matches(Pattern pattern, int at, int limit) {
-    matcher = matchers.computeIfAbsent(pattern, unused -> pattern.matcher(text));
-    return matcher.region(at, limit).lookingAt();
+  private boolean matches(Pattern pattern, int position, int limit) {
+    lastMatcher = matchers.computeIfAbsent(pattern, unused -> pattern.matcher(text));
+    return lastMatcher.region(position, limit).lookingAt();
   }
 
   private String matchedKey() {
-    return matcher.group(matcher.start(1) >= 0 ? 1 : matcher.start(2) >= 0 ? 2 : 3);
+    return lastMatcher.group(lastMatcher.start(1) >= 0 ? 1 : lastMatcher.start(2) >= 0 ? 2 : 3);
   }
 
-  private boolean opensCollection(int at) {
-    return text.charAt(at) == '[' || (text.charAt(at) == '{' && !text.startsWith("{{", at));
+  private boolean opensCollection(int position) {
+    return text.charAt(position) == '['
+        || (text.charAt(position) == '{' && !text.startsWith("{{", position));
   }
 
-  private boolean isItem(int at) {
-    return text.charAt(at) == '-' && isSpace(at + 1);
+  private boolean isItem(int position) {
+    return text.charAt(position) == '-' && isSpace(position + 1);
   }
 
-  private boolean isQuote(int at) {
-    return text.charAt(at) == '"' || text.charAt(at) == '\'';
+  private boolean isQuote(int position) {
+    return text.charAt(position) == '"' || text.charAt(position) == '\'';
   }
 
-  private boolean isSpace(int at) {
-    return at >= text.length() || text.charAt(at) <= ' ';
+  private boolean isSpace(int position) {
+    return position >= text.length() || text.charAt(position) <= ' ';
   }
 }

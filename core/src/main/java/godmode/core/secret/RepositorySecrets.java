@@ -18,8 +18,10 @@ import java.util.stream.Collectors;
  */
 public final class RepositorySecrets {
   private final RepositorySnapshot snapshot;
-  private final Map<String, FileSecrets> alone = new ConcurrentHashMap<>();
-  private final Map<String, FileSecrets> inContext = new ConcurrentHashMap<>();
+  private final Map<String, FileSecrets> secretsShownByFile = new ConcurrentHashMap<>();
+  private final Map<String, FileSecrets> secretsInContext = new ConcurrentHashMap<>();
+
+  /** The secret variables of each group of related files, such as the templates of one chart. */
   private final Map<String, Set<String>> variablesByGroup = new ConcurrentHashMap<>();
 
   /** Scans nothing yet. */
@@ -29,7 +31,7 @@ public final class RepositorySecrets {
 
   /** The secrets that a file shows by itself; none if there is no such file. */
   public FileSecrets shownBy(String path) {
-    return alone.computeIfAbsent(
+    return secretsShownByFile.computeIfAbsent(
         path,
         unused ->
             snapshot
@@ -43,7 +45,7 @@ public final class RepositorySecrets {
 
   /** The secrets of a file, including the values of variables that other files say to be secret. */
   public FileSecrets of(String path) {
-    return inContext.computeIfAbsent(
+    return secretsInContext.computeIfAbsent(
         path,
         unused -> {
           Set<String> variables = variablesOf(path);
@@ -58,28 +60,35 @@ public final class RepositorySecrets {
     return new FileSecrets(newLines, of(path).variables());
   }
 
+  /** Returns the secret variables that related files declare for this file. */
   private Set<String> variablesOf(String path) {
     Set<String> variables = new HashSet<>();
     String name = path.substring(path.lastIndexOf('/') + 1);
+    // Terraform, OpenTofu and Terragrunt files, such as prod.tfvars or main.tf.json
     if (name.matches(".*\\.(tf|tofu|tfvars|hcl)(\\.json)?")) {
       // A variable file or a module call can be anywhere, relative to what it configures.
       variables.addAll(
-          group("sensitive", file -> isTerraform(file) && declaresSensitive(text(file.path()))));
+          variablesOfGroup(
+              "sensitive", file -> isTerraform(file) && declaresSensitive(text(file.path()))));
       for (String folder : folders(path)) {
         variables.addAll(
-            group("terraform " + folder, file -> isTerraform(file) && isIn(file, folder)));
+            variablesOfGroup(
+                "terraform " + folder, file -> isTerraform(file) && isIn(file, folder)));
       }
     } else if (isYaml(name)) {
+      // The templates of a chart show which of its values end up in a secret.
       chartOf(path)
           .map(chart -> chart + "templates/")
           .filter(templates -> !path.startsWith(templates))
           .ifPresent(
               templates ->
-                  variables.addAll(group(templates, file -> file.path().startsWith(templates))));
+                  variables.addAll(
+                      variablesOfGroup(templates, file -> file.path().startsWith(templates))));
     } else if (name.contains("env") || name.endsWith(".properties")) {
+      // Compose and Kustomize files in the same folder or above say how an env file is used.
       for (String folder : folders(path)) {
         variables.addAll(
-            group(
+            variablesOfGroup(
                 "variables " + folder, file -> isIn(file, folder) && readsVariables(file.name())));
       }
       if (variables.contains(FileSecrets.fileVariable(path))) {
@@ -89,7 +98,7 @@ public final class RepositorySecrets {
     return variables;
   }
 
-  private Set<String> group(String key, Predicate<SourceFile> isMember) {
+  private Set<String> variablesOfGroup(String key, Predicate<SourceFile> isMember) {
     return variablesByGroup.computeIfAbsent(
         key,
         unused ->
@@ -132,6 +141,7 @@ public final class RepositorySecrets {
     return name.endsWith(".yaml") || name.endsWith(".yml");
   }
 
+  /** Whether a file is one of Compose, Swarm or Kustomize, which read variables from env files. */
   private static boolean readsVariables(String name) {
     return isYaml(name) && name.matches(".*(compose|stack|kustomization).*");
   }

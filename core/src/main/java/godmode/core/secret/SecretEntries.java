@@ -7,15 +7,22 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Decides which entries of an outline are secret, by their keys and by what declares them. */
+/**
+ * Decides which entries of an {@link Outline} are secret, by their keys and by what declares them.
+ */
 final class SecretEntries {
-  /** Their children declare or set variables and parameters. */
+
+  /** The keys whose children declare or set variables and parameters. */
   private static final Set<String> SCOPES =
       Set.of("variable", "output", "locals", "inputs", "Parameters", "values", "valuesObject");
 
-  /** Their children are named after components, which may well be called "credentials". */
+  /** The keys whose children are named after components, which may well be called "credentials". */
   private static final Set<String> COMPONENT_LISTS = Set.of("services", "Resources", "module");
 
+  /**
+   * The Terraform blocks that have a type and a name, as in {@code resource "aws_db_instance"
+   * "main"}.
+   */
   private static final Set<String> TYPED_BLOCKS = Set.of("resource", "data", "ephemeral");
 
   /** Switches that declare a value secret. */
@@ -26,12 +33,16 @@ final class SecretEntries {
   private static final Set<String> LABELS =
       Set.of("name", "key", "type", "parameterkey", "optionname", "path");
 
-  /** Keys that hold the value in a declaration, a name/value pair or a Secret. */
+  /**
+   * Matches the keys that hold the value in a declaration, a name/value pair or a Secret, such as
+   * {@code default}, {@code ParameterValue} and {@code stringData}.
+   */
   private static final Pattern PAYLOAD =
       Pattern.compile(
           "(?i)default|(default|parameter|allowed|plaintext|string)?_?values?"
               + "|(string|binary|encrypted)?_?data(_json|_wo)?");
 
+  /** Matches {@code NAME=text} up to a line break; group 1 is the name. */
   private static final Pattern WRAPPED_ASSIGNMENT =
       Pattern.compile("[\\s\"']*+(\\w[\\w.]*+)=\\S*+\\n");
 
@@ -47,32 +58,39 @@ final class SecretEntries {
   }
 
   private final String text;
-  private final Set<String> variables;
+  private final Set<String> secretVariables;
   private final Sink sink;
-  private final Map<String, Boolean> secretKeys = new HashMap<>();
+  private final Map<String, Boolean> isSecretByKey = new HashMap<>();
 
   /**
-   * @param variables the variables, anchors and files that are known to be secret; those that the
-   *     outline declares so are added
+   * Prepares the search in one text.
+   *
+   * @param secretVariables the variables, anchors and files that are known to be secret; those that
+   *     the outline declares secret are added
    */
-  SecretEntries(String text, Set<String> variables, Sink sink) {
+  SecretEntries(String text, Set<String> secretVariables, Sink sink) {
     this.text = text;
-    this.variables = variables;
+    this.secretVariables = secretVariables;
     this.sink = sink;
   }
 
   void findIn(Entry root) {
-    if (variables.contains(FileSecrets.WHOLE_FILE)) {
+    if (secretVariables.contains(FileSecrets.WHOLE_FILE)) {
       hide(root, false);
     }
     visitChildren(root, "", false);
   }
 
   /**
+   * Visits the children of an entry, whose siblings may declare a value secret, as in {@code name:
+   * PASSWORD} beside {@code value}.
+   *
    * @param path the keys of the parent since the last scope, each followed by a dot
+   * @param inSecretObject whether the parent is within a Kubernetes Secret or a similar resource
    */
   private void visitChildren(Entry parent, String path, boolean inSecretObject) {
     boolean isSecretObject = inSecretObject;
+    // Terraform's helm_release passes secret values in set_sensitive blocks.
     boolean holdsSecret = parent.key.equals("set_sensitive");
     for (Entry child : parent.children) {
       String key = child.key.toLowerCase(Locale.ROOT);
@@ -100,11 +118,15 @@ final class SecretEntries {
     } else if (isSecret(entry, path)) {
       hide(entry, true);
     } else {
-      boolean restarts = path.isEmpty() || SCOPES.contains(entry.key);
-      visitChildren(entry, restarts ? "" : path + ".", inSecretObject);
+      boolean startsNewPath = path.isEmpty() || SCOPES.contains(entry.key);
+      visitChildren(entry, startsNewPath ? "" : path + ".", inSecretObject);
     }
   }
 
+  /**
+   * Whether an entry is a Terraform type such as {@code aws_db_instance}, and not a key below the
+   * {@code data} of a Kubernetes object.
+   */
   private static boolean isResourceType(Entry entry, String parentKey) {
     return TYPED_BLOCKS.contains(parentKey)
         && entry.isCollection
@@ -118,9 +140,9 @@ final class SecretEntries {
 
   private void visitDeclaration(Entry declaration) {
     if (declaration.children.stream().anyMatch(this::isRaisedFlag)) {
-      variables.add(declaration.key);
+      secretVariables.add(declaration.key);
     }
-    boolean isSecret = variables.contains(declaration.key) || isSecretKey(declaration.key);
+    boolean isSecret = secretVariables.contains(declaration.key) || isSecretKey(declaration.key);
     for (Entry child : declaration.children) {
       if (isSecret && PAYLOAD.matcher(child.key).matches()) {
         hide(child, true);
@@ -135,19 +157,21 @@ final class SecretEntries {
       if (source.key.equals("literals")) {
         hide(source, false);
       } else if (source.key.equals("envs")) {
-        source.children.forEach(file -> variables.add(FileSecrets.fileVariable(scalar(file))));
+        source.children.forEach(
+            file -> secretVariables.add(FileSecrets.fileVariable(scalar(file))));
       }
     }
   }
 
   private boolean isSecret(Entry entry, String path) {
-    if (variables.contains(path)
-        || (!entry.anchor.isEmpty() && variables.contains("*" + entry.anchor))) {
+    if (secretVariables.contains(path)
+        || (!entry.anchor.isEmpty() && secretVariables.contains("*" + entry.anchor))) {
       return true;
     }
     if (!entry.isCollection) {
       return isSecretKey(entry.key) || isSecretKey(entry.anchor) || isWrappedAssignment(entry);
     }
+    // A collection with an image describes a component, such as a chart's "secrets" sidecar.
     return isSecretKey(entry.key)
         && !SecretNames.isSection(entry.key)
         && entry.children.stream().noneMatch(child -> child.key.equals("image"));
@@ -168,8 +192,9 @@ final class SecretEntries {
     } else {
       sink.hide(entry, isNamed);
     }
+    // CloudFormation's Ref takes the secret from a parameter, which is therefore secret too.
     if (entry.key.equals("Ref")) {
-      variables.add(scalar(entry));
+      secretVariables.add(scalar(entry));
     }
   }
 
@@ -183,7 +208,7 @@ final class SecretEntries {
   }
 
   private boolean isSecretKey(String key) {
-    return !key.isEmpty() && secretKeys.computeIfAbsent(key, SecretNames::isSecret);
+    return !key.isEmpty() && isSecretByKey.computeIfAbsent(key, SecretNames::isSecret);
   }
 
   private String scalar(Entry entry) {

@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 
 /** Recognizes the names of keys, options and variables whose values are secret. */
 final class SecretNames {
-  private static final int LENGTH_MAX = 200;
+
+  /** Longer texts are neither names nor references, and are not matched, which bounds the time. */
+  private static final int MAX_LENGTH = 200;
 
   /** A cheap filter: every secret name contains one of these. */
   private static final Substrings STEMS =
@@ -34,7 +36,10 @@ final class SecretNames {
                   "superdigest",
                   "pat")));
 
-  /** Matches a name in lower case, with its words separated by spaces. */
+  /**
+   * Matches a secret name in lower case, with its words separated by spaces: {@code db password},
+   * {@code api key}.
+   */
   private static final Pattern SECRET =
       Pattern.compile(
           "passw|passphrase|passcode|requirepass|(master|primary)auth|secret|credential|webhook|token\\b"
@@ -44,8 +49,11 @@ final class SecretNames {
               + "|\\b((set)?cookie|(basic)?auth|jwt|encrypt|sig|signature|sentry dsn|identified)$"
               + "|^(acl )?tokens$|\\bsuper digest$|\\bbasicauth users$");
 
-  /** The last word of a setting that is about a secret but is not one. */
-  private static final Pattern ABOUT =
+  /**
+   * Matches the name of a setting that is about a secret but is not one, such as {@code password
+   * file} or {@code token ttl}, and look-alikes such as nginx's {@code proxy pass}.
+   */
+  private static final Pattern ABOUT_A_SECRET =
       Pattern.compile(
           "\\b(file|path|dir|names?|ref|existing.*|ttl|timeout|interval|enabled?|required|type|mode"
               + "|length|count|size|policy|method|store|service|server|host|port|endpoint|provider"
@@ -53,16 +61,28 @@ final class SecretNames {
               + "|^(proxy|fastcgi|uwsgi|grpc|scgi) pass$|\\b(fencing|initial) token$|^existing secret"
               + "|(?<!hook )\\bur[il]$");
 
+  /**
+   * Matches what separates the words of a name: the prefix of {@code -Dname} or {@code -Ename},
+   * other characters than letters, or a step in camel case.
+   */
   private static final Pattern WORD_BREAK =
       Pattern.compile("^-[DE](?=[a-z])|[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
 
+  /**
+   * Matches a switch, a small number, the start of a block or collection, a mask, or a reference
+   * such as {@code $PASSWORD} or {@code var.password}.
+   */
   private static final Pattern HARMLESS =
       Pattern.compile(
           "(?i:true|false|yes|no|on|off|none|null)|\\d{0,3}|[|>][-+]?|[{\\[]|\\*+"
               + "|\\$+\\{[\\w.-]+}|\\$+\\(\\w+\\)|\\$+[A-Z_]+|\\{\\{[^\"'{}]*}}"
               + "|(?:var\\.|local\\.|!Ref )[\\w-]+");
 
-  /** A value that only names a variable, a parameter, a Helm value or a YAML anchor. */
+  /**
+   * Matches a value that only names a variable or parameter (group 1, as in {@code var.password}),
+   * a Helm value (group 2, as in {@code .Values.auth.password}) or a YAML anchor (group 3, with its
+   * asterisk).
+   */
   private static final Pattern REFERENCE =
       Pattern.compile(
           "(?:(?:\\$\\{)?(?:var|local)\\.|!Ref |\\$+\\{?)([\\w.-]++)(?::?[-?][^}]*+)?}?"
@@ -79,11 +99,11 @@ final class SecretNames {
   }
 
   static boolean isSecret(String name) {
-    if (name.length() > LENGTH_MAX || !mayOccurIn(name)) {
+    if (name.length() > MAX_LENGTH || !mayOccurIn(name)) {
       return false;
     }
     String words = WORD_BREAK.matcher(name).replaceAll(" ").strip().toLowerCase(Locale.ROOT);
-    return SECRET.matcher(words).find() && !ABOUT.matcher(words).find();
+    return SECRET.matcher(words).find() && !ABOUT_A_SECRET.matcher(words).find();
   }
 
   /** Whether a secret name, if it has nested keys, usually groups ordinary settings too. */
@@ -93,13 +113,13 @@ final class SecretNames {
 
   /** Whether a value holds no secret even under a secret name: a switch or a reference. */
   static boolean isHarmless(String value) {
-    return value.length() <= LENGTH_MAX && HARMLESS.matcher(value).matches();
+    return value.length() <= MAX_LENGTH && HARMLESS.matcher(value).matches();
   }
 
   /** The variable that a value refers to; that of an anchor starts with {@code *}. */
   static Optional<String> variableIn(String value) {
     Matcher reference = REFERENCE.matcher(value);
-    if (value.length() > LENGTH_MAX || !reference.matches()) {
+    if (value.length() > MAX_LENGTH || !reference.matches()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -107,12 +127,12 @@ final class SecretNames {
   }
 
   /** A scalar without its quotes and the comment after it. */
-  static String unquoted(String written) {
-    String value = written.strip();
-    int close =
+  static String unquoted(String scalar) {
+    String value = scalar.strip();
+    int closingQuote =
         value.startsWith("\"") || value.startsWith("'") ? value.lastIndexOf(value.charAt(0)) : 0;
-    if (close > 0) {
-      return value.substring(1, close);
+    if (closingQuote > 0) {
+      return value.substring(1, closingQuote);
     }
     return value.contains(" #") ? value.substring(0, value.indexOf(" #")).strip() : value;
   }
@@ -128,6 +148,8 @@ final class SecretNames {
 
   /** Whether a word is unlikely to be anything but a password or an identifier in camel case. */
   static boolean looksRandom(String word) {
+    // Eight characters are the usual minimum for a password. A capital at the start alone is just a
+    // word, and a dot suggests a host or class name.
     return word.length() >= 8
         && word.chars().anyMatch(Character::isLowerCase)
         && word.chars().anyMatch(Character::isUpperCase)

@@ -10,19 +10,29 @@ import java.util.regex.Pattern;
 /** Marks the secrets of a text: within lines, in commands that span lines, and below keys. */
 final class SecretScan {
   /** How many variables a secret is followed through. */
-  private static final int REFERENCES_MAX = 8;
+  private static final int MAX_REFERENCE_DEPTH = 8;
 
-  /** A call, an assignment or a concatenation in code that goes on in the next line. */
+  /**
+   * Matches a call, an assignment or a concatenation in code that continues on the next line, such
+   * as {@code password =}; group 1 is the name.
+   */
   private static final Pattern OPEN_EXPRESSION =
       Pattern.compile("(?<![\\w.${-])([\\w.-]++)[\"')\\]]*+\\s*+[=(,+]\\s*+$");
 
-  /** A line of a file inside a Secret; a finding may be about it if it holds a switch. */
+  /**
+   * Matches a line of a file inside a Secret, such as {@code appendonly yes}; group 1 is the value.
+   * A finding may be about such a line if it holds a switch.
+   */
   private static final Pattern SETTING = Pattern.compile("[\\w.-]++(?::? ++| *+= *+)(\\S++)");
 
+  /** Matches a private key in PEM format; group 1 is its Base64 body. */
   private static final Pattern PEM_KEY =
       Pattern.compile("-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----([\\w\\s+/=]++)");
 
-  /** It ends with a semicolon; one within a word belongs to a password. */
+  /**
+   * Matches a JAAS entry from its login module to the closing semicolon. A semicolon within a word
+   * belongs to a password.
+   */
   private static final Pattern JAAS_ENTRY =
       Pattern.compile("(?s)LoginModule\\s.{0,4000}?;(?=[\"']?\\s|$)");
 
@@ -38,12 +48,14 @@ final class SecretScan {
   private final String text;
 
   /**
+   * Scans a text.
+   *
    * @param text lines separated by line feeds
-   * @param known what other files say to be secret variables
+   * @param knownSecretVariables the variables that other files declare secret
    */
-  SecretScan(String text, Set<String> known) {
+  SecretScan(String text, Set<String> knownSecretVariables) {
     this.text = text;
-    this.variables = new HashSet<>(known);
+    this.variables = new HashSet<>(knownSecretVariables);
     scanLines();
     Entry root = Outline.of(text);
     scanCommands(root);
@@ -54,48 +66,54 @@ final class SecretScan {
       PEM_KEY.matcher(text).results().forEach(key -> hideLines(key.start(1), key.end(1), false));
     }
     SecretEntries entries = new SecretEntries(text, variables, this::hideScalar);
-    for (int round = 0, before = -1; round < REFERENCES_MAX && variables.size() > before; round++) {
-      before = variables.size();
+    // A secret may refer to a variable, whose own value is then secret, so the search repeats until
+    // no new variable appears.
+    for (int round = 0, previousCount = -1;
+        round < MAX_REFERENCE_DEPTH && variables.size() > previousCount;
+        round++) {
+      previousCount = variables.size();
       entries.findIn(root);
     }
   }
 
   private void scanLines() {
-    String above = "";
+    String previousLine = "";
     int commandStart = 0;
     for (int start = 0; start < text.length(); ) {
       int end = lineEnd(start, text.length());
       String line = text.substring(start, end);
-      BitSet bits = LineSecrets.in(line, variables::add);
-      if (line.stripLeading().startsWith("\"") && endsWithSecretName(above, line)) {
-        bits.set(line.indexOf('"') + 1, line.stripTrailing().length());
+      BitSet secretCharacters = LineSecrets.in(line, variables::add);
+      if (line.stripLeading().startsWith("\"") && endsWithSecretName(previousLine, line)) {
+        secretCharacters.set(line.indexOf('"') + 1, line.stripTrailing().length());
       }
-      for (int from = bits.nextSetBit(0); from >= 0; ) {
-        int to = bits.nextClearBit(from);
+      for (int from = secretCharacters.nextSetBit(0); from >= 0; ) {
+        int to = secretCharacters.nextClearBit(from);
         hidden.set(start + from, start + to);
         values.add(trimmed(line.substring(from, to)));
-        from = bits.nextSetBit(to);
+        from = secretCharacters.nextSetBit(to);
       }
+      // Lines that end in a backslash form one command with the next line.
       if (!line.endsWith("\\")) {
         if (commandStart < start) {
           scanCommand(commandStart, end);
         }
         commandStart = end + 1;
       }
-      above = line;
+      previousLine = line;
       start = end + 1;
     }
   }
 
-  private static boolean endsWithSecretName(String above, String line) {
-    String tail = above.substring(Math.max(0, above.length() - 60));
-    Matcher last = OPEN_EXPRESSION.matcher(tail);
+  private static boolean endsWithSecretName(String previousLine, String line) {
+    // Only the end of the line matters, and 60 characters hold any usual name.
+    String tail = previousLine.substring(Math.max(0, previousLine.length() - 60));
+    Matcher openExpression = OPEN_EXPRESSION.matcher(tail);
     // In JSON, "name": "PASSWORD", is followed by another key.
     return SecretNames.mayOccurIn(tail)
         && !line.contains("\":")
-        && last.find()
-        && !last.group(1).startsWith("-")
-        && SecretNames.isSecret(last.group(1));
+        && openExpression.find()
+        && !openExpression.group(1).startsWith("-")
+        && SecretNames.isSecret(openExpression.group(1));
   }
 
   /** A list of scalars, and a scalar of several lines, may be a command. */
@@ -117,51 +135,58 @@ final class SecretScan {
   /** Joins lines without their indentation, list markers, comments and continuation marks. */
   private void scanCommand(int start, int end) {
     StringBuilder command = new StringBuilder();
-    int[] positions = new int[end - start + 1];
+    // For each character of the joined command, this holds its offset in the text.
+    int[] textOffsets = new int[end - start + 1];
     for (int from = start; from < end; from = lineEnd(from, end) + 1) {
       int to = lineEnd(from, end);
-      int at = skipSpaces(from, to);
-      at = text.startsWith("- ", at) ? skipSpaces(at + 1, to) : at;
-      for (; at < to && !text.startsWith("# ", at) && !text.startsWith("\\\n", at); at++) {
-        positions[command.length()] = at;
-        command.append(text.charAt(at));
+      int position = skipSpaces(from, to);
+      position = text.startsWith("- ", position) ? skipSpaces(position + 1, to) : position;
+      for (;
+          position < to && !text.startsWith("# ", position) && !text.startsWith("\\\n", position);
+          position++) {
+        textOffsets[command.length()] = position;
+        command.append(text.charAt(position));
       }
-      positions[command.length()] = to;
+      textOffsets[command.length()] = to;
       command.append(' ');
     }
     String joined = command.toString().stripTrailing();
-    BitSet bits = LineSecrets.inCommand(joined, variables::add);
-    for (int from = bits.nextSetBit(0);
+    BitSet secretCharacters = LineSecrets.inCommand(joined, variables::add);
+    for (int from = secretCharacters.nextSetBit(0);
         from >= 0;
-        from = bits.nextSetBit(bits.nextClearBit(from))) {
-      values.add(trimmed(joined.substring(from, bits.nextClearBit(from))));
+        from = secretCharacters.nextSetBit(secretCharacters.nextClearBit(from))) {
+      values.add(trimmed(joined.substring(from, secretCharacters.nextClearBit(from))));
     }
-    bits.stream().forEach(index -> hidden.set(positions[index]));
+    secretCharacters.stream().forEach(index -> hidden.set(textOffsets[index]));
   }
 
   private void hideScalar(Entry scalar, boolean isNamed) {
-    String written = text.substring(scalar.start, scalar.end).stripTrailing();
-    String value = SecretNames.unquoted(written);
+    String rawValue = text.substring(scalar.start, scalar.end).stripTrailing();
+    String value = SecretNames.unquoted(rawValue);
     SecretNames.variableIn(value).ifPresent(variables::add);
-    boolean isOneLine = written.indexOf('\n') < 0;
+    boolean isOneLine = rawValue.indexOf('\n') < 0;
     // LineSecrets hides the strings of a statement in code; the rest of it is no secret.
-    boolean isCode = written.endsWith(";") && text.startsWith(" = ", scalar.start - 3);
+    boolean isCode = rawValue.endsWith(";") && text.startsWith(" = ", scalar.start - 3);
     if (isCode || (isOneLine && SecretNames.isHarmless(value))) {
       return;
     }
-    int quotes = written.length() == value.length() + 2 && written.startsWith(value, 1) ? 1 : 0;
-    hideLines(scalar.start + quotes, scalar.start + written.length() - quotes, isNamed);
+    int quoteLength =
+        rawValue.length() == value.length() + 2 && rawValue.startsWith(value, 1) ? 1 : 0;
+    hideLines(scalar.start + quoteLength, scalar.start + rawValue.length() - quoteLength, isNamed);
   }
 
   private void hideLines(int start, int end, boolean isNamed) {
     for (int from = start; from < end; from = lineEnd(from, end) + 1) {
-      int first = skipSpaces(from, lineEnd(from, end));
-      String line = text.substring(first, lineEnd(from, end)).stripTrailing();
+      int contentStart = skipSpaces(from, lineEnd(from, end));
+      String line = text.substring(contentStart, lineEnd(from, end)).stripTrailing();
       Matcher setting = SETTING.matcher(line);
       boolean isSwitch = !isNamed && setting.matches() && SecretNames.isHarmless(setting.group(1));
       if (!isSwitch && !SecretNames.isHarmless(line)) {
-        hidden.set(first, first + line.length());
+        hidden.set(contentStart, contentStart + line.length());
+        // Anchors and tags before the value, such as "&db !!str", are not part of it.
         String value = trimmed(line.replaceFirst("^(?:[&!]\\S++ ++){1,2}[\"']?", ""));
+        // A value is also replaced in other texts only if it is the whole value of a secret name,
+        // or looks random. Other lines may be host or user names.
         if ((isNamed && from == start && lineEnd(from, end) == end)
             || SecretNames.looksRandom(value)) {
           values.add(value);
@@ -171,21 +196,22 @@ final class SecretScan {
   }
 
   private int skipSpaces(int from, int end) {
-    int at = from;
-    while (at < end && Character.isWhitespace(text.charAt(at))) {
-      at++;
+    int position = from;
+    while (position < end && Character.isWhitespace(text.charAt(position))) {
+      position++;
     }
-    return at;
+    return position;
   }
 
   private int lineEnd(int from, int limit) {
-    int at = from;
-    while (at < limit && text.charAt(at) != '\n') {
-      at++;
+    int position = from;
+    while (position < limit && text.charAt(position) != '\n') {
+      position++;
     }
-    return at;
+    return position;
   }
 
+  /** Removes the comment and the punctuation after a value. A reference keeps its closing brace. */
   private static String trimmed(String value) {
     int end = value.contains(" #") ? value.indexOf(" #") : value.length();
     while (end > 0 && " \"',;)]}\\".indexOf(value.charAt(end - 1)) >= 0) {

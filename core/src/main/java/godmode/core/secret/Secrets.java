@@ -37,12 +37,12 @@ public final class Secrets {
     if (hidden.isEmpty()) {
       return text;
     }
-    StringBuilder out = new StringBuilder();
-    int shown = 0;
-    for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(shown)) {
-      out.append(text, shown, start).append(MASK);
-      shown = hidden.nextClearBit(start);
+    StringBuilder masked = new StringBuilder();
+    int visibleFrom = 0;
+    for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(visibleFrom)) {
+      masked.append(text, visibleFrom, start).append(MASK);
+      visibleFrom = hidden.nextClearBit(start);
     }
-    return out.append(text, shown, text.length()).toString();
+    return masked.append(text, visibleFrom, text.length()).toString();
   }
 }

@@ -17,9 +17,9 @@ final class Substrings {
     }
     for (int group = 0; group < groups.size(); group++) {
       for (String text : groups.get(group)) {
-        Member[] before = byFirstCharacter[text.charAt(0)];
-        Member[] members = Arrays.copyOf(before, before.length + 1);
-        members[before.length] = new Member(text, 1L << group);
+        Member[] earlierMembers = byFirstCharacter[text.charAt(0)];
+        Member[] members = Arrays.copyOf(earlierMembers, earlierMembers.length + 1);
+        members[earlierMembers.length] = new Member(text, 1L << group);
         byFirstCharacter[text.charAt(0)] = members;
       }
     }
@@ -27,17 +27,17 @@ final class Substrings {
 
   /** Bit n is set if the text contains a string of group n. */
   long in(String text) {
-    long found = 0;
-    for (int at = 0; at < text.length(); at++) {
-      char first = text.charAt(at);
+    long groupBits = 0;
+    for (int index = 0; index < text.length(); index++) {
+      char first = text.charAt(index);
       if (first < ASCII) {
         for (Member member : byFirstCharacter[first]) {
-          if (text.startsWith(member.text(), at)) {
-            found |= member.groupBit();
+          if (text.startsWith(member.text(), index)) {
+            groupBits |= member.groupBit();
           }
         }
       }
     }
-    return found;
+    return groupBits;
   }
 }

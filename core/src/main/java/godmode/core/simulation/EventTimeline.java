@@ -28,10 +28,10 @@ public record EventTimeline(List<String> nodes, List<Event> events, boolean isWh
   /**
    * One event.
    *
-   * @param at in nanoseconds
-   * @param node where, as an index
-   * @param to the receiver of a message; else the node
-   * @param arrives when the message arrives; else the same time
+   * @param at its time in nanoseconds
+   * @param node the index of the node where it happens
+   * @param to the index of the receiver of a message; for other events, that of the node
+   * @param arrives when the message arrives; for other events, their own time
    */
   public record Event(Kind kind, long at, int node, int to, long arrives, String text) {}
 }

@@ -66,6 +66,11 @@ public record SimulationReport(
     }
   }
 
-  /** A property that did not hold, and what happened. */
+  /**
+   * A property that did not hold.
+   *
+   * @param at the simulated time, in nanoseconds
+   * @param what what happened
+   */
   public record Violated(String property, long at, String what) {}
 }

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 
 /** Answers whether a store keeps its storage, and what happens to storage that is left behind. */
 final class AbandonedStorage {
-  private final RemainingResources remaining;
+  private final RemainingResources remainingResources;
   private final Removals removals;
   private final Set<String> newlyUnreadFiles;
 
-  AbandonedStorage(RemainingResources remaining, Set<String> newlyUnreadFiles) {
-    this.remaining = remaining;
-    this.removals = new Removals(remaining);
+  AbandonedStorage(RemainingResources remainingResources, Set<String> newlyUnreadFiles) {
+    this.remainingResources = remainingResources;
+    this.removals = new Removals(remainingResources);
     this.newlyUnreadFiles = newlyUnreadFiles;
   }
 
@@ -35,18 +35,20 @@ final class AbandonedStorage {
       Optional<Resource> kept = successor.flatMap(it -> same(storage, it));
       Optional<Resource> replacement =
           successor.filter(it -> kept.isEmpty()).flatMap(it -> replacement(storage, before, it));
-      boolean isLeft =
+      // Storage is abandoned if the store still runs without it, and either uses other storage or
+      // lacks it.
+      boolean isAbandoned =
           kept.isEmpty()
               && successor
                   .filter(it -> replacement.isPresent() || isMissed(storage, it))
                   .isPresent();
       Deletion.Fate fate = removals.fateOf(storage, kept, before.environment());
-      boolean isAtRisk = isLeft || fate.outcome() != Deletion.Outcome.KEPT;
-      if (isAtRisk && isVisible(storage, before, successor, verdicts)) {
-        Optional<SourceLocation> at = kept.or(() -> replacement).map(Resource::at);
+      boolean isAtRisk = isAbandoned || fate.outcome() != Deletion.Outcome.KEPT;
+      if (isAtRisk && isKnownToBeGone(storage, before, successor, verdicts)) {
+        Optional<SourceLocation> changedLocation = kept.or(() -> replacement).map(Resource::at);
         boolean mayBeFilled =
             replacement.filter(it -> mayBeFilled(it, storage, before.environment())).isPresent();
-        report(storage, fate, isLeft, replacement, mayBeFilled, at, verdicts);
+        report(storage, fate, isAbandoned, replacement, mayBeFilled, changedLocation, verdicts);
       }
     }
   }
@@ -55,6 +57,7 @@ final class AbandonedStorage {
   static Optional<Resource> same(Resource old, Installation after) {
     return after.resources().stream()
         .filter(it -> it.isInUse() && InstallationMatching.ids(it).anyMatch(old.id()::mayBe))
+        // An exact id is preferred to one that only may be the same.
         .min(Comparator.comparing(it -> !it.id().equals(old.id())));
   }
 
@@ -64,13 +67,15 @@ final class AbandonedStorage {
     List<Resource> added =
         after.storage().stream()
             .filter(
-                now ->
+                newStorage ->
                     before.storage().stream()
                         .noneMatch(
-                            then -> InstallationMatching.ids(now).anyMatch(then.id()::mayBe)))
+                            oldStorage ->
+                                InstallationMatching.ids(newStorage)
+                                    .anyMatch(oldStorage.id()::mayBe)))
             .toList();
     return added.stream()
-        .filter(now -> now.mountPath().equals(storage.mountPath()))
+        .filter(newStorage -> newStorage.mountPath().equals(storage.mountPath()))
         .findFirst()
         .or(() -> added.stream().findFirst().filter(it -> added.size() == after.storage().size()));
   }
@@ -81,24 +86,32 @@ final class AbandonedStorage {
         || (after.server().isPresent() && after.storage().isEmpty());
   }
 
-  /** Whoever points a store at storage that exists already may have filled it. */
+  /**
+   * Whether the replacement may hold data already: it exists outside the files, is filled from a
+   * source, or existed before, or the old storage can be moved to its new scope.
+   */
   private boolean mayBeFilled(Resource replacement, Resource old, Environment environment) {
     return replacement.presence() == Presence.REFERENCED
         || replacement.isPrefilled()
         || (old.isTransferable() && !old.id().scope().equals(replacement.id().scope()))
-        || remaining.existed(environment, replacement.id());
+        || remainingResources.existed(environment, replacement.id());
   }
 
-  /** Storage that we no longer see may still be there, if a part of the files is unreadable. */
-  private boolean isVisible(
+  /**
+   * Whether the new revision shows that the storage is gone. If a part of the files is unreadable,
+   * it may still be there, and that is recorded in the verdicts.
+   */
+  private boolean isKnownToBeGone(
       Resource storage, Installation before, Optional<Installation> successor, Verdicts verdicts) {
-    Optional<Resource> covering = remaining.covering(before.environment(), storage.id());
+    Optional<Resource> covering = remainingResources.covering(before.environment(), storage.id());
+    // Released storage is given up on purpose, without being deleted.
     if (covering.filter(it -> it.presence() == Presence.RELEASED).isPresent()) {
       return false;
-    } else if (covering.isEmpty() && remaining.switchesOff(before.environment(), storage.id())) {
+    } else if (covering.isEmpty()
+        && remainingResources.switchesOff(before.environment(), storage.id())) {
       return true;
     }
-    Optional<SourceLocation> unreadable =
+    Optional<SourceLocation> unreadableLocation =
         covering
             .or(
                 () ->
@@ -110,13 +123,15 @@ final class AbandonedStorage {
             .or(
                 () ->
                     Stream.of(storage.at(), storage.at().cited(), before.at())
-                        .filter(at -> newlyUnreadFiles.stream().anyMatch(file -> mayHold(file, at)))
+                        .filter(
+                            location ->
+                                newlyUnreadFiles.stream().anyMatch(file -> mayHold(file, location)))
                         .findFirst());
-    unreadable.ifPresent(
-        at ->
+    unreadableLocation.ifPresent(
+        location ->
             verdicts.cannotJudge(
-                "the files no longer show whether it keeps " + storage.label(), at));
-    return unreadable.isEmpty();
+                "the files no longer show whether it keeps " + storage.label(), location));
+    return unreadableLocation.isEmpty();
   }
 
   /** An object can move into a file beside or above its own, or be included from there. */
@@ -128,41 +143,45 @@ final class AbandonedStorage {
   private static void report(
       Resource storage,
       Deletion.Fate fate,
-      boolean isLeft,
+      boolean isAbandoned,
       Optional<Resource> replacement,
       boolean mayBeFilled,
-      Optional<SourceLocation> changed,
+      Optional<SourceLocation> changedLocation,
       Verdicts verdicts) {
     String store = verdicts.name();
     String startsEmpty =
         store + replacement.map(it -> " starts empty on " + it.label()).orElse(" starts empty");
-    List<String> steps = new ArrayList<>(isLeft ? storage.keepsIdentity() : fate.steps());
-    SourceLocation at = changed.orElse(storage.at());
-    List<SourceLocation> evidence = changed.stream().toList();
-    List<SourceLocation> former =
+    List<String> steps = new ArrayList<>(isAbandoned ? storage.keepsIdentity() : fate.steps());
+    SourceLocation citedLocation = changedLocation.orElse(storage.at());
+    List<SourceLocation> evidence = changedLocation.stream().toList();
+    List<SourceLocation> formerEvidence =
         Stream.concat(Stream.of(storage.at()), fate.evidence().stream()).toList();
     String topic = storage.id().name();
     switch (fate.outcome()) {
       case DELETED -> {
-        String deleted = "applying this deletes " + storage.label() + " with its data";
-        String statement = isLeft && !mayBeFilled ? deleted + ", and " + startsEmpty : deleted;
+        String deletionClause = "applying this deletes " + storage.label() + " with its data";
+        String statement =
+            isAbandoned && !mayBeFilled ? deletionClause + ", and " + startsEmpty : deletionClause;
         String message = Sentences.because(statement, fate.because());
-        verdicts.add(Effect.DESTROYS, fate.isCertain(), topic, message, steps, evidence, former);
+        verdicts.add(
+            Effect.DESTROYS, fate.isCertain(), topic, message, steps, evidence, formerEvidence);
       }
       case REFUSED -> {
         String statement = "applying this would delete " + storage.label() + ", which is refused";
         String message = Sentences.because(statement, fate.because());
-        verdicts.add(Effect.REJECTED, fate.isCertain(), topic, message, steps, evidence, former);
+        verdicts.add(
+            Effect.REJECTED, fate.isCertain(), topic, message, steps, evidence, formerEvidence);
       }
       case KEPT, UNKNOWN -> {
         boolean isKept = fate.outcome() == Deletion.Outcome.KEPT;
-        if (isLeft) {
+        if (isAbandoned) {
           String message =
               startsEmpty
                   + (isKept ? "; its data stays in " : "; its data was in ")
                   + storage.label();
           if (!mayBeFilled) {
-            verdicts.add(Effect.STARTS_EMPTY, true, topic, message, steps, evidence, former);
+            verdicts.add(
+                Effect.STARTS_EMPTY, true, topic, message, steps, evidence, formerEvidence);
           } else {
             verdicts.cannotJudge(
                 "it moves from "
@@ -170,13 +189,13 @@ final class AbandonedStorage {
                     + " to "
                     + replacement.orElseThrow().label()
                     + ", whose contents the files do not show",
-                at);
+                citedLocation);
           }
         } else if (!isKept) {
           verdicts.cannotJudge(
               Sentences.because(
                   storage.label() + " is removed, and may be deleted", fate.because()),
-              at);
+              citedLocation);
         }
       }
     }

@@ -12,7 +12,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rows of {@code edit-steps.tsv}. */
+/**
+ * The rows of {@code edit-steps.tsv}, which lists the steps that a kind of edit needs on a running
+ * store. Its columns are the components of {@link Row}.
+ */
 final class EditStepTable {
   private static final Map<EditKind, List<Row>> ROWS = read();
 
@@ -42,7 +45,7 @@ final class EditStepTable {
     List<Row> rows = ROWS.getOrDefault(kind, List.of());
     return names.stream()
         .map(name -> rows.stream().filter(row -> row.stores().contains(name)).toList())
-        .filter(own -> !own.isEmpty())
+        .filter(rowsForName -> !rowsForName.isEmpty())
         .findFirst()
         .orElse(List.of())
         .stream()
@@ -52,14 +55,14 @@ final class EditStepTable {
   }
 
   private static Map<EditKind, List<Row>> read() {
-    try (InputStream in = EditStepTable.class.getResourceAsStream("edit-steps.tsv")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+    try (InputStream stream = EditStepTable.class.getResourceAsStream("edit-steps.tsv")) {
+      return new String(Objects.requireNonNull(stream).readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> !line.startsWith("#"))
           .map(line -> row(line.split("\t", -1)))
           .collect(Collectors.groupingBy(Row::kind));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
  */
 public final class EditSteps {
   /** Marks the place of the platform's steps among those of the table. */
-  private static final String PLATFORM = "{platform}";
+  private static final String PLATFORM_PLACEHOLDER = "{platform}";
 
   /** The steps of these edits include the backup. */
-  private static final Set<Attribute<?>> VOLUMES =
+  private static final Set<Attribute<?>> VOLUME_ATTRIBUTES =
       Set.of(Attributes.PERSISTENT, Attributes.MISPLACED_VOLUME, Attributes.HOST_PATH);
 
   private final Design design;
@@ -42,9 +42,11 @@ public final class EditSteps {
     Optional<RuleSubject> store =
         cluster.<RuleSubject>map(it -> it).or(() -> design.service(edit.store()));
     if (edit.kind() == EditKind.CHANGE_CONTAINER) {
+      // Such an edit only restarts the containers, so at most a backup is needed first.
       return cluster.flatMap(it -> rollout(it).backup()).stream().toList();
     }
-    Optional<List<Transition>> effects =
+    // An empty Optional means that the platform is unknown, and an empty list that it does no harm.
+    Optional<List<Transition>> platformEffects =
         PlatformEffects.of(edit.kind(), design.installationsOf(edit.store()));
     Set<Condition> conditions = EnumSet.of(Condition.ALWAYS);
     conditions.add(
@@ -54,21 +56,23 @@ public final class EditSteps {
     if (store.flatMap(it -> it.fact(Attributes.UNCLEAN_LEADER_ELECTION).value()).orElse(false)) {
       conditions.add(Condition.UNCLEAN_ELECTIONS);
     }
-    if (effects.isEmpty()) {
+    if (platformEffects.isEmpty()) {
       conditions.add(Condition.UNJUDGED);
-    } else if (effects.get().isEmpty()) {
+    } else if (platformEffects.get().isEmpty()) {
       conditions.add(Condition.IN_PLACE);
     }
     List<String> steps =
-        new ArrayList<>(EditStepTable.steps(edit.kind(), names(store, cluster), conditions));
-    steps.replaceAll(step -> filled(step, edit.values(), cluster));
-    int place = Math.max(0, steps.indexOf(PLATFORM));
-    steps.remove(PLATFORM);
-    steps.addAll(place, of(effects.orElse(List.of())));
+        new ArrayList<>(EditStepTable.steps(edit.kind(), tableNames(store, cluster), conditions));
+    steps.replaceAll(step -> fillPlaceholders(step, edit.values(), cluster));
+    int platformIndex = Math.max(0, steps.indexOf(PLATFORM_PLACEHOLDER));
+    steps.remove(PLATFORM_PLACEHOLDER);
+    steps.addAll(platformIndex, of(platformEffects.orElse(List.of())));
     cluster.ifPresent(
-        it ->
+        storeCluster ->
             steps.addAll(
-                0, ofSettings(it, guide -> guide.edits().getOrDefault(edit.kind(), Map.of()))));
+                0,
+                ofSettings(
+                    storeCluster, guide -> guide.edits().getOrDefault(edit.kind(), Map.of()))));
     return steps;
   }
 
@@ -113,13 +117,13 @@ public final class EditSteps {
       return steps;
     }
     Rollout rollout = rollout(store);
-    List<String> all = new ArrayList<>();
-    if (changed.stream().noneMatch(VOLUMES::contains)) {
-      rollout.backup().ifPresent(all::add);
+    List<String> allSteps = new ArrayList<>();
+    if (changed.stream().noneMatch(VOLUME_ATTRIBUTES::contains)) {
+      rollout.backup().ifPresent(allSteps::add);
     }
-    all.addAll(steps);
-    all.addAll(rollout.restart());
-    return all;
+    allSteps.addAll(steps);
+    allSteps.addAll(rollout.restart());
+    return allSteps;
   }
 
   private Rollout rollout(Cluster store) {
@@ -130,14 +134,16 @@ public final class EditSteps {
     return FailureModel.of(design, store).replication().copies().matches(copies -> copies > 1);
   }
 
-  private static List<String> names(Optional<RuleSubject> store, Optional<Cluster> cluster) {
+  /** Returns the names under which the table may list a store, the most specific first. */
+  private static List<String> tableNames(Optional<RuleSubject> store, Optional<Cluster> cluster) {
     String product = cluster.flatMap(Cluster::technology).map(Technology::id).orElse("");
     return store.filter(RuleSubject::isManaged).isPresent()
         ? List.of("managed-" + product, "managed", product, "*")
         : List.of(product, "*");
   }
 
-  private static String filled(String step, Map<String, String> values, Optional<Cluster> cluster) {
+  private static String fillPlaceholders(
+      String step, Map<String, String> values, Optional<Cluster> cluster) {
     String text = step.replace("{product}", cluster.map(Cluster::product).orElse("its product"));
     for (Map.Entry<String, String> value : values.entrySet()) {
       text = text.replace("{" + value.getKey() + "}", value.getValue());

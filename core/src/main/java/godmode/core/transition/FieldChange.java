@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 /**
  * A field whose value differs between two revisions.
  *
+ * @param rule what the platform does when the field changes, and which changes trigger that
  * @param at its place in the new revision, or that of its owner if it was removed
  */
 record FieldChange(
@@ -22,19 +23,22 @@ record FieldChange(
 
   /** The changes whose rule applies or may apply. A field can be listed with several rules. */
   static List<FieldChange> between(List<Field> before, List<Field> after, SourceLocation owner) {
-    Map<List<?>, Field> old = new LinkedHashMap<>();
-    before.forEach(field -> old.put(key(field), field));
+    Map<List<?>, Field> unmatchedOldFields = new LinkedHashMap<>();
+    before.forEach(field -> unmatchedOldFields.put(key(field), field));
     List<FieldChange> changes = new ArrayList<>();
-    for (Field now : after) {
-      Field then = old.remove(key(now));
-      FieldValue former = then == null ? FieldValue.UNSET : then.value();
-      changes.add(new FieldChange(now.name(), former, now.value(), now.rule(), now.at()));
+    for (Field newField : after) {
+      Field oldField = unmatchedOldFields.remove(key(newField));
+      FieldValue oldValue = oldField == null ? FieldValue.UNSET : oldField.value();
+      changes.add(
+          new FieldChange(
+              newField.name(), oldValue, newField.value(), newField.rule(), newField.at()));
     }
-    for (Field then : old.values()) {
+    for (Field oldField : unmatchedOldFields.values()) {
       // The new revision can have another rule for the field, as after a change of the applier.
-      if (after.stream().noneMatch(now -> now.name().equals(then.name()))) {
+      if (after.stream().noneMatch(newField -> newField.name().equals(oldField.name()))) {
         changes.add(
-            new FieldChange(then.name(), then.value(), FieldValue.UNSET, then.rule(), owner));
+            new FieldChange(
+                oldField.name(), oldField.value(), FieldValue.UNSET, oldField.rule(), owner));
       }
     }
     List<FieldChange> relevant = changes.stream().filter(FieldChange::mayTriggerRule).toList();
@@ -45,7 +49,9 @@ record FieldChange(
     return relevant.stream()
         .filter(it -> relevant.stream().noneMatch(it::isPartOf))
         .filter(
-            it -> !isReplaced || (it.isKnown() && it.rule.behavior() == FieldRule.Behavior.REPLACE))
+            change ->
+                !isReplaced
+                    || (change.isKnown() && change.rule.behavior() == FieldRule.Behavior.REPLACE))
         .toList();
   }
 
@@ -67,6 +73,7 @@ record FieldChange(
         || (rule.isKeptWhenUnset() && after.equals(FieldValue.UNSET))) {
       return false;
     }
+    // With an unknown value, the rule cannot be ruled out.
     if (!isKnown()) {
       return true;
     }
@@ -98,6 +105,8 @@ record FieldChange(
    * chose its value.
    */
   boolean isKnown() {
+    // Two partly known values certainly differ if their known beginnings or ends do, which suffices
+    // if any change triggers the rule.
     if (rule.trigger() == FieldRule.Trigger.ANY
         && rule.onlyFrom().isEmpty()
         && before.ends().contradict(after.ends())) {
@@ -109,9 +118,9 @@ record FieldChange(
   }
 
   /** Compares the numbers that both texts have, so that {@code 15} equals {@code 15.4}. */
-  private static int compareNumbers(String one, String other) {
-    List<BigInteger> left = numbers(one);
-    List<BigInteger> right = numbers(other);
+  private static int compareNumbers(String leftText, String rightText) {
+    List<BigInteger> left = numbers(leftText);
+    List<BigInteger> right = numbers(rightText);
     for (int i = 0; i < Math.min(left.size(), right.size()); i++) {
       int order = left.get(i).compareTo(right.get(i));
       if (order != 0) {
