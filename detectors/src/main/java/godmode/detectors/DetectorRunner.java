@@ -28,64 +28,69 @@ public final class DetectorRunner {
   private DetectorRunner() {}
 
   /** What one detector found, and what it threw if it did. */
-  private record Found(List<Evidence> evidence, Optional<DetectorBugException.Cause> cause) {
-    static Found by(Detector detector, ParsedRepository repository, TechnologyLookup catalog) {
-      List<Evidence> found = new ArrayList<>();
+  private record Outcome(List<Evidence> evidence, Optional<DetectorBugException.Cause> cause) {
+    static Outcome by(Detector detector, ParsedRepository repository, TechnologyLookup catalog) {
+      List<Evidence> evidence = new ArrayList<>();
       try {
-        detector.detect(repository, catalog, found::add);
-        return new Found(found, Optional.empty());
+        detector.detect(repository, catalog, evidence::add);
+        return new Outcome(evidence, Optional.empty());
       } catch (RuntimeException | StackOverflowError defect) {
-        return new Found(found, Optional.of(new DetectorBugException.Cause(detector.id(), defect)));
+        return new Outcome(
+            evidence, Optional.of(new DetectorBugException.Cause(detector.id(), defect)));
       }
     }
   }
 
   /** The detectors on the class path, sorted by id. */
   public static List<Detector> onClassPath() {
-    List<Detector> found = new ArrayList<>();
-    ServiceLoader.load(Detector.class).forEach(found::add);
-    found.sort(Comparator.comparing(Detector::id));
-    return List.copyOf(found);
+    List<Detector> detectors = new ArrayList<>();
+    ServiceLoader.load(Detector.class).forEach(detectors::add);
+    detectors.sort(Comparator.comparing(Detector::id));
+    return List.copyOf(detectors);
   }
 
   /**
-   * What the detectors on the class path find, detector by detector; then what could not be read.
+   * Returns the evidence of the detectors on the class path, detector by detector, followed by what
+   * could not be read.
    *
-   * @throws DetectorDefect if a detector threw, after all others have run
+   * @throws DetectorBugException if a detector threw, after all others have run
    */
   public static List<Evidence> run(RepositorySnapshot snapshot, TechnologyLookup catalog) {
     return run(onClassPath(), ParsedRepository.of(snapshot), catalog);
   }
 
-  /** As {@link #run(RepositorySnapshot, Technologies)}, with these detectors and units. */
+  /** As {@link #run(RepositorySnapshot, TechnologyLookup)}, with the given detectors. */
   public static List<Evidence> run(
       List<Detector> detectors, ParsedRepository repository, TechnologyLookup catalog) {
     return run(detectors, repository, catalog, ParallelExecutor.onAllCores());
   }
 
-  /** The result does not depend on the number of threads. */
+  /** Runs the detectors on the given threads. The result does not depend on their number. */
   public static List<Evidence> run(
       List<Detector> detectors,
       ParsedRepository repository,
       TechnologyLookup catalog,
       ParallelExecutor threads) {
     repository.readAhead(threads);
-    List<Evidence> found = new ArrayList<>();
+    List<Evidence> allEvidence = new ArrayList<>();
     List<DetectorBugException.Cause> causes = new ArrayList<>();
-    List<Detector> longFirst = new ArrayList<>(detectors);
-    longFirst.sort(Comparator.comparing(Detector::isLong).reversed());
-    List<Found> all = threads.map(longFirst, detector -> Found.by(detector, repository, catalog));
+    List<Detector> slowestFirst = new ArrayList<>(detectors);
+    slowestFirst.sort(Comparator.comparing(Detector::isLong).reversed());
+    List<Outcome> outcomes =
+        threads.map(slowestFirst, detector -> Outcome.by(detector, repository, catalog));
+    // The results are collected in the given order, whichever detector started first.
     for (Detector detector : detectors) {
-      Found one = all.get(longFirst.indexOf(detector));
-      found.addAll(one.evidence());
-      one.cause().ifPresent(causes::add);
+      Outcome outcome = outcomes.get(slowestFirst.indexOf(detector));
+      allEvidence.addAll(outcome.evidence());
+      outcome.cause().ifPresent(causes::add);
     }
-    Set<String> cited = new HashSet<>();
-    found.forEach(evidence -> cited.add(evidence.at().file()));
-    List<ReadProblem> problems = UnreadFileInventory.unread(repository, cited);
-    UnreadDocuments.withdrawFrom(found, problems, repository.snapshot());
-    problems.forEach(problem -> found.add(unreadable(problem)));
-    List<Evidence> redacted = new EvidenceRedactor(repository.snapshot()).redactAll(found, threads);
+    Set<String> citedFiles = new HashSet<>();
+    allEvidence.forEach(evidence -> citedFiles.add(evidence.at().file()));
+    List<ReadProblem> problems = UnreadFileInventory.unread(repository, citedFiles);
+    UnreadDocuments.withdrawFrom(allEvidence, problems, repository.snapshot());
+    problems.forEach(problem -> allEvidence.add(unreadable(problem)));
+    List<Evidence> redacted =
+        new EvidenceRedactor(repository.snapshot()).redactAll(allEvidence, threads);
     if (!causes.isEmpty()) {
       throw new DetectorBugException(causes, redacted);
     }

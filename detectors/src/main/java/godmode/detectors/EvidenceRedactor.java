@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * through evidence, so none of them can print a secret, and none has to escape a mask.
  */
 final class EvidenceRedactor {
-  private static final ClassValue<RecordComponent[]> COMPONENTS =
+  private static final ClassValue<RecordComponent[]> RECORD_COMPONENTS =
       new ClassValue<>() {
         @Override
         protected RecordComponent[] computeValue(Class<?> type) {
@@ -33,7 +33,10 @@ final class EvidenceRedactor {
         }
       };
 
-  /** Components and catalog entries are joined by such names, even if a password equals one. */
+  /**
+   * Matches a name such as {@code orders-db} or {@code path:api}. Components and catalog entries
+   * are joined by such names, so they are kept even if a password equals one.
+   */
   private static final Pattern NAME = Pattern.compile("path:.*|[a-z0-9._-]*+");
 
   private static final int BATCH_SIZE = 1_000;
@@ -48,7 +51,10 @@ final class EvidenceRedactor {
     this.secrets = new RepositorySecrets(snapshot);
   }
 
-  /** The evidence in its order. Scanning the cited files is most of the work. */
+  /**
+   * Returns the redacted evidence in its original order. Scanning the cited files is most of the
+   * work, so it runs in parallel.
+   */
   List<Evidence> redactAll(List<Evidence> evidence, ParallelExecutor threads) {
     List<List<Evidence>> batches = new ArrayList<>();
     for (int from = 0; from < evidence.size(); from += BATCH_SIZE) {
@@ -75,9 +81,9 @@ final class EvidenceRedactor {
           .computeIfAbsent(text, unused -> redactText(text, file));
     }
     if (value instanceof List<?> list) {
-      List<Object> items = new ArrayList<>(list.size());
-      list.forEach(item -> items.add(redact(item, file)));
-      return items.equals(list) ? list : List.copyOf(items);
+      List<Object> redactedItems = new ArrayList<>(list.size());
+      list.forEach(item -> redactedItems.add(redact(item, file)));
+      return redactedItems.equals(list) ? list : List.copyOf(redactedItems);
     }
     if (value instanceof Optional<?> optional) {
       return optional.map(item -> redact(item, file));
@@ -85,6 +91,7 @@ final class EvidenceRedactor {
     if (value instanceof ObservedValue<?> observed) {
       return redactValue(observed);
     }
+    // Locations and attributes identify things and hold no values from the files.
     if (value instanceof SourceLocation || value instanceof Attribute<?>) {
       return value;
     }
@@ -107,16 +114,16 @@ final class EvidenceRedactor {
   }
 
   private Object redactRecord(Record record, String file) {
-    RecordComponent[] components = COMPONENTS.get(record.getClass());
+    RecordComponent[] components = RECORD_COMPONENTS.get(record.getClass());
     Object[] values = new Object[components.length];
-    boolean changed = false;
+    boolean isChanged = false;
     try {
       for (int i = 0; i < values.length; i++) {
         Object value = components[i].getAccessor().invoke(record);
         values[i] = redact(value, file);
-        changed |= !values[i].equals(value);
+        isChanged |= !values[i].equals(value);
       }
-      return changed
+      return isChanged
           ? record.getClass().getDeclaredConstructor(types(components)).newInstance(values)
           : record;
     } catch (ReflectiveOperationException e) {
@@ -134,7 +141,7 @@ final class EvidenceRedactor {
       return redacted;
     }
     // Compose inserts the variables of the .env file next to it.
-    String variables = RepositoryPath.join(RepositoryPath.folder(file), ".env");
-    return secrets.shownBy(variables).redact(secrets.shownBy(file).redact(redacted));
+    String envFile = RepositoryPath.join(RepositoryPath.folder(file), ".env");
+    return secrets.shownBy(envFile).redact(secrets.shownBy(file).redact(redacted));
   }
 }

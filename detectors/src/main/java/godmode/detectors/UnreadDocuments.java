@@ -25,12 +25,14 @@ import java.util.regex.Pattern;
  * document. A budget with a syntax error is not a missing budget.
  */
 final class UnreadDocuments {
+
   /**
-   * What objects of some kinds can change.
+   * The facts that an unread Kubernetes object of some kinds could change.
    *
-   * @param unset unknown, unless another object states them
-   * @param overridden unknown, even if another object states them
-   * @param mismatches claims that no such object fits a reference
+   * @param kinds matches the kind of the object
+   * @param unset attributes that become unknown, unless another object states them
+   * @param overridden attributes that become unknown, even if another object states them
+   * @param mismatches attributes that claim that no such object fits a reference; they are dropped
    */
   private record Effect(
       Pattern kinds,
@@ -75,22 +77,28 @@ final class UnreadDocuments {
                   Attributes.MISMATCHED_BUDGET,
                   Attributes.UNSERVED_ADDRESS)));
 
+  /** A component that a Kubernetes manifest deploys. */
   private record Deployed(Claim.ComponentSeen component, Evidence evidence) {}
 
-  private final List<Deployed> deployed = new ArrayList<>();
+  private final List<Deployed> deployedComponents = new ArrayList<>();
 
-  /** The component, source and attribute of each statement that is withdrawn. */
+  /**
+   * The keys (component, source and attribute) of the statements that are withdrawn only if they
+   * are defaults or inferred.
+   */
   private final Set<List<Object>> withdrawnIfUnset = new HashSet<>();
 
+  /** The keys of the statements that are withdrawn even if a file states them. */
   private final Set<List<Object>> withdrawn = new HashSet<>();
-  private final List<Evidence> added = new ArrayList<>();
 
-  private UnreadDocuments(List<Evidence> evidence) {
-    for (Evidence one : evidence) {
-      if (one.claim() instanceof Claim.ComponentSeen seen
+  private final List<Evidence> addedEvidence = new ArrayList<>();
+
+  private UnreadDocuments(List<Evidence> allEvidence) {
+    for (Evidence evidence : allEvidence) {
+      if (evidence.claim() instanceof Claim.ComponentSeen seen
           && seen.presence() == ExistenceEvidenceKind.DEPLOYED
-          && one.source().platform() == SourceFileKind.CLUSTER) {
-        deployed.add(new Deployed(seen, one));
+          && evidence.source().platform() == SourceFileKind.CLUSTER) {
+        deployedComponents.add(new Deployed(seen, evidence));
       }
     }
   }
@@ -112,23 +120,24 @@ final class UnreadDocuments {
     UnreadDocuments documents = new UnreadDocuments(evidence);
     manifests.forEach(manifest -> manifest.kinds().forEach(kind -> documents.add(manifest, kind)));
     evidence.removeIf(documents::isWithdrawn);
-    evidence.addAll(documents.added);
+    evidence.addAll(documents.addedEvidence);
   }
 
   private void add(UnreadManifest manifest, String kind) {
     String why = "the " + kind + " at " + manifest.at() + " could not be read";
     if (CONFIGURATION.matcher(kind).matches()) {
-      concerned(manifest, kind).forEach(one -> addUnreadConfiguration(one, manifest, why));
+      affectedComponents(manifest, kind)
+          .forEach(component -> addUnreadConfiguration(component, manifest, why));
     }
     for (Effect effect : EFFECTS) {
       if (effect.kinds().matcher(kind).matches()) {
-        for (Deployed one : concerned(manifest, kind)) {
-          effect.unset().forEach(attribute -> addGap(one, attribute, why, withdrawnIfUnset));
-          effect.overridden().forEach(attribute -> addGap(one, attribute, why, withdrawn));
+        for (Deployed component : affectedComponents(manifest, kind)) {
+          effect.unset().forEach(attribute -> addGap(component, attribute, why, withdrawnIfUnset));
+          effect.overridden().forEach(attribute -> addGap(component, attribute, why, withdrawn));
         }
-        for (Deployed one : deployed) {
-          if (isNear(one, manifest) || manifest.mentions(one.component().name())) {
-            effect.mismatches().forEach(attribute -> withdrawn.add(key(one, attribute)));
+        for (Deployed component : deployedComponents) {
+          if (isNear(component, manifest) || manifest.mentions(component.component().name())) {
+            effect.mismatches().forEach(attribute -> withdrawn.add(key(component, attribute)));
           }
         }
       }
@@ -139,21 +148,27 @@ final class UnreadDocuments {
    * The components that an object may belong to: those that it names, preferably of its own folder.
    * If it names none, as in a template, it may belong to any of that folder.
    */
-  private List<Deployed> concerned(UnreadManifest manifest, String kind) {
+  private List<Deployed> affectedComponents(UnreadManifest manifest, String kind) {
     // An application names the stores that it uses, and changes nothing about them.
     boolean isWorkload = WORKLOAD.matcher(kind).matches();
     UnreadManifest searched = isWorkload ? manifest.identity() : manifest;
-    List<Deployed> named =
-        deployed.stream()
-            .filter(one -> manifest.mayApplyIn(one.evidence().source().environment()))
+    List<Deployed> mentionedComponents =
+        deployedComponents.stream()
+            .filter(component -> manifest.mayApplyIn(component.evidence().source().environment()))
             .filter(
-                one ->
-                    searched.mentions(one.component().name())
-                        || one.component().technology().filter(searched::mentions).isPresent())
+                component ->
+                    searched.mentions(component.component().name())
+                        || component
+                            .component()
+                            .technology()
+                            .filter(searched::mentions)
+                            .isPresent())
             .toList();
-    List<Deployed> candidates = named.isEmpty() && !isWorkload ? deployed : named;
-    List<Deployed> near = candidates.stream().filter(one -> isNear(one, manifest)).toList();
-    return near.isEmpty() ? named : near;
+    List<Deployed> candidates =
+        mentionedComponents.isEmpty() && !isWorkload ? deployedComponents : mentionedComponents;
+    List<Deployed> nearbyComponents =
+        candidates.stream().filter(component -> isNear(component, manifest)).toList();
+    return nearbyComponents.isEmpty() ? mentionedComponents : nearbyComponents;
   }
 
   private static boolean isNear(Deployed deployed, UnreadManifest manifest) {
@@ -163,13 +178,13 @@ final class UnreadDocuments {
   }
 
   private void addGap(
-      Deployed deployed, Attribute<?> attribute, String why, Set<List<Object>> keys) {
-    if (keys.add(key(deployed, attribute))) {
-      state(deployed, new Claim.AttributeUnread(deployed.component().name(), attribute, why));
+      Deployed deployed, Attribute<?> attribute, String why, Set<List<Object>> withdrawnKeys) {
+    if (withdrawnKeys.add(key(deployed, attribute))) {
+      addClaim(deployed, new Claim.AttributeUnread(deployed.component().name(), attribute, why));
     }
   }
 
-  /** No default of the product applies, as if a file of settings were missing. */
+  /** Marks the component's configuration as unread, so that no default of the product applies. */
   private void addUnreadConfiguration(Deployed deployed, UnreadManifest manifest, String why) {
     String name = deployed.component().name();
     for (String technology : deployed.component().technology().stream().toList()) {
@@ -177,16 +192,16 @@ final class UnreadDocuments {
           List.of(
               Attributes.UNREAD_CONFIGURATION,
               Attribute.setting(technology, "unseen-configuration"))) {
-        state(
+        addClaim(
             deployed,
             new Claim.AttributeSeen(name, ObservedValue.stated(marker, why, manifest.at())));
       }
     }
   }
 
-  private void state(Deployed deployed, Claim claim) {
+  private void addClaim(Deployed deployed, Claim claim) {
     Evidence evidence = deployed.evidence();
-    added.add(
+    addedEvidence.add(
         new Evidence(
             claim, evidence.at(), DetectorRunner.READER, InferenceLevel.STATED, evidence.source()));
   }
@@ -196,11 +211,13 @@ final class UnreadDocuments {
   }
 
   private boolean isWithdrawn(Evidence evidence) {
-    if (!(evidence.claim() instanceof Claim.AttributeSeen seen)) {
+    if (!(evidence.claim() instanceof Claim.AttributeSeen statement)) {
       return false;
     }
-    List<Object> key = List.of(seen.component(), evidence.source(), seen.said().attribute());
+    List<Object> key =
+        List.of(statement.component(), evidence.source(), statement.said().attribute());
     return withdrawn.contains(key)
-        || (seen.said().directness() != InferenceLevel.STATED && withdrawnIfUnset.contains(key));
+        || (statement.said().directness() != InferenceLevel.STATED
+            && withdrawnIfUnset.contains(key));
   }
 }

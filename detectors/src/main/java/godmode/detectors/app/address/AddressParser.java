@@ -10,25 +10,39 @@ import java.util.regex.Pattern;
 
 /** Finds hosts in the value of a setting: addresses, connection strings and lists of them. */
 public final class AddressParser {
+
+  /**
+   * Matches a URL such as {@code jdbc:mysql://db:3306/shop} or {@code jdbc:oracle:thin:@db:1521}.
+   * The groups are the scheme, the authority and the rest.
+   */
   private static final Pattern URL =
       Pattern.compile(
           "^(?:(?:jdbc|r2dbc|tcp|zipkin):)?([A-Za-z][A-Za-z0-9+.:-]*?):(?:thin:)?(?://|@)/{0,2}"
               + "([^/?#;\\s]+)(\\S*).*$");
 
-  /** The path of a URL; of {@code /DB:key=value;} only the name. */
+  /**
+   * Matches the path of a URL; group 1 is its last segment, such as {@code DB} in {@code
+   * /DB:key=value;}.
+   */
   private static final Pattern PATH =
       Pattern.compile("^[/:](?:[^?#;\\s]*/)?([^/?#;:=\\s]+)(?:[?#;:].*)?$");
 
-  /** The database as a property, as in SQL Server URLs. */
+  /**
+   * Finds the database as a property, as in SQL Server's {@code ;databaseName=shop}; group 1 is the
+   * name.
+   */
   private static final Pattern PROPERTY =
       Pattern.compile("(?i)[;?&:](?:database(?:name)?|initial ?catalog|dbname)=([^;&\\s]+)");
 
+  /** Matches a host name such as {@code db-1.example.org}. */
   private static final Pattern HOST =
       Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9_-]*[A-Za-z0-9])?(?:\\.[A-Za-z0-9][A-Za-z0-9_-]*)*");
+
   private static final Pattern PORT = Pattern.compile("\\d{2,5}");
 
   /**
-   * Key-value connection strings: {@code Server=db,1433;Database=shop}, {@code host=db port=5432}.
+   * Finds the server in {@code Server=db,1433;Database=shop} or {@code host=db port=5432}; the
+   * groups are the host and, in the first form, the port.
    */
   private static final Pattern SERVER =
       Pattern.compile(
@@ -39,12 +53,17 @@ public final class AddressParser {
       Pattern.compile(
           "(?i)(?:^|[;\\s])(?:database|initial catalog|dbname|user(?: ?id|name)?|uid)\\s*=");
 
+  /** Finds {@code port=5432} in a connection string. */
   private static final Pattern PAIRED_PORT = Pattern.compile("(?i)(?:^|[;\\s])port\\s*=\\s*(\\d+)");
 
+  /** Finds {@code Database=shop} in a connection string. */
   private static final Pattern PAIRED_DATABASE =
       Pattern.compile("(?i)(?:^|[;\\s])(?:database|initial catalog|dbname)\\s*=\\s*([\\w.-]+)");
 
-  /** The format of Go's MySQL driver: {@code user:password@tcp(db:3306)/shop}. */
+  /**
+   * The format of Go's MySQL driver: {@code user:password@tcp(db:3306)/shop}. The groups are the
+   * address and the database.
+   */
   private static final Pattern GO_MYSQL = Pattern.compile("\\S*@tcp\\(([^)]+)\\)/([\\w-]*)\\S*");
 
   /** Options after the hosts, as in .NET Redis clients: {@code ,ssl=false}. */
@@ -74,15 +93,21 @@ public final class AddressParser {
           "url",
           "urls");
 
-  private static final Pattern LINK =
+  /** Finds keys such as {@code CORS_ORIGINS}, {@code redirect-uri} or {@code FRONTEND_URL}. */
+  private static final Pattern LINK_KEY =
       Pattern.compile(
           "(?i)cors|origins|(allow(ed)?|trusted).?origin|redirect|callback.?ur[il]"
               + "|swagger|springdoc"
               + "|(^|[._])(client|front.?end).?(url|app)$");
 
+  /** Splits {@code db_host} and {@code dbHost} into words. */
   private static final Pattern WORD_BREAK = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");
+
   private static final Pattern LIST_BREAK = Pattern.compile("[,;\\s]+");
+
+  /** Matches the separator between two URLs that each have a scheme. */
   private static final Pattern URL_BREAK = Pattern.compile("[,\\s]+(?=[A-Za-z][A-Za-z0-9+.-]*://)");
+
   private static final Pattern AFTER_PORT = Pattern.compile("[:/].*$");
   private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
 
@@ -98,11 +123,14 @@ public final class AddressParser {
           "(?i)(?<=://)[^/?#@\\s]*(?=@)|^[^/@\\s]*(?=@tcp\\()"
               + "|(?<=[;?&\\s]|^)(?:password|pwd|user(?: ?id|name)?|uid)=[^;&\\s]*");
 
+  /** Longer values are taken for other content, such as a script or a certificate. */
+  private static final int MAX_VALUE_LENGTH = 2000;
+
   private AddressParser() {}
 
   /** Whether a key names a link for browsers, which the application does not call. */
   public static boolean isLinkName(String key) {
-    return LINK.matcher(key).find();
+    return LINK_KEY.matcher(key).find();
   }
 
   /** Whether a key names an address. */
@@ -117,11 +145,11 @@ public final class AddressParser {
    * credentials.
    */
   public static List<Address> in(String value) {
-    String written = value.strip();
-    if (written.isEmpty() || written.length() > 2000) {
+    String stripped = value.strip();
+    if (stripped.isEmpty() || stripped.length() > MAX_VALUE_LENGTH) {
       return List.of();
     }
-    String text = withoutUnknownCredentials(written);
+    String text = withoutUnknownCredentials(stripped);
     if (text.contains(GAP) || text.contains("${") || text.contains("{{")) {
       return List.of();
     }
@@ -132,31 +160,35 @@ public final class AddressParser {
     if (server.isPresent()) {
       return List.of(server.get());
     }
-    List<Address> found = new ArrayList<>();
+    List<Address> addresses = new ArrayList<>();
     for (String item : LIST_BREAK.split(OPTIONS.matcher(text).replaceFirst(""), -1)) {
       Optional<Address> address = hostAndPort("", item, "");
       if (address.isEmpty()) {
         return List.of(); // a word that is not a host means that the text is prose
       }
-      found.add(address.get());
+      addresses.add(address.get());
     }
-    return found;
+    return addresses;
   }
 
+  /**
+   * Replaces each expression with {@link #GAP}, except in credentials, where it is dropped because
+   * it cannot affect the host.
+   */
   private static String withoutUnknownCredentials(String text) {
     if (!text.contains("{")) {
       return text;
     }
     return CREDENTIALS
         .matcher(EXPRESSION.matcher(text).replaceAll(GAP))
-        .replaceAll(found -> Matcher.quoteReplacement(found.group().replace(GAP, "")));
+        .replaceAll(credentials -> Matcher.quoteReplacement(credentials.group().replace(GAP, "")));
   }
 
   /** The server of a connection string that is not a URL. */
   private static Optional<Address> connectionString(String text) {
-    Matcher go = GO_MYSQL.matcher(text);
-    if (text.contains("@tcp(") && go.matches()) {
-      return hostAndPort("", go.group(1), go.group(2));
+    Matcher goMatcher = GO_MYSQL.matcher(text);
+    if (text.contains("@tcp(") && goMatcher.matches()) {
+      return hostAndPort("", goMatcher.group(1), goMatcher.group(2));
     }
     Matcher server = SERVER.matcher(text);
     if (!text.contains("=")
@@ -165,31 +197,32 @@ public final class AddressParser {
         || !LOGIN.matcher(text).find()) {
       return Optional.empty();
     }
-    String port = server.group(2) == null ? first(PAIRED_PORT, text) : server.group(2);
-    return hostAndPort("", server.group(1) + ":" + port, first(PAIRED_DATABASE, text));
+    String port = server.group(2) == null ? firstGroup(PAIRED_PORT, text) : server.group(2);
+    return hostAndPort("", server.group(1) + ":" + port, firstGroup(PAIRED_DATABASE, text));
   }
 
-  private static String first(Pattern pattern, String text) {
-    Matcher found = pattern.matcher(text);
-    return found.find() ? found.group(1) : "";
+  private static String firstGroup(Pattern pattern, String text) {
+    Matcher matcher = pattern.matcher(text);
+    return matcher.find() ? matcher.group(1) : "";
   }
 
   /** Comma-separated addresses. Either each has a scheme, or only the first. */
   private static List<Address> urls(String text) {
-    List<Address> found = new ArrayList<>();
+    List<Address> addresses = new ArrayList<>();
     for (String part : URL_BREAK.split(text, -1)) {
       Matcher matcher = URL.matcher(part);
       if (matcher.matches()) {
         String scheme = matcher.group(1).toLowerCase(Locale.ROOT);
         String authority = matcher.group(2);
         String hosts = authority.substring(authority.lastIndexOf('@') + 1);
+        // The path of a web address names no database.
         String database = scheme.startsWith("http") ? "" : database(matcher.group(3));
         for (String host : hosts.split(",", -1)) {
-          hostAndPort(scheme, host, database).ifPresent(found::add);
+          hostAndPort(scheme, host, database).ifPresent(addresses::add);
         }
       }
     }
-    return found;
+    return addresses;
   }
 
   private static String database(String rest) {
@@ -205,11 +238,12 @@ public final class AddressParser {
     int colon = text.indexOf(':');
     String host = colon < 0 ? text : text.substring(0, colon);
     String port = colon < 0 ? "" : AFTER_PORT.matcher(text.substring(colon + 1)).replaceFirst("");
-    boolean numeric = NUMERIC.matcher(host).matches();
-    boolean valid =
+    // An IP address or a version number names no component.
+    boolean isNumeric = NUMERIC.matcher(host).matches();
+    boolean isValid =
         HOST.matcher(host).matches()
-            && !numeric
+            && !isNumeric
             && (port.isEmpty() || PORT.matcher(port).matches());
-    return valid ? Optional.of(new Address(scheme, host, port, database)) : Optional.empty();
+    return isValid ? Optional.of(new Address(scheme, host, port, database)) : Optional.empty();
   }
 }

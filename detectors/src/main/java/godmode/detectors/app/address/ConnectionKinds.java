@@ -26,6 +26,7 @@ public final class ConnectionKinds {
       case METRICS -> ConnectionKind.METRICS;
       case GATEWAY, LOAD_BALANCER, WEB_SERVER ->
           kind == ConnectionKind.CALL ? ConnectionKind.ROUTE : kind;
+      // A collector of traces or logs reads from its broker.
       case TRACING, LOGGING -> kind == ConnectionKind.DEPENDENCY ? ConnectionKind.CONSUME : kind;
       default -> kind;
     };

@@ -18,6 +18,11 @@ import java.util.TreeSet;
 
 /** Assigns source files to the applications that run them. */
 public final class ApplicationFolders {
+
+  /**
+   * Matches the paths of code that does not run in production, such as {@code tests/a.py}, {@code
+   * Shop.UnitTests/A.cs}, {@code a.spec.ts} or {@code test_a.py}.
+   */
   private static final NamePattern NOT_RUN =
       NamePattern.of(
           "(?i)(.*/)?(tests?|specs?|__tests__|__mocks__|mocks?|e2e|it|testfixtures|node_modules|vendor"
@@ -25,7 +30,7 @@ public final class ApplicationFolders {
               + "|tools|benchmarks?)/.*|.*\\.(unit|integration|functional)?tests?/.*"
               + "|.*([._-](test|tests|spec)|Tests?|IT)\\.\\w+|(.*/)?test_[^/]*");
 
-  private final Set<String> folders = new TreeSet<>();
+  private final Set<String> applicationFolders = new TreeSet<>();
   private final Modules modules;
   private final ContainersBuiltFromModule containers;
 
@@ -39,8 +44,8 @@ public final class ApplicationFolders {
   public ApplicationFolders(ParsedRepository repository, Modules modules) {
     this.modules = modules;
     this.containers = ContainersBuiltFromModule.of(repository);
-    folders.addAll(DeployedModuleSettings.of(repository, modules).folders());
-    modules.startable().forEach(module -> folders.add(module.folder()));
+    applicationFolders.addAll(DeployedModuleSettings.of(repository, modules).folders());
+    modules.startable().forEach(module -> applicationFolders.add(module.folder()));
   }
 
   /** The applications that run a file; several if they are built from one folder. */
@@ -48,15 +53,19 @@ public final class ApplicationFolders {
     if (!isRun(file.path())) {
       return List.of();
     }
-    Optional<List<Module>> referring = containers.builtWith(file);
-    if (referring.isPresent()) {
-      return referring.get().stream().map(Module::id).map(ApplicationFolders::module).toList();
+    // A shared source belongs to the applications that are built with it.
+    Optional<List<Module>> referencingModules = containers.builtWith(file);
+    if (referencingModules.isPresent()) {
+      return referencingModules.get().stream()
+          .map(Module::id)
+          .map(ApplicationFolders::module)
+          .toList();
     }
     Optional<String> folder = around(file);
-    List<ContainersBuiltFromModule.Program> built = containers.running(file, folder);
-    return built.isEmpty()
+    List<ContainersBuiltFromModule.Program> containerPrograms = containers.running(file, folder);
+    return containerPrograms.isEmpty()
         ? folder.map(Module::id).map(ApplicationFolders::module).stream().toList()
-        : built.stream().map(this::owner).distinct().toList();
+        : containerPrograms.stream().map(this::owner).distinct().toList();
   }
 
   /** A container that is a module is identified by the module in every Compose file. */
@@ -85,11 +94,14 @@ public final class ApplicationFolders {
 
   /** The folder of the application that runs a file; empty for tests and unowned files. */
   Optional<String> around(SourceFile file) {
-    String at = file.folder();
-    while (!at.isEmpty() && !folders.contains(at)) {
-      at = RepositoryPath.folder(at);
+    String folder = file.folder();
+    while (!folder.isEmpty() && !applicationFolders.contains(folder)) {
+      folder = RepositoryPath.folder(folder);
     }
-    String inside = at.isEmpty() ? file.path() : file.path().substring(at.length() + 1);
-    return folders.contains(at) && !NOT_RUN.matches(inside) ? Optional.of(at) : Optional.empty();
+    String relativePath =
+        folder.isEmpty() ? file.path() : file.path().substring(folder.length() + 1);
+    return applicationFolders.contains(folder) && !NOT_RUN.matches(relativePath)
+        ? Optional.of(folder)
+        : Optional.empty();
   }
 }

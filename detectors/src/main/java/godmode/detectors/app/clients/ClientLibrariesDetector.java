@@ -38,13 +38,21 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class ClientLibrariesDetector implements Detector {
   /** Products that are often embedded in the application. */
-  private static final Set<String> EMBEDDED =
+  private static final Set<String> EMBEDDED_PRODUCTS =
       Set.of("derby", "h2", "hazelcast", "hsqldb", "ignite", "infinispan", "sqlite");
 
-  private static final Pattern INSIDE =
+  /**
+   * Matches the dependency of an embedded database, such as {@code com.h2database:h2} or {@code
+   * better-sqlite3}.
+   */
+  private static final Pattern EMBEDDED_DEPENDENCY =
       Pattern.compile(
           "(com\\.h2database|org\\.hsqldb|org\\.apache\\.derby|org\\.xerial):.*|(better-|aio)?sqlite3?");
 
+  /**
+   * Matches a Spring Cloud Config client, such as {@code
+   * org.springframework.cloud:spring-cloud-starter-config}.
+   */
   private static final Pattern CONFIG_CLIENT =
       Pattern.compile(".*:spring-cloud-(config-client|starter-(\\w+-)*config)");
 
@@ -58,6 +66,7 @@ public final class ClientLibrariesDetector implements Detector {
               + "|(jakarta|javax)\\.persistence\\..*"
               + "|(@nestjs/)?(typeorm|sequelize)|knex|(?i:(flask-)?sqlalchemy|sqlmodel)");
 
+  /** Matches {@code provider = "postgresql"} in a Prisma schema; group 1 is the catalog id. */
   private static final Pattern PROVIDER =
       Pattern.compile("\\s*provider\\s*=\\s*\"(postgresql|mysql|mongodb|sqlserver|cockroachdb)\"");
 
@@ -70,7 +79,8 @@ public final class ClientLibrariesDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     Applications.of(repository, catalog)
         .byOwner()
-        .forEach((owner, found) -> found.report(owner.id(), sink.of(id(), owner.source())));
+        .forEach(
+            (owner, application) -> application.report(owner.id(), sink.of(id(), owner.source())));
   }
 
   /** The brokers whose client an application imports. */
@@ -91,16 +101,17 @@ public final class ClientLibrariesDetector implements Detector {
     Modules modules = Modules.of(repository);
     ApplicationFolders folders = new ApplicationFolders(repository, modules);
     Map<ApplicationFolders.Owner, Application> applications = new LinkedHashMap<>();
-    Map<String, Clients> clients = new HashMap<>();
+    Map<String, Clients> clientsByModule = new HashMap<>();
     for (SourceFile file : repository.files().ending(ImportedPackages.EXTENSIONS)) {
       List<ApplicationFolders.Owner> owners = folders.owners(file);
       List<Use> uses =
           owners.isEmpty()
               ? List.of()
-              : clients
+              : clientsByModule
                   .computeIfAbsent(
                       moduleFolder(file, modules),
-                      at -> new Clients(declared(at, modules, repository), catalog))
+                      folder ->
+                          new Clients(declaredDependencies(folder, modules, repository), catalog))
                   .in(file);
       for (ApplicationFolders.Owner owner : owners) {
         Application application = applications.computeIfAbsent(owner, unused -> new Application());
@@ -136,48 +147,56 @@ public final class ClientLibrariesDetector implements Detector {
 
   /** The clients that one application imports. */
   private static final class Application {
-    private final Map<String, Use> first = new LinkedHashMap<>();
+    private final Map<String, Use> firstUseByTechnology = new LinkedHashMap<>();
 
     /** Imports in files that no other application shares. */
-    private final List<Use> own = new ArrayList<>();
+    private final List<Use> exclusiveUses = new ArrayList<>();
 
+    /** The application's own source files outside the JVM. */
     private final List<SourceFile> sources = new ArrayList<>();
 
-    void add(Use use, boolean isOwn) {
-      first.putIfAbsent(use.technology().id(), use);
-      if (isOwn) {
-        own.add(use);
+    void add(Use use, boolean isExclusive) {
+      firstUseByTechnology.putIfAbsent(use.technology().id(), use);
+      if (isExclusive) {
+        exclusiveUses.add(use);
       }
     }
 
     void report(String owner, EvidenceSink.Scoped out) {
-      first.forEach(
-          (id, use) -> {
-            List<Use> clients = own.stream().filter(it -> it.technology().id().equals(id)).toList();
+      firstUseByTechnology.forEach(
+          (technologyId, use) -> {
+            List<Use> clients =
+                exclusiveUses.stream()
+                    .filter(it -> it.technology().id().equals(technologyId))
+                    .toList();
             if (clients.isEmpty() && !sources.isEmpty() && !ImportedPackages.isLinked(use.file())) {
               return; // it has sources of its own, and may never load the shared one
             }
             for (ConnectionKind kind : kinds(use.technology(), clients)) {
-              Use shown =
+              // The evidence cites a file whose text shows this direction, or else the first
+              // import.
+              Use citedUse =
                   clients.stream()
                       .filter(
-                          it ->
-                              it.technology().type() != ComponentType.BROKER
-                                  || !ImportedPackages.isTraced(it.file()))
+                          client ->
+                              client.technology().type() != ComponentType.BROKER
+                                  || !ImportedPackages.isTraced(client.file()))
                       .filter(
-                          it ->
-                              PublishOrConsumeClassifier.kinds(it.technology(), it.text())
+                          client ->
+                              PublishOrConsumeClassifier.kinds(client.technology(), client.text())
                                   .contains(kind))
                       .findFirst()
                       .orElse(use);
               out.inferred(
-                  new ConnectionSeen(owner, "client:" + id, kind, id, List.of()), shown.at());
+                  new ConnectionSeen(
+                      owner, "client:" + technologyId, kind, technologyId, List.of()),
+                  citedUse.at());
             }
           });
     }
 
     List<Technology> brokers() {
-      return first.values().stream()
+      return firstUseByTechnology.values().stream()
           .map(Use::technology)
           .filter(it -> it.type() == ComponentType.BROKER)
           .toList();
@@ -187,12 +206,16 @@ public final class ClientLibrariesDetector implements Detector {
       if (technology.type() != ComponentType.BROKER) {
         return List.of(ConnectionKind.to(technology.type()));
       }
+      // With several brokers, a file that imports no client does not show which one it uses.
       return PublishOrConsumeClassifier.directions(
           untracedTexts(clients.stream().map(Use::file)),
           brokers().size() > 1 ? List.of() : untracedTexts(sources.stream()));
     }
 
-    /** In the other languages, the handlers give the directions. */
+    /**
+     * Returns the texts of the files in languages that the module {@code handlers} does not parse.
+     * For the others, that module finds the directions.
+     */
     private static List<String> untracedTexts(Stream<SourceFile> files) {
       return files
           .filter(it -> !ImportedPackages.isTraced(it))
@@ -205,7 +228,8 @@ public final class ClientLibrariesDetector implements Detector {
   private static final class Clients {
     private final Set<String> dependencies;
     private final TechnologyLookup catalog;
-    private final Map<ImportedPackages.Import, List<Technology>> byImport = new HashMap<>();
+    private final Map<ImportedPackages.Import, List<Technology>> technologiesByImport =
+        new HashMap<>();
 
     Clients(Set<String> dependencies, TechnologyLookup catalog) {
       this.dependencies = dependencies;
@@ -213,20 +237,21 @@ public final class ClientLibrariesDetector implements Detector {
     }
 
     List<Use> in(SourceFile file) {
-      List<Use> found = new ArrayList<>();
+      List<Use> uses = new ArrayList<>();
       for (ImportedPackages.Import imported : ImportedPackages.of(file)) {
-        byImport
+        technologiesByImport
             .computeIfAbsent(
+                // Line 0 makes equal imports of different files one cache key.
                 new ImportedPackages.Import(imported.ecosystem(), imported.name(), 0),
                 this::technologies)
-            .forEach(it -> found.add(new Use(it, file, imported.line())));
+            .forEach(it -> uses.add(new Use(it, file, imported.line())));
       }
-      return found;
+      return uses;
     }
 
-    private List<Technology> technologies(ImportedPackages.Import written) {
-      return written.packageNames(dependencies).stream()
-          .map(name -> new ImportedPackages.Import(written.ecosystem(), name, 0))
+    private List<Technology> technologies(ImportedPackages.Import imported) {
+      return imported.packageNames(dependencies).stream()
+          .map(name -> new ImportedPackages.Import(imported.ecosystem(), name, 0))
           .flatMap(it -> technology(it, dependencies, catalog).stream())
           .toList();
     }
@@ -239,7 +264,7 @@ public final class ClientLibrariesDetector implements Detector {
       Matcher provider = PROVIDER.matcher(lines.get(i));
       if (provider.lookingAt()) {
         int line = i + 1;
-        return catalog.byId(provider.group(1)).map(found -> new Use(found, schema, line));
+        return catalog.byId(provider.group(1)).map(technology -> new Use(technology, schema, line));
       }
     }
     return Optional.empty();
@@ -247,28 +272,31 @@ public final class ClientLibrariesDetector implements Detector {
 
   /** The folder of the nearest build file above a source. */
   private static String moduleFolder(SourceFile file, Modules modules) {
-    String at = file.folder();
-    while (!at.isEmpty() && modules.in(at).isEmpty()) {
-      at = RepositoryPath.folder(at);
+    String folder = file.folder();
+    while (!folder.isEmpty() && modules.in(folder).isEmpty()) {
+      folder = RepositoryPath.folder(folder);
     }
-    return at;
+    return folder;
   }
 
   /**
    * The dependencies of a module. An embedded Java database that no resource names is left out as a
    * test dependency, unless a config server supplies further settings.
    */
-  private static Set<String> declared(String folder, Modules modules, ParsedRepository repository) {
+  private static Set<String> declaredDependencies(
+      String folder, Modules modules, ParsedRepository repository) {
     Set<String> names = new TreeSet<>();
     modules
         .in(folder)
         .ifPresent(module -> module.dependencies().forEach(it -> names.add(it.coordinate())));
-    Predicate<String> embedded = name -> name.contains(":") && INSIDE.matcher(name).matches();
-    if (names.stream().anyMatch(embedded)
+    // Only Maven coordinates contain a colon.
+    Predicate<String> isEmbeddedJavaDatabase =
+        name -> name.contains(":") && EMBEDDED_DEPENDENCY.matcher(name).matches();
+    if (names.stream().anyMatch(isEmbeddedJavaDatabase)
         && names.stream().noneMatch(name -> CONFIG_CLIENT.matcher(name).matches())
         && repository.files().below(RepositoryPath.join(folder, "src/main/resources")).stream()
             .noneMatch(ClientLibrariesDetector::namesEmbeddedDatabase)) {
-      names.removeIf(embedded);
+      names.removeIf(isEmbeddedJavaDatabase);
     }
     return names;
   }
@@ -280,35 +308,37 @@ public final class ClientLibrariesDetector implements Detector {
   }
 
   private static Optional<Technology> technology(
-      ImportedPackages.Import written, Set<String> dependencies, TechnologyLookup catalog) {
-    if (RELATIONAL.matcher(written.name()).matches()) {
-      return driver(written.ecosystem(), dependencies, catalog);
+      ImportedPackages.Import imported, Set<String> dependencies, TechnologyLookup catalog) {
+    if (RELATIONAL.matcher(imported.name()).matches()) {
+      return driver(imported.ecosystem(), dependencies, catalog);
     }
     List<FingerprintMatch> matches =
-        written.isJava()
-            ? catalog.byJavaImport(written.name())
-            : catalog.byDependency(written.ecosystem(), written.name());
+        imported.isJava()
+            ? catalog.byJavaImport(imported.name())
+            : catalog.byDependency(imported.ecosystem(), imported.name());
     return matches.stream()
         .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
         .map(FingerprintMatch::technology)
-        .filter(found -> PublishOrConsumeClassifier.isShared(found) || isServer(found, written))
-        .filter(found -> !EMBEDDED.contains(found.id()))
+        .filter(
+            technology ->
+                PublishOrConsumeClassifier.isShared(technology) || isServer(technology, imported))
+        .filter(technology -> !EMBEDDED_PRODUCTS.contains(technology.id()))
         .findFirst();
   }
 
   /**
-   * On the JVM, registries are found by their settings, because their servers import the same
-   * packages.
+   * Whether the import shows a client of an authentication server or a registry. On the JVM,
+   * registries are found by their settings, because their servers import the same packages.
    */
-  private static boolean isServer(Technology found, ImportedPackages.Import written) {
-    return found.type() == ComponentType.AUTH_SERVER
-        || (found.type() == ComponentType.DISCOVERY && !written.isJava());
+  private static boolean isServer(Technology technology, ImportedPackages.Import imported) {
+    return technology.type() == ComponentType.AUTH_SERVER
+        || (technology.type() == ComponentType.DISCOVERY && !imported.isJava());
   }
 
   /** The only relational database with a driver; empty if an embedded one may be used. */
   private static Optional<Technology> driver(
       PackageEcosystem ecosystem, Set<String> dependencies, TechnologyLookup catalog) {
-    Map<String, Technology> found = new TreeMap<>();
+    Map<String, Technology> databasesById = new TreeMap<>();
     for (String coordinate : dependencies) {
       catalog.byDependency(ecosystem, coordinate).stream()
           .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
@@ -316,10 +346,13 @@ public final class ClientLibrariesDetector implements Detector {
           .filter(technology -> technology.type() == ComponentType.DATABASE)
           .filter(
               technology ->
-                  technology.dataModel().filter(m -> m.contains("relational")).isPresent())
-          .forEach(technology -> found.put(technology.id(), technology));
+                  technology.dataModel().filter(model -> model.contains("relational")).isPresent())
+          .forEach(technology -> databasesById.put(technology.id(), technology));
     }
-    boolean inside = dependencies.stream().anyMatch(name -> INSIDE.matcher(name).matches());
-    return found.size() == 1 && !inside ? found.values().stream().findFirst() : Optional.empty();
+    boolean hasEmbeddedDatabase =
+        dependencies.stream().anyMatch(name -> EMBEDDED_DEPENDENCY.matcher(name).matches());
+    return databasesById.size() == 1 && !hasEmbeddedDatabase
+        ? databasesById.values().stream().findFirst()
+        : Optional.empty();
   }
 }

@@ -36,6 +36,8 @@ public final class ExternalProviderDetector implements Detector {
       this(
           name,
           host,
+          // For Stripe, this matches "stripe", "com.stripe.Stripe" and
+          // "github.com/stripe/stripe-go".
           Pattern.compile(
               "(?i)(com\\.)?%1$s(\\..*)?|github\\.com/%1$s/%1$s-go.*|@%1$s/mail".formatted(name)));
     }
@@ -66,6 +68,10 @@ public final class ExternalProviderDetector implements Detector {
           Map.entry("github.com/aws/aws-sdk-go-v2/service/s3", Omission.Kind.OBJECT_STORE_CLIENT),
           Map.entry("Amazon.S3", Omission.Kind.OBJECT_STORE_CLIENT));
 
+  /**
+   * Finds a quoted host such as {@code "smtp.gmail.com:587"} in a line that is no comment; group 1
+   * is the host.
+   */
   private static final Pattern MAIL_HOST =
       Pattern.compile(
           "^\\s*(?![/#*\\s]).{0,200}?[\"'](smtp\\.(?!example\\.)(?:[a-z0-9-]+\\.)+(?:com|net|org|io|email))"
@@ -80,8 +86,8 @@ public final class ExternalProviderDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     Modules modules = Modules.of(repository);
     ApplicationFolders folders = new ApplicationFolders(repository, modules);
-    Set<String> once = new HashSet<>();
-    Map<String, Optional<Provider>> providers = new HashMap<>();
+    Set<String> reportedKeys = new HashSet<>();
+    Map<String, Optional<Provider>> providersByImport = new HashMap<>();
     for (SourceFile file : repository.files().ending(ImportedPackages.EXTENSIONS)) {
       List<ApplicationFolders.Owner> owners = folders.owners(file);
       List<ImportedPackages.Import> imports =
@@ -89,7 +95,7 @@ public final class ExternalProviderDetector implements Detector {
       for (ImportedPackages.Import imported : imports) {
         Omission.Kind kind = CLIENTS.get(imported.name());
         for (ApplicationFolders.Owner owner : owners) {
-          if (kind != null && once.add(owner.source() + " " + kind)) {
+          if (kind != null && reportedKeys.add(owner.source() + " " + kind)) {
             sink.of(id(), owner.source())
                 .inferred(
                     new Claim.Omitted(kind, imported.name()),
@@ -99,15 +105,18 @@ public final class ExternalProviderDetector implements Detector {
       }
       // If several programs share a file, it is unknown which one runs it.
       for (Use use :
-          ApplicationFolders.areOne(owners) ? uses(file, imports, providers) : List.<Use>of()) {
+          ApplicationFolders.areOne(owners)
+              ? uses(file, imports, providersByImport)
+              : List.<Use>of()) {
         ApplicationFolders.Owner owner = owners.get(0);
-        if (once.add(owner.id() + " " + use.host())) {
+        if (reportedKeys.add(owner.id() + " " + use.host())) {
           use.report(owner.id(), sink.of(id(), owner.source()));
         }
       }
     }
   }
 
+  /** A place where code uses an external provider. */
   private record Use(
       String host, String name, ComponentType type, String protocol, SourceLocation at) {
     void report(String owner, EvidenceSink.Scoped out) {
@@ -121,27 +130,28 @@ public final class ExternalProviderDetector implements Detector {
     }
   }
 
-  private static Optional<Provider> provider(String imported) {
-    String lower = imported.toLowerCase(Locale.ROOT);
+  private static Optional<Provider> provider(String importName) {
+    String lowerCaseName = importName.toLowerCase(Locale.ROOT);
     return PROVIDERS.stream()
-        .filter(it -> lower.contains(it.name()) && it.imported().matcher(imported).matches())
+        .filter(
+            it -> lowerCaseName.contains(it.name()) && it.imported().matcher(importName).matches())
         .findFirst();
   }
 
   private static List<Use> uses(
       SourceFile file,
       List<ImportedPackages.Import> imports,
-      Map<String, Optional<Provider>> providers) {
-    List<Use> found = new ArrayList<>();
+      Map<String, Optional<Provider>> providersByImport) {
+    List<Use> uses = new ArrayList<>();
     for (ImportedPackages.Import imported : imports) {
-      providers
+      providersByImport
           .computeIfAbsent(imported.name(), ExternalProviderDetector::provider)
           .ifPresent(
-              it ->
-                  found.add(
+              provider ->
+                  uses.add(
                       new Use(
-                          it.host(),
-                          it.name(),
+                          provider.host(),
+                          provider.name(),
                           ComponentType.EXTERNAL_SERVICE,
                           "http",
                           new SourceLocation(file.path(), imported.line(), 1))));
@@ -149,12 +159,12 @@ public final class ExternalProviderDetector implements Detector {
     String text = file.text().orElse("");
     List<String> lines = text.contains("smtp.") ? text.lines().toList() : List.of();
     for (int i = 0; i < lines.size(); i++) {
-      Matcher mail = MAIL_HOST.matcher(lines.get(i));
-      if (mail.find()) {
-        SourceLocation at = new SourceLocation(file.path(), i + 1, mail.start(1) + 1);
-        found.add(new Use(mail.group(1), "mail-server", ComponentType.MAIL, "smtp", at));
+      Matcher mailHost = MAIL_HOST.matcher(lines.get(i));
+      if (mailHost.find()) {
+        SourceLocation at = new SourceLocation(file.path(), i + 1, mailHost.start(1) + 1);
+        uses.add(new Use(mailHost.group(1), "mail-server", ComponentType.MAIL, "smtp", at));
       }
     }
-    return found;
+    return uses;
   }
 }

@@ -37,10 +37,16 @@ import java.util.regex.Pattern;
 public final class HostGoProgramDetector implements Detector {
   private static final String ID = "go-programs";
 
+  /** Finds {@code package main} followed by {@code func main(}. */
   private static final Pattern MAIN = Pattern.compile("(?m)^package main\\b[\\s\\S]*^func main\\(");
+
   private static final Pattern SERVER = Pattern.compile("\\bListenAndServe|\\bnet\\.Listen\\(");
+
+  /** Finds a listen address such as {@code ":8080"}; group 1 is the port. */
   private static final Pattern LISTENING =
       Pattern.compile("\"(?:localhost|0\\.0\\.0\\.0)?:(\\d{4,5})\"");
+
+  /** Finds a local address such as {@code "http://localhost:8080"}; group 1 is the port. */
   private static final Pattern CALLED =
       Pattern.compile("\"(?:\\w+://)?(?:localhost|127\\.0\\.0\\.1):(\\d{4,5})\\b");
 
@@ -52,6 +58,7 @@ public final class HostGoProgramDetector implements Detector {
   /** A folder with a main function, and the sources of its package. */
   private record Program(String folder, SourceLocation start, List<SourceFile> files) {
     String name() {
+      // A folder such as orders/cmd/server is named "orders".
       return RepositoryPath.name(folder.replaceFirst("(/cmd)?(/(main|server|app))?$", ""));
     }
 
@@ -62,9 +69,9 @@ public final class HostGoProgramDetector implements Detector {
     Set<String> ports(Pattern pattern) {
       Set<String> ports = new HashSet<>();
       for (SourceFile file : files) {
-        Matcher found = pattern.matcher(file.text().orElse(""));
-        while (found.find()) {
-          ports.add(found.group(1));
+        Matcher matcher = pattern.matcher(file.text().orElse(""));
+        while (matcher.find()) {
+          ports.add(matcher.group(1));
         }
       }
       return ports;
@@ -84,27 +91,28 @@ public final class HostGoProgramDetector implements Detector {
   }
 
   private static Found search(ParsedRepository repository, TechnologyLookup catalog) {
-    Found all = new Found(new ArrayList<>(), new ArrayList<>());
-    StoresUsedByScripts uses = new StoresUsedByScripts(repository, catalog);
-    if (!uses.hasStores()) {
-      return all;
+    Found result = new Found(new ArrayList<>(), new ArrayList<>());
+    StoresUsedByScripts storeUses = new StoresUsedByScripts(repository, catalog);
+    if (!storeUses.hasStores()) {
+      return result;
     }
     List<Program> programs = programs(repository);
-    Map<String, List<Program>> byPort = new TreeMap<>();
+    Map<String, List<Program>> programsByPort = new TreeMap<>();
     for (Program program : programs) {
       for (String port : program.ports(LISTENING)) {
-        byPort.computeIfAbsent(port, unused -> new ArrayList<>()).add(program);
+        programsByPort.computeIfAbsent(port, unused -> new ArrayList<>()).add(program);
       }
     }
     for (Program program : programs) {
-      List<ConnectionSeen> found = new ArrayList<>();
+      List<ConnectionSeen> connections = new ArrayList<>();
       String id = "path:" + program.folder();
       for (SourceFile file : program.files()) {
-        for (StoresUsedByScripts.Use use : uses.ofGo(file)) {
-          if (!found.contains(use.from(id))) {
-            found.add(use.from(id));
+        for (StoresUsedByScripts.Use use : storeUses.ofGo(file)) {
+          if (!connections.contains(use.from(id))) {
+            connections.add(use.from(id));
             if (use.isOfBroker()) {
-              all.brokerUses()
+              result
+                  .brokerUses()
                   .add(
                       new ScriptBrokerUse(
                           ID,
@@ -118,21 +126,22 @@ public final class HostGoProgramDetector implements Detector {
         }
       }
       for (String port : program.ports(CALLED)) {
-        List<Program> there = byPort.getOrDefault(port, List.of());
-        if (there.size() == 1 && !there.contains(program)) {
-          String target = "path:" + there.get(0).folder();
-          found.add(new ConnectionSeen(id, target, ConnectionKind.CALL, "", List.of()));
+        List<Program> listeners = programsByPort.getOrDefault(port, List.of());
+        // If several programs listen on the port, the target of the call is unknown.
+        if (listeners.size() == 1 && !listeners.contains(program)) {
+          String target = "path:" + listeners.get(0).folder();
+          connections.add(new ConnectionSeen(id, target, ConnectionKind.CALL, "", List.of()));
         }
       }
-      if (!found.isEmpty() || program.isServer()) {
-        report(program, id, found, all.evidence()::add);
+      if (!connections.isEmpty() || program.isServer()) {
+        report(program, id, connections, result.evidence()::add);
       }
     }
-    return all;
+    return result;
   }
 
   private static void report(
-      Program program, String id, List<ConnectionSeen> found, EvidenceSink sink) {
+      Program program, String id, List<ConnectionSeen> connections, EvidenceSink sink) {
     EvidenceSink.Scoped out =
         sink.of(ID, new Evidence.Source(id, SourceFileKind.APPLICATION, Environment.DEFAULT));
     out.inferred(
@@ -140,22 +149,22 @@ public final class HostGoProgramDetector implements Detector {
             id, Optional.of(ComponentType.SERVICE), Optional.empty(), ExistenceEvidenceKind.BUILT),
         program.start());
     out.inferred(new CalledAlso(id, program.name()), program.start());
-    found.stream().distinct().forEach(claim -> out.inferred(claim, program.start()));
+    connections.stream().distinct().forEach(claim -> out.inferred(claim, program.start()));
   }
 
   /** The programs that are not built into an image. */
   private static List<Program> programs(ParsedRepository repository) {
     ApplicationFolders folders = new ApplicationFolders(repository, Modules.of(repository));
-    Map<String, List<SourceFile>> byFolder = new TreeMap<>();
+    Map<String, List<SourceFile>> filesByFolder = new TreeMap<>();
     for (SourceFile file : repository.files().ending(List.of("go"))) {
       if (!file.folder().isEmpty()
           && ApplicationFolders.isRun(file.path())
           && folders.owners(file).isEmpty()) {
-        byFolder.computeIfAbsent(file.folder(), unused -> new ArrayList<>()).add(file);
+        filesByFolder.computeIfAbsent(file.folder(), unused -> new ArrayList<>()).add(file);
       }
     }
     List<Program> programs = new ArrayList<>();
-    byFolder.forEach(
+    filesByFolder.forEach(
         (folder, files) ->
             files.stream()
                 .filter(file -> MAIN.matcher(file.text().orElse("")).find())

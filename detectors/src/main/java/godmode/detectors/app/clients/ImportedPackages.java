@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 /** The packages that the {@linkplain ImportLines import lines} of a source file name. */
 final class ImportedPackages {
   /** In bytes. Larger files are generated or bundled. */
-  private static final long SIZE_MAX = 300_000;
+  private static final long MAX_FILE_BYTES = 300_000;
 
-  private static final Map<String, PackageEcosystem> BY_EXTENSION =
+  private static final Map<String, PackageEcosystem> ECOSYSTEMS_BY_EXTENSION =
       Map.ofEntries(
           Map.entry("java", PackageEcosystem.MAVEN),
           Map.entry("kt", PackageEcosystem.MAVEN),
@@ -33,7 +33,7 @@ final class ImportedPackages {
           Map.entry("rs", PackageEcosystem.CARGO),
           Map.entry("cs", PackageEcosystem.NUGET));
 
-  static final List<String> EXTENSIONS = List.copyOf(BY_EXTENSION.keySet());
+  static final List<String> EXTENSIONS = List.copyOf(ECOSYSTEMS_BY_EXTENSION.keySet());
 
   /** Ecosystems whose import names differ from package names: {@code psycopg2-binary}. */
   private static final Set<PackageEcosystem> RENAMED =
@@ -43,6 +43,7 @@ final class ImportedPackages {
           PackageEcosystem.NUGET,
           PackageEcosystem.GEM);
 
+  /** The ecosystems whose languages the module {@code handlers} parses. */
   private static final Set<PackageEcosystem> TRACED =
       Set.of(
           PackageEcosystem.NPM, PackageEcosystem.PYPI, PackageEcosystem.GO, PackageEcosystem.NUGET);
@@ -51,7 +52,7 @@ final class ImportedPackages {
   private static final Pattern TRANSPORT =
       Pattern.compile("\\bTransport\\.(KAFKA|NATS|REDIS|RMQ)\\b");
 
-  private static final Map<String, String> CLIENTS =
+  private static final Map<String, String> LIBRARIES_BY_TRANSPORT =
       Map.of("KAFKA", "kafkajs", "NATS", "nats", "REDIS", "ioredis", "RMQ", "amqplib");
 
   private ImportedPackages() {}
@@ -69,23 +70,23 @@ final class ImportedPackages {
     /**
      * The names that dependency files have for it.
      *
-     * @param declared the application's dependencies
+     * @param declaredDependencies the application's dependencies
      */
-    List<String> packageNames(Set<String> declared) {
+    List<String> packageNames(Set<String> declaredDependencies) {
       if (!RENAMED.contains(ecosystem)) {
         return List.of(name);
       }
-      if (declared.isEmpty()) {
+      if (declaredDependencies.isEmpty()) {
         return List.of(name.replace('_', '-'));
       }
-      String folded = fold(name);
-      return declared.stream()
-          .filter(it -> isNamed(it, folded))
+      String foldedName = fold(name);
+      return declaredDependencies.stream()
+          .filter(it -> isNamed(it, foldedName))
           .map(
-              it ->
+              dependency ->
                   ecosystem == PackageEcosystem.PYPI
-                      ? it.replace('_', '-').toLowerCase(Locale.ROOT)
-                      : it)
+                      ? dependency.replace('_', '-').toLowerCase(Locale.ROOT)
+                      : dependency)
           .toList();
     }
   }
@@ -93,30 +94,33 @@ final class ImportedPackages {
   /** The packages of a file, each with the first line that imports it. */
   static List<Import> of(SourceFile file) {
     PackageEcosystem ecosystem = ecosystem(file).orElse(null);
-    if (ecosystem == null || file.size() > SIZE_MAX) {
+    if (ecosystem == null || file.size() > MAX_FILE_BYTES) {
       return List.of();
     }
-    Map<String, Import> found = new LinkedHashMap<>();
-    for (ImportLines.Import written : ImportLines.of(file)) {
-      String name = packageOf(ecosystem, written.module());
+    Map<String, Import> importsByName = new LinkedHashMap<>();
+    for (ImportLines.Import importLine : ImportLines.of(file)) {
+      String name = packageOf(ecosystem, importLine.module());
       if (!name.isEmpty()) {
-        found.putIfAbsent(name, new Import(ecosystem, name, written.line()));
+        importsByName.putIfAbsent(name, new Import(ecosystem, name, importLine.line()));
       }
     }
     String text = ecosystem == PackageEcosystem.NPM ? file.text().orElse("") : "";
     if (text.contains("Transport.")) {
       for (Matcher transport = TRANSPORT.matcher(text); transport.find(); ) {
         int start = transport.start();
-        found.computeIfAbsent(
-            CLIENTS.getOrDefault(transport.group(1), ""),
+        importsByName.computeIfAbsent(
+            LIBRARIES_BY_TRANSPORT.getOrDefault(transport.group(1), ""),
             name ->
                 new Import(ecosystem, name, (int) text.substring(0, start + 1).lines().count()));
       }
     }
-    return List.copyOf(found.values());
+    return List.copyOf(importsByName.values());
   }
 
-  /** Empty for a relative import. */
+  /**
+   * Returns the package of an imported module: {@code redis} for Python's {@code redis.asyncio},
+   * and the scope with the next segment for a scoped npm package. Empty for a relative import.
+   */
   private static String packageOf(PackageEcosystem ecosystem, String module) {
     if (module.startsWith(".")) {
       return "";
@@ -132,7 +136,7 @@ final class ImportedPackages {
 
   private static Optional<PackageEcosystem> ecosystem(SourceFile file) {
     return Optional.ofNullable(
-        BY_EXTENSION.get(file.path().substring(file.path().lastIndexOf('.') + 1)));
+        ECOSYSTEMS_BY_EXTENSION.get(file.path().substring(file.path().lastIndexOf('.') + 1)));
   }
 
   /** Whether a source is written for the JVM, whose code other detectors parse. */
@@ -162,6 +166,7 @@ final class ImportedPackages {
             || List.of(name.toLowerCase(Locale.ROOT).split("[^a-z0-9]+", -1)).contains(module));
   }
 
+  /** Keeps only letters and digits, in lower case. */
   private static String fold(String name) {
     StringBuilder folded = new StringBuilder(name.length());
     for (int i = 0; i < name.length(); i++) {

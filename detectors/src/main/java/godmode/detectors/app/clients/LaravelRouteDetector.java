@@ -20,8 +20,13 @@ import java.util.regex.Pattern;
 /** Finds the modifying routes of Laravel by a scan of lines, because PHP has no parser here. */
 @AutoService(Detector.class)
 public final class LaravelRouteDetector implements Detector {
-  private static final long SIZE_MAX = 300_000;
-  private static final int LINE_LENGTH_MAX = 500;
+
+  /** Larger files are generated or bundled. */
+  private static final long MAX_FILE_BYTES = 300_000;
+
+  private static final int MAX_LINE_LENGTH = 500;
+
+  /** Finds a call such as {@code Route::post('/orders', ...)}. */
   private static final Pattern ROUTE =
       Pattern.compile(
           "\\bRoute::(?<method>(?i:post|put|patch|delete))\\(\\s*['\"](?<path>[^'\"]*)");
@@ -36,7 +41,7 @@ public final class LaravelRouteDetector implements Detector {
     ApplicationFolders folders = new ApplicationFolders(repository, Modules.of(repository));
     for (SourceFile file : repository.files().ending("php")) {
       List<ApplicationFolders.Owner> owners =
-          file.size() > SIZE_MAX ? List.of() : folders.owners(file);
+          file.size() > MAX_FILE_BYTES ? List.of() : folders.owners(file);
       String text = owners.isEmpty() ? "" : file.text().orElse("");
       if (text.contains("Route::")) {
         routes(file.path(), text.lines().toList())
@@ -46,19 +51,19 @@ public final class LaravelRouteDetector implements Detector {
   }
 
   private static Collection<RegisteredOperation> routes(String path, List<String> lines) {
-    Map<String, RegisteredOperation> byTrigger = new LinkedHashMap<>();
+    Map<String, RegisteredOperation> routesByTrigger = new LinkedHashMap<>();
     for (int i = 0; i < lines.size(); i++) {
-      Matcher found = ROUTE.matcher(lines.get(i));
-      if (lines.get(i).length() < LINE_LENGTH_MAX && found.find()) {
+      Matcher matcher = ROUTE.matcher(lines.get(i));
+      if (lines.get(i).length() < MAX_LINE_LENGTH && matcher.find()) {
         RegisteredOperation route =
             RegisteredOperation.route(
                 Optional.empty(),
-                found.group("method").toUpperCase(Locale.ROOT),
-                found.group("path"),
+                matcher.group("method").toUpperCase(Locale.ROOT),
+                matcher.group("path"),
                 new SourceLocation(path, i + 1, 1));
-        byTrigger.putIfAbsent(route.trigger(), route);
+        routesByTrigger.putIfAbsent(route.trigger(), route);
       }
     }
-    return byTrigger.values();
+    return routesByTrigger.values();
   }
 }

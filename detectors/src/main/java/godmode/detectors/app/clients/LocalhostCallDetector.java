@@ -23,21 +23,27 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class LocalhostCallDetector implements Detector {
-  private static final List<String> SOURCES =
+  private static final List<String> SOURCE_EXTENSIONS =
       List.of(
           "js", "mjs", "cjs", "ts", "jsx", "tsx", "vue", "svelte", "py", "go", "rb", "rs", "cs");
 
-  /** An address that is assigned or passed on. Items of lists are mostly allowed origins. */
+  /**
+   * Finds an address that is assigned or passed on, such as {@code = "http://localhost:8080"}; the
+   * groups are the scheme and the port. Items of lists are mostly allowed origins.
+   */
   private static final Pattern ADDRESS =
       Pattern.compile(
           "(?:[=(:]|\\|\\||\\?\\?|[\"'],)\\s*[f$]?[\"'`]((?:https?|wss?)://)?"
               + "(?:localhost|127\\.0\\.0\\.1):(\\d{2,5})(?!\\d)");
 
+  /** Finds, in the text before an address, the start of a comment, a log statement or a list. */
   private static final Pattern NOT_CODE =
       Pattern.compile("(?i)^\\s*(//|#|\\*|/\\*)|\\blog(ger)?\\b|print|writeline|\\[\\s*[\"']");
 
-  private static final long SIZE_MAX = 100_000;
-  private static final int LINE_MAX = 400;
+  /** Larger files, and longer lines, are generated or minified. */
+  private static final long MAX_FILE_BYTES = 100_000;
+
+  private static final int MAX_LINE_LENGTH = 400;
 
   @Override
   public String id() {
@@ -47,10 +53,12 @@ public final class LocalhostCallDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     LocalhostResolver localhost = new LocalhostResolver(repository);
-    Set<String> once = new HashSet<>();
-    for (SourceFile file : repository.files().ending(SOURCES)) {
-      if (file.size() <= SIZE_MAX && ApplicationFolders.isRun(file.path())) {
-        localhost.application(file).ifPresent(module -> read(file, module, localhost, once, sink));
+    Set<String> reportedCalls = new HashSet<>();
+    for (SourceFile file : repository.files().ending(SOURCE_EXTENSIONS)) {
+      if (file.size() <= MAX_FILE_BYTES && ApplicationFolders.isRun(file.path())) {
+        localhost
+            .application(file)
+            .ifPresent(module -> read(file, module, localhost, reportedCalls, sink));
       }
     }
   }
@@ -59,28 +67,29 @@ public final class LocalhostCallDetector implements Detector {
       SourceFile file,
       Module module,
       LocalhostResolver localhost,
-      Set<String> once,
+      Set<String> reportedCalls,
       EvidenceSink sink) {
     String text = file.text().orElse("");
     if (!text.contains("localhost:") && !text.contains("127.0.0.1:")) {
       return;
     }
     EvidenceSink.Scoped out = sink.of(id(), ApplicationFolders.module(module.id()).source());
-    int number = 0;
+    int lineNumber = 0;
     for (String line : text.lines().toList()) {
-      number++;
+      lineNumber++;
       Matcher address = ADDRESS.matcher(line);
-      if (line.length() <= LINE_MAX && address.find()) {
-        String before = line.substring(0, address.start() + 1);
+      if (line.length() <= MAX_LINE_LENGTH && address.find()) {
+        String textBefore = line.substring(0, address.start() + 1);
         String protocol = address.group(1) == null ? "" : "http";
-        SourceLocation at = new SourceLocation(file.path(), number, address.start(2) + 1);
-        if (!NOT_CODE.matcher(before).find() && !LocalhostResolver.isNotCalled(before)) {
+        SourceLocation at = new SourceLocation(file.path(), lineNumber, address.start(2) + 1);
+        if (!NOT_CODE.matcher(textBefore).find() && !LocalhostResolver.isNotCalled(textBefore)) {
           localhost
               .answering(Integer.parseInt(address.group(2)), module)
-              .filter(target -> once.add(module.id() + " " + target))
+              .filter(target -> reportedCalls.add(module.id() + " " + target))
               .map(
-                  to ->
-                      new ConnectionSeen(module.id(), to, ConnectionKind.CALL, protocol, List.of()))
+                  target ->
+                      new ConnectionSeen(
+                          module.id(), target, ConnectionKind.CALL, protocol, List.of()))
               .ifPresent(claim -> out.inferred(claim, at));
         }
       }

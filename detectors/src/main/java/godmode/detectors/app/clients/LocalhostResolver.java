@@ -21,7 +21,8 @@ final class LocalhostResolver {
           "(?i)origin|callback|logout|swagger|issuer|audience|front|client_?ur[il]"
               + "|link|href|listen|kestrel|allowed|success|cancel|instance|advertis");
 
-  private static final Pattern BROWSER =
+  /** The frameworks of applications that run in a browser. */
+  private static final Pattern BROWSER_FRAMEWORK =
       Pattern.compile("react|vue|svelte|next|nuxt|@angular/core");
 
   private final ParsedRepository repository;
@@ -43,21 +44,24 @@ final class LocalhostResolver {
   Optional<Module> application(SourceFile file) {
     return modules
         .around(file)
-        .filter(module -> deployments.of(module).isEmpty() || module.dependsOn(BROWSER));
+        .filter(module -> deployments.of(module).isEmpty() || module.dependsOn(BROWSER_FRAMEWORK));
   }
 
-  /** The only other container or application on a port. Front ends are linked to, not called. */
+  /**
+   * Returns the only other container or application on a port. A front end is left out, because it
+   * is linked to and not called.
+   */
   Optional<String> answering(int port, Module caller) {
-    Set<String> listening = ListeningPorts.of(repository).at(port);
+    Set<String> listeners = ListeningPorts.of(repository).at(port);
     return PublishedPorts.of(repository)
         .owner(port, caller.folder(), Environment.DEFAULT)
-        .or(() -> listening.size() == 1 ? listening.stream().findFirst() : Optional.empty())
-        .filter(owner -> !owner.equals(caller.id()) && !listening.contains(caller.id()))
-        .filter(owner -> !isPage(owner));
+        .or(() -> listeners.size() == 1 ? listeners.stream().findFirst() : Optional.empty())
+        .filter(owner -> !owner.equals(caller.id()) && !listeners.contains(caller.id()))
+        .filter(owner -> !isFrontEnd(owner));
   }
 
-  private boolean isPage(String owner) {
+  private boolean isFrontEnd(String owner) {
     return modules.startable().stream()
-        .anyMatch(module -> module.id().equals(owner) && module.dependsOn(BROWSER));
+        .anyMatch(module -> module.id().equals(owner) && module.dependsOn(BROWSER_FRAMEWORK));
   }
 }

@@ -34,32 +34,45 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class LocalhostStoreConnectionDetector implements Detector {
+
+  /** Finds {@code localhost:5432}; group 1 is the port. */
   private static final Pattern ADDRESS =
       Pattern.compile("(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d{2,5})(?!\\d)");
 
-  /** {@code "host": "localhost", "port": 5432}, with a few other entries between. */
-  private static final Pattern PAIR =
+  /**
+   * Finds {@code "host": "localhost"} with {@code "port": 5432} up to four lines below; group 1 is
+   * the port.
+   */
+  private static final Pattern HOST_AND_PORT_KEYS =
       Pattern.compile(
           "(?i)host(?:name)?[\"']?\\s*[:=]\\s*[\"']?(?:localhost|127\\.0\\.0\\.1)[\"']?[,;]?\\h*\\n"
               + "(?:[^\\n{}]*\\n){0,3}?[^\\n{}]*port[\"']?\\s*[:=]\\s*[\"']?(\\d{2,5})\\b");
 
-  private static final Pattern ENVIRONMENT = Pattern.compile("(.*/)?(\\.env(\\..*)?|[^/]*\\.env)");
+  /** Matches {@code .env}, {@code .env.local} and {@code app.env}. */
+  private static final Pattern ENV_FILE = Pattern.compile("(.*/)?(\\.env(\\..*)?|[^/]*\\.env)");
 
-  private static final Pattern VARIABLE =
+  /** Matches a line such as {@code export DB=postgres://db/shop}; group 1 is the URL. */
+  private static final Pattern URL_VARIABLE =
       Pattern.compile(
           "\\s*(?:export\\s+)?\\w+\\s*=\\s*[\"']?([a-z][\\w+.-]*://[^\"'\\s]+)[\"']?\\s*");
 
-  private static final Pattern SETTINGS =
+  /**
+   * Matches environment files and settings files such as {@code appsettings.json} or {@code
+   * config.dev.yml}.
+   */
+  private static final Pattern SETTINGS_FILE =
       Pattern.compile(
           "(?i)(.*/)?(\\.env(\\..*)?|[^/]*\\.env|(appsettings|config|settings|database|default|development|local)"
               + "[^/]*\\.(json|ya?ml|toml|ini|conf|properties))");
 
-  private static final Pattern SPRING =
+  /** Matches Spring's files, such as {@code application-dev.yml}. */
+  private static final Pattern SPRING_FILE =
       Pattern.compile("(.*/)?(application|bootstrap)[^/]*\\.(ya?ml|properties)");
 
   private static final Pattern COMMENT = Pattern.compile("\\s*(//|#|\\*|/\\*|<!--|--\\s|;).*");
 
-  private static final long SIZE_MAX = 300_000;
+  /** Larger files are generated or bundled. */
+  private static final long MAX_FILE_BYTES = 300_000;
 
   @Override
   public String id() {
@@ -75,30 +88,30 @@ public final class LocalhostStoreConnectionDetector implements Detector {
     Modules modules = Modules.of(repository);
     DeployedModuleSettings deployments = DeployedModuleSettings.of(repository, modules);
     ModuleAndServiceNames names = ModuleAndServiceNames.of(repository, modules);
-    Map<String, Module> onHost = new TreeMap<>();
+    Map<String, Module> hostModulesByFolder = new TreeMap<>();
     for (Module module : modules.startable()) {
       if (deployments.of(module).isEmpty()) {
-        onHost.put(module.folder(), module);
+        hostModulesByFolder.put(module.folder(), module);
       }
     }
     ApplicationFolders folders = new ApplicationFolders(repository, modules);
     for (SourceFile file : repository.snapshot().files()) {
       Optional<Module> module =
-          file.size() <= SIZE_MAX && isRead(file)
-              ? folders.around(file).map(onHost::get)
+          file.size() <= MAX_FILE_BYTES && isRead(file)
+              ? folders.around(file).map(hostModulesByFolder::get)
               : Optional.empty();
-      module.ifPresent(found -> read(file, found, ports, catalog, sink));
+      module.ifPresent(hostModule -> read(file, hostModule, ports, catalog, sink));
       module
-          .filter(found -> ENVIRONMENT.matcher(file.path()).matches())
-          .ifPresent(found -> named(file, found, names, catalog, sink));
+          .filter(hostModule -> ENV_FILE.matcher(file.path()).matches())
+          .ifPresent(hostModule -> connectToNamedHosts(file, hostModule, names, catalog, sink));
     }
   }
 
   private static boolean isRead(SourceFile file) {
     String extension = file.name().substring(file.name().lastIndexOf('.') + 1);
-    return !SPRING.matcher(file.path()).matches()
+    return !SPRING_FILE.matcher(file.path()).matches()
         && (ImportedPackages.EXTENSIONS.contains(extension)
-            || SETTINGS.matcher(file.path()).matches());
+            || SETTINGS_FILE.matcher(file.path()).matches());
   }
 
   private void read(
@@ -108,6 +121,7 @@ public final class LocalhostStoreConnectionDetector implements Detector {
       TechnologyLookup catalog,
       EvidenceSink sink) {
     String text = file.text().orElse("");
+    // A quick test spares most files the regular expressions.
     if (!text.contains("localhost") && !text.contains("0.0.1") && !text.contains("0.0.0")) {
       return;
     }
@@ -115,16 +129,17 @@ public final class LocalhostStoreConnectionDetector implements Detector {
         sink.of(
             id(),
             new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
-    int number = 0;
+    int lineNumber = 0;
     for (String line : text.lines().toList()) {
-      number++;
+      lineNumber++;
       Matcher address = ADDRESS.matcher(line);
       while (address.find() && !COMMENT.matcher(line).matches()) {
-        SourceLocation at = new SourceLocation(file.path(), number, address.start() + 1);
+        SourceLocation at = new SourceLocation(file.path(), lineNumber, address.start() + 1);
         connect(Integer.parseInt(address.group(1)), at, module, ports, catalog, out);
       }
     }
-    Matcher pair = PAIR.matcher(SETTINGS.matcher(file.path()).matches() ? text : "");
+    Matcher pair =
+        HOST_AND_PORT_KEYS.matcher(SETTINGS_FILE.matcher(file.path()).matches() ? text : "");
     while (pair.find()) {
       int line = 1 + (int) text.substring(0, pair.start()).chars().filter(c -> c == '\n').count();
       SourceLocation at = new SourceLocation(file.path(), line, 1);
@@ -147,18 +162,18 @@ public final class LocalhostStoreConnectionDetector implements Detector {
             .filter(PublishOrConsumeClassifier::isShared);
     Optional<String> owner = ports.owner(port, module.folder(), Environment.DEFAULT);
     if (technology.isPresent() && owner.isPresent()) {
-      out.stated(use(module, owner.get(), technology.get()), at);
+      out.stated(connectionTo(module, owner.get(), technology.get()), at);
     }
   }
 
   /** The direction of a broker connection comes from the client library. */
-  private static ConnectionSeen use(Module module, String target, Technology technology) {
+  private static ConnectionSeen connectionTo(Module module, String target, Technology technology) {
     return new ConnectionSeen(
         module.id(), target, ConnectionKind.to(technology.type()), technology.id(), List.of());
   }
 
   /** Connects to the containers that the application's environment file names. */
-  private void named(
+  private void connectToNamedHosts(
       SourceFile file,
       Module module,
       ModuleAndServiceNames names,
@@ -168,19 +183,19 @@ public final class LocalhostStoreConnectionDetector implements Detector {
         sink.of(
             id(),
             new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
-    int number = 0;
+    int lineNumber = 0;
     for (String line : file.text().orElse("").lines().toList()) {
-      number++;
-      Matcher variable = VARIABLE.matcher(line);
+      lineNumber++;
+      Matcher variable = URL_VARIABLE.matcher(line);
       Optional<Technology> technology =
           variable.matches()
               ? catalog.byUrlScheme(variable.group(1)).filter(PublishOrConsumeClassifier::isShared)
               : Optional.empty();
       if (technology.isPresent()) {
-        SourceLocation at = new SourceLocation(file.path(), number, variable.start(1) + 1);
+        SourceLocation at = new SourceLocation(file.path(), lineNumber, variable.start(1) + 1);
         for (Address address : AddressParser.in(variable.group(1))) {
           if (names.isKnown(address.host()) && !names.isOf(address.host(), module.id())) {
-            out.stated(use(module, address.host(), technology.get()), at);
+            out.stated(connectionTo(module, address.host(), technology.get()), at);
           }
         }
       }

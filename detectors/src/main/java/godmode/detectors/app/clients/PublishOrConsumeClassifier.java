@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * languages that the module {@code handlers} has no grammar for: Ruby, Rust and those of the JVM.
  */
 final class PublishOrConsumeClassifier {
-  private static final Set<ComponentType> SHARED =
+  private static final Set<ComponentType> SHARED_TYPES =
       EnumSet.of(
           ComponentType.DATABASE,
           ComponentType.CACHE,
@@ -23,20 +23,31 @@ final class PublishOrConsumeClassifier {
           ComponentType.BROKER,
           ComponentType.COORDINATION);
 
+  /**
+   * Finds signs of consuming, such as {@code KafkaConsumer} or {@code subscribe}, in a file that
+   * imports a client.
+   */
   private static final Pattern CONSUMES =
       Pattern.compile("(?i)consumer|subscri|listener|(\\b|_)consume|NewReader|ReaderConfig");
 
-  /** In Rust, {@code tx} is the sending end of a channel within the process. */
+  /**
+   * Finds signs of publishing, such as {@code KafkaTemplate} or {@code .send(}, in a file that
+   * imports a client. A mediator, and Rust's {@code tx}, send only within the process.
+   */
   private static final Pattern PUBLISHES =
       Pattern.compile(
           "(?i)producer|(?<!mediator\\.)publish|template|(?<!tx)\\.send(_?(message|batch|toqueue|and_wait))?[(<]"
               + "|operations|writer");
 
-  /** Patterns that are specific enough for files that import no client. */
-  private static final Pattern HANDLES =
+  /**
+   * Finds calls such as {@code .basic_consume(}, which are specific enough for files that import no
+   * client.
+   */
+  private static final Pattern CONSUME_CALL =
       Pattern.compile("\\.(basic_)?consume\\(|[cC]onsumer\\.subscribe\\(");
 
-  private static final Pattern SENDS =
+  /** Finds calls such as {@code .publish(}, except on Redis, in files that import no client. */
+  private static final Pattern PUBLISH_CALL =
       Pattern.compile(
           "(?i)\\.(?<!redis\\.|pubsub\\.)(publish|produce|basic_publish)\\(|producer\\.send\\(");
 
@@ -44,7 +55,7 @@ final class PublishOrConsumeClassifier {
 
   /** Whether it is a server that several applications can share. */
   static boolean isShared(Technology technology) {
-    return SHARED.contains(technology.type());
+    return SHARED_TYPES.contains(technology.type());
   }
 
   /** One kind, or two for a client that both publishes and consumes. */
@@ -58,18 +69,18 @@ final class PublishOrConsumeClassifier {
   /**
    * The directions that the code shows, or else {@code dependency}.
    *
-   * @param clients the sources that import the client
-   * @param others further sources of an application that has no other broker
+   * @param clientTexts the sources that import the client
+   * @param otherTexts further sources of an application that has no other broker
    */
-  static List<ConnectionKind> directions(List<String> clients, List<String> others) {
-    List<ConnectionKind> found = new ArrayList<>();
-    if (isIn(PUBLISHES, clients) || isIn(SENDS, others)) {
-      found.add(ConnectionKind.PUBLISH);
+  static List<ConnectionKind> directions(List<String> clientTexts, List<String> otherTexts) {
+    List<ConnectionKind> kinds = new ArrayList<>();
+    if (isIn(PUBLISHES, clientTexts) || isIn(PUBLISH_CALL, otherTexts)) {
+      kinds.add(ConnectionKind.PUBLISH);
     }
-    if (isIn(CONSUMES, clients) || isIn(HANDLES, others)) {
-      found.add(ConnectionKind.CONSUME);
+    if (isIn(CONSUMES, clientTexts) || isIn(CONSUME_CALL, otherTexts)) {
+      kinds.add(ConnectionKind.CONSUME);
     }
-    return found.isEmpty() ? List.of(ConnectionKind.DEPENDENCY) : found;
+    return kinds.isEmpty() ? List.of(ConnectionKind.DEPENDENCY) : kinds;
   }
 
   private static boolean isIn(Pattern words, List<String> texts) {

@@ -12,7 +12,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A modifying route or a task outside the JVM. What it changes is not known.
+ * A modifying route or a background task in a language outside the JVM. What it changes is not
+ * known.
  *
  * @param trigger such as {@code POST /orders}
  */
@@ -32,6 +33,8 @@ public record RegisteredOperation(String name, String trigger, SourceLocation at
   }
 
   private static String nameOf(String trigger) {
+    // Word 0 is the method. Parameters keep their marks, such as ":id", so that the loop skips
+    // them.
     String[] words = trigger.toLowerCase(Locale.ROOT).split("[^a-z0-9:{<*_-]+", -1);
     for (int i = words.length - 1; i > 0; i--) {
       if (words[i].matches("[a-z][a-z0-9_-]*")) {

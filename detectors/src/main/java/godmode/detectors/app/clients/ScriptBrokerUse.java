@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A program without an image of its own uses a broker. The module {@code handlers} parses its files
- * to find the direction.
+ * The use of a broker by a program that has no image of its own. The module {@code handlers} parses
+ * its files to find out whether it publishes or consumes.
  *
- * @param detector the one that found the program
+ * @param detector the id of the detector that found the program
  * @param target a container, or the technology of a client library
  */
 public record ScriptBrokerUse(
@@ -26,7 +26,7 @@ public record ScriptBrokerUse(
     Technology broker,
     SourceLocation at) {
 
-  /** Those of Python scripts and of Go programs. */
+  /** Returns the broker uses of all Python scripts and Go programs. */
   public static List<ScriptBrokerUse> all(ParsedRepository repository, TechnologyLookup catalog) {
     return Stream.concat(
             ScriptConnectionDetector.find(repository, catalog).brokerUses().stream(),

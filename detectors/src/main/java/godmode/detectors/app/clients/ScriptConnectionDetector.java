@@ -29,16 +29,21 @@ import java.util.regex.Pattern;
 @AutoService(Detector.class)
 public final class ScriptConnectionDetector implements Detector {
   private static final String ID = "scripts";
-  private static final long SIZE_MAX = 300_000;
 
-  /** Signs of a program: a main guard, or a client that is created at the top level. */
+  /** Larger files are generated or bundled. */
+  private static final long MAX_FILE_BYTES = 300_000;
+
+  /**
+   * Finds signs of a Python program: a main guard, or a loop, a {@code with} block or a client such
+   * as {@code p = KafkaProducer(} at the top level.
+   */
   private static final Pattern PROGRAM =
       Pattern.compile(
           "(?m)^(if __name__\\s*==|(while|for|with) .*:|\\w+\\s*=\\s*(\\w+\\.)*\\w*"
               + "(Producer|Consumer|Client|Connection|Session|Cluster)\\w*[.(])");
 
   /** Generic file names; the folder names such a program. */
-  private static final Set<String> PLAIN =
+  private static final Set<String> GENERIC_NAMES =
       Set.of("main", "app", "run", "start", "server", "worker", "__main__");
 
   @Override
@@ -59,26 +64,32 @@ public final class ScriptConnectionDetector implements Detector {
   }
 
   private static Found search(ParsedRepository repository, TechnologyLookup catalog) {
-    Found all = new Found(new ArrayList<>(), new ArrayList<>());
-    EvidenceSink sink = all.evidence()::add;
+    Found result = new Found(new ArrayList<>(), new ArrayList<>());
+    EvidenceSink sink = result.evidence()::add;
     ApplicationFolders folders = new ApplicationFolders(repository, Modules.of(repository));
-    StoresUsedByScripts uses = new StoresUsedByScripts(repository, catalog);
-    SourceMountingContainers mounted = new SourceMountingContainers(repository, catalog);
-    Set<String> once = new TreeSet<>();
-    Set<String> names = new TreeSet<>();
+    StoresUsedByScripts storeUses = new StoresUsedByScripts(repository, catalog);
+    SourceMountingContainers mountingContainers = new SourceMountingContainers(repository, catalog);
+    Set<String> reportedConnections = new TreeSet<>();
+    Set<String> takenNames = new TreeSet<>();
     for (SourceFile file : repository.files().ending(List.of("py"))) {
-      if (file.size() > SIZE_MAX || !ApplicationFolders.isRun(file.path())) {
+      if (file.size() > MAX_FILE_BYTES || !ApplicationFolders.isRun(file.path())) {
         continue;
       }
-      List<SourceMountingContainers.Owner> owners = mounted.running(file.path());
+      List<SourceMountingContainers.Owner> owners = mountingContainers.running(file.path());
+      // The files of an application are read by other detectors.
       if (owners.isEmpty() && folders.around(file).isPresent()) {
         continue;
       }
-      List<StoresUsedByScripts.Use> found = uses.of(file);
+      List<StoresUsedByScripts.Use> fileUses = storeUses.of(file);
       for (SourceMountingContainers.Owner owner : owners) {
-        connect(new ApplicationFolders.Owner(owner.name(), owner.source()), file, found, all, once);
+        connect(
+            new ApplicationFolders.Owner(owner.name(), owner.source()),
+            file,
+            fileUses,
+            result,
+            reportedConnections);
       }
-      if (owners.isEmpty() && !found.isEmpty() && isProgram(file)) {
+      if (owners.isEmpty() && !fileUses.isEmpty() && isProgram(file)) {
         String program = "path:" + file.path();
         EvidenceSink.Scoped out = sink.of(ID, ApplicationFolders.module(program).source());
         SourceLocation start = SourceLocation.startOf(file.path());
@@ -90,12 +101,14 @@ public final class ScriptConnectionDetector implements Detector {
                 ExistenceEvidenceKind.BUILT),
             start);
         String name = name(file);
+        // A second script with the same name gets only an alias, so that the two are not merged.
         out.inferred(
-            names.add(name) ? new SameAs(program, name) : new CalledAlso(program, name), start);
-        connect(ApplicationFolders.module(program), file, found, all, once);
+            takenNames.add(name) ? new SameAs(program, name) : new CalledAlso(program, name),
+            start);
+        connect(ApplicationFolders.module(program), file, fileUses, result, reportedConnections);
       }
     }
-    return all;
+    return result;
   }
 
   private static boolean isProgram(SourceFile file) {
@@ -105,22 +118,23 @@ public final class ScriptConnectionDetector implements Detector {
   private static String name(SourceFile file) {
     String name = file.name().replaceFirst("\\.\\w+$", "");
     String folder = file.folder().substring(file.folder().lastIndexOf('/') + 1);
-    return PLAIN.contains(name) && !folder.isEmpty() ? folder : name;
+    return GENERIC_NAMES.contains(name) && !folder.isEmpty() ? folder : name;
   }
 
   private static void connect(
       ApplicationFolders.Owner owner,
       SourceFile file,
       List<StoresUsedByScripts.Use> uses,
-      Found all,
-      Set<String> once) {
-    EvidenceSink sink = all.evidence()::add;
+      Found result,
+      Set<String> reportedConnections) {
+    EvidenceSink sink = result.evidence()::add;
     for (StoresUsedByScripts.Use use : uses) {
-      if (once.add(owner.id() + " " + use.target())) {
+      if (reportedConnections.add(owner.id() + " " + use.target())) {
         sink.of(ID, owner.source()).inferred(use.from(owner.id()), use.at());
       }
       if (use.isOfBroker()) {
-        all.brokerUses()
+        result
+            .brokerUses()
             .add(
                 new ScriptBrokerUse(
                     ID, owner, List.of(file), use.target(), use.technology(), use.at()));
