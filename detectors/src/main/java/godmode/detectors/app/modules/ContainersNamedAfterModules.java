@@ -19,13 +19,19 @@ import java.util.stream.Stream;
 
 /** Finds the Compose services that run the published image of a module, by name and port. */
 final class ContainersNamedAfterModules {
-  /** So many products listen here that it takes a second image of the same publisher. */
+
+  /**
+   * Ports on which so many products listen that a match also needs a second image of the same
+   * publisher.
+   */
   private static final Set<String> COMMON_PORTS = Set.of("80", "3000", "8000", "8080");
 
   /**
-   * A service that runs a module.
+   * A Compose service that runs a module.
    *
-   * @param image without its tag
+   * @param container the name of the service
+   * @param image its image without the tag
+   * @param hasCommonPort whether all ports that it shares with the module are common ones
    */
   record Match(Module module, String container, String image, boolean hasCommonPort) {
     private String publisher() {
@@ -35,66 +41,79 @@ final class ContainersNamedAfterModules {
 
   private ContainersNamedAfterModules() {}
 
-  /** Those of the modules that no container is known to run yet. */
+  /** Returns the matches for the modules that no container is known to run yet. */
   static List<Match> find(Modules modules, ModuleNames names, ParsedRepository repository) {
     List<ComposeService> services =
         repository.of(ComposeProject.class).stream().flatMap(it -> it.services().stream()).toList();
-    Set<String> running = new HashSet<>();
-    List<ComposeService> unknown = new ArrayList<>();
+    Set<String> runningModuleIds = new HashSet<>();
+    List<ComposeService> unassignedServices = new ArrayList<>();
     for (ComposeService service : services) {
       Optional<String> owner =
           names.owner(service.name()).or(() -> names.owner(DeployedImage.baseName(image(service))));
-      owner.ifPresent(running::add);
-      service.build().flatMap(it -> it.context().text()).map(Module::id).ifPresent(running::add);
+      owner.ifPresent(runningModuleIds::add);
+      service
+          .build()
+          .flatMap(it -> it.context().text())
+          .map(Module::id)
+          .ifPresent(runningModuleIds::add);
       // An image without a publisher is a product, or was built on this machine.
       if (owner.isEmpty() && service.build().isEmpty() && image(service).contains("/")) {
-        unknown.add(service);
+        unassignedServices.add(service);
       }
     }
-    if (unknown.isEmpty()) {
+    if (unassignedServices.isEmpty()) {
       return List.of();
     }
-    Map<String, Set<String>> ports = ports(repository);
+    Map<String, Set<String>> portsByFolder = ports(repository);
     List<Match> matches =
-        unknown.stream()
-            .flatMap(service -> bestMatch(service, modules, names, ports).stream())
-            .filter(it -> !running.contains(it.module().id()))
+        unassignedServices.stream()
+            .flatMap(service -> bestMatch(service, modules, names, portsByFolder).stream())
+            .filter(it -> !runningModuleIds.contains(it.module().id()))
             .distinct()
             .toList();
     return matches.stream().filter(it -> isConvincing(it, matches)).toList();
   }
 
-  private static boolean isConvincing(Match match, List<Match> all) {
+  /**
+   * Whether all matches of the module have one image, and a common port is backed by the same
+   * publisher's image of another module.
+   */
+  private static boolean isConvincing(Match match, List<Match> allMatches) {
     Predicate<Match> isOfModule = it -> it.module().id().equals(match.module().id());
-    return all.stream().filter(isOfModule).allMatch(it -> it.image().equals(match.image()))
+    return allMatches.stream().filter(isOfModule).allMatch(it -> it.image().equals(match.image()))
         && (!match.hasCommonPort()
-            || all.stream()
+            || allMatches.stream()
                 .filter(isOfModule.negate())
                 .anyMatch(it -> it.publisher().equals(match.publisher())));
   }
 
   /** The only module that has both a name in the service's names and one of its ports. */
   private static Optional<Match> bestMatch(
-      ComposeService service, Modules modules, ModuleNames names, Map<String, Set<String>> ports) {
+      ComposeService service,
+      Modules modules,
+      ModuleNames names,
+      Map<String, Set<String>> portsByFolder) {
     String image = image(service);
-    String written = words(service.name()) + words(DeployedImage.baseName(image));
-    List<Match> found = new ArrayList<>();
+    String serviceWords =
+        delimitedWords(service.name()) + delimitedWords(DeployedImage.baseName(image));
+    List<Match> matches = new ArrayList<>();
     for (Module module : modules.startable()) {
-      Set<String> own = ports.getOrDefault(module.folder(), Set.of());
-      List<String> shared =
-          own.isEmpty()
+      Set<String> modulePorts = portsByFolder.getOrDefault(module.folder(), Set.of());
+      List<String> sharedPorts =
+          modulePorts.isEmpty()
               ? List.of()
               : service.ports().stream()
                   .map(it -> String.valueOf(it.target()))
-                  .filter(own::contains)
+                  .filter(modulePorts::contains)
                   .toList();
-      if (!shared.isEmpty()
+      if (!sharedPorts.isEmpty()
           && names.of(module).stream()
-              .anyMatch(it -> it.unique() && written.contains(words(it.text())))) {
-        found.add(new Match(module, service.name(), image, COMMON_PORTS.containsAll(shared)));
+              .anyMatch(it -> it.unique() && serviceWords.contains(delimitedWords(it.text())))) {
+        matches.add(
+            new Match(module, service.name(), image, COMMON_PORTS.containsAll(sharedPorts)));
       }
     }
-    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    return matches.size() == 1 ? Optional.of(matches.get(0)) : Optional.empty();
   }
 
   /** The ports that the profiles of each application set, by its folder. */
@@ -113,10 +132,14 @@ final class ContainersNamedAfterModules {
   }
 
   private static String image(ComposeService service) {
+    // Removes a tag or digest, but not the port of a registry such as "registry:5000/app".
     return service.image().map(ConfigNode::written).orElse("").replaceFirst("[:@][^/]*$", "");
   }
 
-  private static String words(String name) {
+  /**
+   * Puts hyphens around each word, so that contains() finds only whole words: {@code -order-api-}.
+   */
+  private static String delimitedWords(String name) {
     return "-" + name.toLowerCase(Locale.ROOT).replaceAll("[-_.]", "-") + "-";
   }
 }

@@ -25,7 +25,10 @@ public record CopiedPaths(List<String> prefixes) {
     // What the repository lacks is built beforehand, from any of the code.
     Stream<String> copied =
         dockerfile.copied().stream()
+            // ADD can fetch a URL, and COPY can take a heredoc. Neither is a file of the
+            // repository.
             .filter(it -> !it.contains("://") && !it.startsWith("<<"))
+            // An absolute source is relative to the build context, too.
             .flatMap(it -> prefix(context, it.replaceFirst("^/+", "./")).stream())
             .map(it -> exists(it, repository) || isSupportFile(it) ? it : "");
     return new CopiedPaths(Stream.concat(copied, mounted).distinct().toList());
@@ -33,10 +36,11 @@ public record CopiedPaths(List<String> prefixes) {
 
   /** A path is known up to its first wildcard or variable. */
   private static Optional<String> prefix(String folder, String path) {
-    String known = path.split("[*?\\[$]", 2)[0];
-    boolean isWhole = known.equals(path) || known.isEmpty() || known.endsWith("/");
-    return RepositoryPath.resolve(folder, known.isEmpty() ? "." : known)
-        .map(it -> isWhole && !it.isEmpty() ? it + "/" : it);
+    String literalStart = path.split("[*?\\[$]", 2)[0];
+    boolean isCompletePath =
+        literalStart.equals(path) || literalStart.isEmpty() || literalStart.endsWith("/");
+    return RepositoryPath.resolve(folder, literalStart.isEmpty() ? "." : literalStart)
+        .map(it -> isCompletePath && !it.isEmpty() ? it + "/" : it);
   }
 
   private static boolean exists(String prefix, ParsedRepository repository) {
@@ -45,6 +49,7 @@ public record CopiedPaths(List<String> prefixes) {
 
   private static boolean isBelow(SourceFile file, String prefix) {
     String path = file.path();
+    // The prefix of a single file is its path with a slash appended.
     return path.startsWith(prefix)
         || (prefix.length() == path.length() + 1
             && prefix.startsWith(path)
@@ -53,6 +58,7 @@ public record CopiedPaths(List<String> prefixes) {
 
   /** Lock files and the like may be left out of a review, but hold no program. */
   private static boolean isSupportFile(String prefix) {
+    // Matches any file extension except those of programs and archives.
     return prefix.matches(".*\\.(?!(?:exe|dll|jar|js|whl|zip|tar|t?gz)/)\\w*/?");
   }
 

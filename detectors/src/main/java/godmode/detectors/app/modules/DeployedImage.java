@@ -11,17 +11,17 @@ import java.util.List;
 /** The image of the first container of a Kubernetes workload. */
 record DeployedImage(String workload, String image, Evidence.Source source) {
   static List<DeployedImage> all(ParsedRepository repository) {
-    List<DeployedImage> found = new ArrayList<>();
+    List<DeployedImage> images = new ArrayList<>();
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       for (KubernetesObject object : objects.objects()) {
         PodSpecs.containers(object).stream()
             .findFirst()
             .flatMap(container -> container.text("image"))
             .ifPresent(
-                image -> found.add(new DeployedImage(object.name(), image, objects.source())));
+                image -> images.add(new DeployedImage(object.name(), image, objects.source())));
       }
     }
-    return found;
+    return images;
   }
 
   /** An image without its registry, namespace, tag and digest. */

@@ -22,14 +22,14 @@ import java.util.TreeSet;
 
 /** Which profiles and environment variables deployments give to modules. */
 public final class DeployedModuleSettings {
-  private static final String ACTIVE = "SPRING_PROFILES_ACTIVE";
+  private static final String ACTIVE_PROFILES_VARIABLE = "SPRING_PROFILES_ACTIVE";
 
   /** One deployment of a module. */
   public record Deployment(Environment environment, Activation activation) {}
 
-  private final TreeMap<String, List<Deployment>> byModule = new TreeMap<>();
+  private final TreeMap<String, List<Deployment>> deploymentsByModule = new TreeMap<>();
 
-  private final TreeSet<String> folders = new TreeSet<>();
+  private final TreeSet<String> buildContexts = new TreeSet<>();
 
   private final ModuleNames names;
 
@@ -46,13 +46,13 @@ public final class DeployedModuleSettings {
 
   private static DeployedModuleSettings find(ParsedRepository repository, Modules modules) {
     ModuleNames names = ModuleNames.of(modules, repository);
-    DeployedModuleSettings found = new DeployedModuleSettings(names);
+    DeployedModuleSettings settings = new DeployedModuleSettings(names);
     // Manifests come first, so they win over a Compose file of the same environment.
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       for (KubernetesObject object : objects.objects()) {
         for (ConfigNode container : PodSpecs.containers(object)) {
           module(object.name(), container.text("image").orElse(""), names)
-              .ifPresent(id -> found.add(id, objects.environment(), variables(container)));
+              .ifPresent(id -> settings.add(id, objects.environment(), variables(container)));
         }
       }
     }
@@ -60,34 +60,37 @@ public final class DeployedModuleSettings {
       Environment environment = Environment.named(project.environment());
       for (ComposeService service : project.services()) {
         Optional<String> module = module(service, modules, names);
-        module.ifPresent(id -> found.add(id, environment, service.environment()));
+        module.ifPresent(id -> settings.add(id, environment, service.environment()));
         service
             .build()
             .map(ComposeBuild::context)
             .flatMap(ConfigNode::text)
+            // A context with a colon is a URL, such as that of a Git repository.
             .filter(folder -> !folder.isEmpty() && !folder.contains(":"))
             .ifPresent(
                 folder -> {
-                  found.folders.add(folder);
+                  settings.buildContexts.add(folder);
+                  // The context's own module also gets the variables, if it is not the one found
+                  // above.
                   if (!module.equals(Optional.of(Module.id(folder)))) {
-                    found.add(Module.id(folder), environment, service.environment());
+                    settings.add(Module.id(folder), environment, service.environment());
                   }
                 });
       }
     }
-    return found;
+    return settings;
   }
 
   private void add(String module, Environment environment, Map<String, ConfigNode> variables) {
-    byModule
+    deploymentsByModule
         .computeIfAbsent(module, unused -> new ArrayList<>())
         .add(new Deployment(environment, activation(variables)));
   }
 
   /** The deployments of a module: first those that activate a profile, then in file order. */
   public List<Deployment> of(Module module) {
-    return byModule.getOrDefault(module.id(), List.of()).stream()
-        .sorted(Comparator.comparing(each -> each.activation().profiles().isEmpty()))
+    return deploymentsByModule.getOrDefault(module.id(), List.of()).stream()
+        .sorted(Comparator.comparing(deployment -> deployment.activation().profiles().isEmpty()))
         .toList();
   }
 
@@ -100,12 +103,16 @@ public final class DeployedModuleSettings {
   public Optional<String> moduleOf(String image) {
     return names
         .owner(image)
-        .or(() -> names.ownerOfShort(image).filter(module -> !byModule.containsKey(module)));
+        .or(
+            () ->
+                names
+                    .ownerOfShort(image)
+                    .filter(module -> !deploymentsByModule.containsKey(module)));
   }
 
   /** The build contexts of Compose services. */
   public Set<String> folders() {
-    return Collections.unmodifiableSet(folders);
+    return Collections.unmodifiableSet(buildContexts);
   }
 
   /**
@@ -114,11 +121,11 @@ public final class DeployedModuleSettings {
    * @param module its id
    */
   public Set<String> variables(String module) {
-    TreeSet<String> found = new TreeSet<>();
-    byModule
+    TreeSet<String> variableNames = new TreeSet<>();
+    deploymentsByModule
         .getOrDefault(module, List.of())
-        .forEach(each -> found.addAll(each.activation().variables().keySet()));
-    return found;
+        .forEach(deployment -> variableNames.addAll(deployment.activation().variables().keySet()));
+    return variableNames;
   }
 
   /** Which profiles and variables the container of a pod is given. */
@@ -127,13 +134,14 @@ public final class DeployedModuleSettings {
   }
 
   private static Map<String, ConfigNode> variables(ConfigNode container) {
-    Map<String, ConfigNode> found = new TreeMap<>();
+    Map<String, ConfigNode> valuesByName = new TreeMap<>();
     for (ConfigNode variable : container.at("env").map(ConfigNode::items).orElse(List.of())) {
       variable
           .text("name")
-          .ifPresent(name -> variable.at("value").ifPresent(value -> found.put(name, value)));
+          .ifPresent(
+              name -> variable.at("value").ifPresent(value -> valuesByName.put(name, value)));
     }
-    return found;
+    return valuesByName;
   }
 
   private static Optional<String> module(String name, String image, ModuleNames names) {
@@ -142,21 +150,21 @@ public final class DeployedModuleSettings {
 
   /** The module that a service is built from, or else the only one with its name. */
   static Optional<String> module(ComposeService service, Modules modules, ModuleNames names) {
-    Optional<String> built =
+    Optional<String> builtModuleId =
         service
             .build()
             .flatMap(modules::builtInto)
             .or(() -> ModulesMountedIntoContainers.of(service, modules))
             .map(Module::id);
     String image = service.image().map(ConfigNode::written).orElse("");
-    return built.or(() -> module(service.name(), image, names));
+    return builtModuleId.or(() -> module(service.name(), image, names));
   }
 
   private static Activation activation(Map<String, ConfigNode> variables) {
     List<String> profiles = new ArrayList<>();
-    ConfigNode active = variables.get(ACTIVE);
-    if (active != null && active.isScalar()) {
-      for (String profile : active.written().split(",", -1)) {
+    ConfigNode activeProfiles = variables.get(ACTIVE_PROFILES_VARIABLE);
+    if (activeProfiles != null && activeProfiles.isScalar()) {
+      for (String profile : activeProfiles.written().split(",", -1)) {
         if (!profile.isBlank()) {
           profiles.add(profile.strip());
         }

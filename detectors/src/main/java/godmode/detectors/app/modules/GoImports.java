@@ -21,12 +21,14 @@ import java.util.regex.Pattern;
 
 /** The import graph of the repository's Go packages. */
 public final class GoImports {
+
+  /** Matches {@code module example.com/shop} in go.mod; group 1 is the module's path. */
   private static final Pattern MODULE = Pattern.compile("(?m)^module\\s+(\\S+)");
 
   /** The folders of imported packages, by the folder of the package that imports them. */
-  private final Map<String, Set<String>> imported = new HashMap<>();
+  private final Map<String, Set<String>> importsByFolder = new HashMap<>();
 
-  private final Map<String, Set<String>> reached = new ConcurrentHashMap<>();
+  private final Map<String, Set<String>> reachableByProgram = new ConcurrentHashMap<>();
 
   private GoImports() {}
 
@@ -36,19 +38,22 @@ public final class GoImports {
   }
 
   private static GoImports find(ParsedRepository repository) {
-    Map<String, List<String>> modules = new HashMap<>();
+    Map<String, List<String>> foldersByModulePath = new HashMap<>();
     for (SourceFile file : repository.files().ending("mod")) {
-      Matcher name = MODULE.matcher(file.text().orElse(""));
-      if (name.find()) {
-        modules.computeIfAbsent(name.group(1), unused -> new ArrayList<>()).add(file.folder());
+      Matcher moduleLine = MODULE.matcher(file.text().orElse(""));
+      if (moduleLine.find()) {
+        foldersByModulePath
+            .computeIfAbsent(moduleLine.group(1), unused -> new ArrayList<>())
+            .add(file.folder());
       }
     }
     GoImports imports = new GoImports();
     for (SourceFile file : repository.files().ending("go")) {
-      for (ImportLines.Import written : ImportLines.of(file)) {
-        folder(written.module(), file, modules)
+      for (ImportLines.Import importLine : ImportLines.of(file)) {
+        folder(importLine.module(), file, foldersByModulePath)
             .ifPresent(
-                imports.imported.computeIfAbsent(file.folder(), unused -> new TreeSet<>())::add);
+                imports.importsByFolder.computeIfAbsent(file.folder(), unused -> new TreeSet<>())
+                    ::add);
       }
     }
     return imports;
@@ -56,36 +61,46 @@ public final class GoImports {
 
   /** The folder of an imported package. Among modules of the same name, the importer's wins. */
   private static Optional<String> folder(
-      String imported, SourceFile importer, Map<String, List<String>> modules) {
-    String name = imported;
-    while (!name.isEmpty() && !modules.containsKey(name)) {
-      name = RepositoryPath.folder(name);
+      String importPath, SourceFile importer, Map<String, List<String>> foldersByModulePath) {
+    String modulePath = importPath;
+    // The module is the longest known prefix of the import path.
+    while (!modulePath.isEmpty() && !foldersByModulePath.containsKey(modulePath)) {
+      modulePath = RepositoryPath.folder(modulePath);
     }
-    List<String> folders = modules.getOrDefault(name, List.of());
-    String below = imported.substring(Math.min(imported.length(), name.length() + 1));
+    List<String> folders = foldersByModulePath.getOrDefault(modulePath, List.of());
+    String pathInModule =
+        importPath.substring(Math.min(importPath.length(), modulePath.length() + 1));
     return folders.stream()
-        .filter(at -> folders.size() == 1 || at.isEmpty() || importer.path().startsWith(at + "/"))
+        .filter(
+            moduleFolder ->
+                folders.size() == 1
+                    || moduleFolder.isEmpty()
+                    || importer.path().startsWith(moduleFolder + "/"))
         .max(Comparator.comparingInt(String::length))
-        .map(at -> below.isEmpty() ? at : RepositoryPath.join(at, below));
+        .map(
+            moduleFolder ->
+                pathInModule.isEmpty()
+                    ? moduleFolder
+                    : RepositoryPath.join(moduleFolder, pathInModule));
   }
 
   /** Whether a program in or below a folder imports the package in another folder. */
   public boolean reach(String program, String other) {
-    return reached.computeIfAbsent(program, this::from).contains(other);
+    return reachableByProgram.computeIfAbsent(program, this::reachableFrom).contains(other);
   }
 
-  private Set<String> from(String program) {
-    Set<String> found = new HashSet<>();
-    Deque<String> next = new ArrayDeque<>();
-    imported.keySet().stream()
+  private Set<String> reachableFrom(String program) {
+    Set<String> visited = new HashSet<>();
+    Deque<String> pending = new ArrayDeque<>();
+    importsByFolder.keySet().stream()
         .filter(folder -> folder.equals(program) || folder.startsWith(program + "/"))
-        .forEach(next::add);
-    while (!next.isEmpty()) {
-      String folder = next.pop();
-      if (found.add(folder)) {
-        next.addAll(imported.getOrDefault(folder, Set.of()));
+        .forEach(pending::add);
+    while (!pending.isEmpty()) {
+      String folder = pending.pop();
+      if (visited.add(folder)) {
+        pending.addAll(importsByFolder.getOrDefault(folder, Set.of()));
       }
     }
-    return found;
+    return visited;
   }
 }

@@ -29,7 +29,7 @@ public record Module(
     List<ApplicationAnnotation> annotations,
     Optional<SourceFile> dockerfile) {
   /** Annotations that only an application carries. */
-  private static final Set<String> MAIN =
+  private static final Set<String> APPLICATION_ANNOTATIONS =
       Set.of(
           "SpringBootApplication",
           "SpringCloudApplication",
@@ -48,6 +48,10 @@ public record Module(
   private static final Set<String> IMAGE_PLUGINS =
       Set.of("com.google.cloud.tools:jib-maven-plugin", "com.google.cloud.tools.jib");
 
+  /**
+   * Matches the name of a test module, such as {@code e2e}, {@code orders-it} or {@code
+   * test-utils}.
+   */
   private static final Pattern FOR_TESTS =
       Pattern.compile(
           "(?i)(.*[-_.])?(tests?|testing|e2e|it|integration-?tests?|benchmarks?|load-?tests?"
@@ -86,9 +90,10 @@ public record Module(
   public Optional<Dependency> dependency(Pattern coordinate) {
     Map<String, Boolean> matches =
         MATCHES.computeIfAbsent(coordinate, unused -> new ConcurrentHashMap<>());
-    for (Dependency each : dependencies) {
-      if (matches.computeIfAbsent(each.coordinate(), name -> coordinate.matcher(name).matches())) {
-        return Optional.of(each);
+    for (Dependency dependency : dependencies) {
+      if (matches.computeIfAbsent(
+          dependency.coordinate(), name -> coordinate.matcher(name).matches())) {
+        return Optional.of(dependency);
       }
     }
     return Optional.empty();
@@ -116,7 +121,8 @@ public record Module(
    */
   boolean hasMain() {
     return dockerfile.isPresent()
-        || annotations.stream().anyMatch(annotation -> MAIN.contains(annotation.name()))
+        || annotations.stream()
+            .anyMatch(annotation -> APPLICATION_ANNOTATIONS.contains(annotation.name()))
         || builds.stream()
             .anyMatch(
                 build ->
@@ -135,42 +141,50 @@ public record Module(
     return switch (build.tool()) {
       case MAVEN, GRADLE -> startableOnJvm(build);
       case NPM ->
+          // The root of npm workspaces only groups packages.
           build.packaging().equals("workspaces")
               ? Optional.empty()
-              : build.start().or(() -> image(build));
+              : build.start().or(() -> dockerfileLocation(build));
       case DOTNET ->
-          build.packaging().equals("library") ? image(build) : Optional.of(build.nameAt());
-      default -> image(build);
+          build.packaging().equals("library")
+              ? dockerfileLocation(build)
+              : Optional.of(build.nameAt());
+      default -> dockerfileLocation(build);
     };
   }
 
   private Optional<SourceLocation> startableOnJvm(BuildModule build) {
+    // The packaging "pom" marks a parent or an aggregator, which has no code.
     if (build.packaging().equals("pom")) {
       return Optional.empty();
     }
     List<SourceLocation> signs = new ArrayList<>();
     annotations.stream()
-        .filter(annotation -> MAIN.contains(annotation.name()))
+        .filter(annotation -> APPLICATION_ANNOTATIONS.contains(annotation.name()))
         .findFirst()
         .ifPresent(annotation -> signs.add(annotation.at()));
     for (Dependency plugin : build.plugins()) {
       // A plugin that all modules inherit does not mark one of them as an application.
-      boolean own = !plugin.inherited();
-      boolean quarkus = QUARKUS_PLUGINS.contains(plugin.coordinate());
-      boolean starts =
+      boolean isOwnPlugin = !plugin.inherited();
+      boolean isQuarkusPlugin = QUARKUS_PLUGINS.contains(plugin.coordinate());
+      boolean isBootOrImagePlugin =
           BOOT_PLUGINS.contains(plugin.coordinate()) || IMAGE_PLUGINS.contains(plugin.coordinate());
-      if (own && (starts || quarkus)) {
+      if (isOwnPlugin && (isBootOrImagePlugin || isQuarkusPlugin)) {
         signs.add(plugin.at());
       }
     }
     if (build.packaging().equals("war")) {
       signs.add(build.nameAt());
     }
-    image(build).ifPresent(signs::add);
+    dockerfileLocation(build).ifPresent(signs::add);
     return signs.stream().findFirst();
   }
 
-  private Optional<SourceLocation> image(BuildModule build) {
+  /**
+   * A Dockerfile shows that the module starts, unless the build has submodules that it may build
+   * instead.
+   */
+  private Optional<SourceLocation> dockerfileLocation(BuildModule build) {
     return dockerfile.isPresent() && build.modules().isEmpty()
         ? Optional.of(SourceLocation.startOf(dockerfile.get().path()))
         : Optional.empty();

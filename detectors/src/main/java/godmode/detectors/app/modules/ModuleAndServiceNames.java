@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The names of the repository's modules and deployed services. */
 public final class ModuleAndServiceNames {
   private final ModuleNames names;
-  private final Set<String> deployed = new TreeSet<>();
+  private final Set<String> deployedNames = new TreeSet<>();
 
   private ModuleAndServiceNames(ModuleNames names) {
     this.names = names;
@@ -28,30 +28,32 @@ public final class ModuleAndServiceNames {
   }
 
   private static ModuleAndServiceNames find(ParsedRepository repository, Modules modules) {
-    ModuleAndServiceNames known = new ModuleAndServiceNames(ModuleNames.of(modules, repository));
+    ModuleAndServiceNames result = new ModuleAndServiceNames(ModuleNames.of(modules, repository));
     for (ComposeProject project : repository.of(ComposeProject.class)) {
       for (ComposeService service : project.services()) {
-        known.deployed.add(folded(service.name()));
-        service.containerName().ifPresent(name -> known.deployed.add(folded(name.written())));
-        service.hostname().ifPresent(name -> known.deployed.add(folded(name.written())));
+        result.deployedNames.add(lowerCase(service.name()));
+        service
+            .containerName()
+            .ifPresent(name -> result.deployedNames.add(lowerCase(name.written())));
+        service.hostname().ifPresent(name -> result.deployedNames.add(lowerCase(name.written())));
       }
     }
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       objects.objects().stream()
           .filter(object -> object.kind().equals("Service"))
-          .forEach(object -> known.deployed.add(folded(object.name())));
+          .forEach(object -> result.deployedNames.add(lowerCase(object.name())));
     }
-    return known;
+    return result;
   }
 
   /** All names that may be known, in lower case. */
   public List<String> all() {
-    return Stream.concat(names.all().stream(), deployed.stream()).toList();
+    return Stream.concat(names.all().stream(), deployedNames.stream()).toList();
   }
 
   /** Whether a host is a module or a deployed service. */
   public boolean isKnown(String host) {
-    return owner(host).isPresent() || deployed.contains(folded(host));
+    return owner(host).isPresent() || deployedNames.contains(lowerCase(host));
   }
 
   /**
@@ -73,7 +75,7 @@ public final class ModuleAndServiceNames {
     return DeployedModuleSettings.module(service, modules, names);
   }
 
-  private static String folded(String text) {
+  private static String lowerCase(String text) {
     return text.toLowerCase(Locale.ROOT);
   }
 }

@@ -18,52 +18,58 @@ import java.util.stream.Stream;
 
 /** Finds the module of an image by the archive that its Dockerfile copies. */
 final class ModuleByCopiedArchive {
+
+  /** Matches {@code Dockerfile}, {@code Dockerfile.prod} and {@code api.dockerfile}. */
   private static final Pattern DOCKERFILE =
       Pattern.compile("(?i)dockerfile([-._].+)?|.+\\.dockerfile");
 
-  /** The output folders of Maven and Gradle, after the module's folder. */
-  private static final Pattern OUTPUT =
+  /**
+   * Matches a file that Maven or Gradle builds, such as {@code orders/target/app.jar}; group 1 is
+   * the module's folder.
+   */
+  private static final Pattern BUILD_OUTPUT =
       Pattern.compile("(.+)/(?:target|build/(?:libs|install|distributions|quarkus-app))/.*");
 
-  private final Map<String, List<BuildModule>> builds;
+  private final Map<String, List<BuildModule>> buildsByFolder;
 
-  ModuleByCopiedArchive(Map<String, List<BuildModule>> builds) {
-    this.builds = builds;
+  ModuleByCopiedArchive(Map<String, List<BuildModule>> buildsByFolder) {
+    this.buildsByFolder = buildsByFolder;
   }
 
   /** The Dockerfiles that run a module's archive, by the module's folder. */
   Map<String, SourceFile> dockerfiles(List<SourceFile> files) {
-    Map<String, SourceFile> found = new TreeMap<>();
+    Map<String, SourceFile> dockerfilesByFolder = new TreeMap<>();
     for (SourceFile file : files) {
       if (DOCKERFILE.matcher(file.name()).matches()) {
-        Dockerfile read = DockerfileReader.read(file);
-        context(read, file.folder())
-            .filter(unused -> runs(read))
-            .ifPresent(folder -> found.putIfAbsent(folder, file));
+        Dockerfile dockerfile = DockerfileReader.read(file);
+        moduleFolderInAnyContext(dockerfile, file.folder())
+            .filter(unused -> runsArchive(dockerfile))
+            .ifPresent(folder -> dockerfilesByFolder.putIfAbsent(folder, file));
       }
     }
-    return found;
+    return dockerfilesByFolder;
   }
 
-  /** The build context is the Dockerfile's folder or one above it. */
-  private Optional<String> context(Dockerfile file, String folder) {
-    Optional<String> found = folder(file, folder);
-    return found.isPresent() || folder.isEmpty()
-        ? found
-        : context(file, RepositoryPath.folder(folder));
+  /** Tries the Dockerfile's folder and each one above it as the build context. */
+  private Optional<String> moduleFolderInAnyContext(Dockerfile file, String folder) {
+    Optional<String> moduleFolder = folder(file, folder);
+    return moduleFolder.isPresent() || folder.isEmpty()
+        ? moduleFolder
+        : moduleFolderInAnyContext(file, RepositoryPath.folder(folder));
   }
 
   /** Whether the image runs the archive, and does not just add it as a plugin. */
-  private static boolean runs(Dockerfile file) {
-    String started =
+  private static boolean runsArchive(Dockerfile file) {
+    String startCommand =
         Stream.of(file.entrypoint(), file.command())
             .flatMap(Optional::stream)
             .map(ConfigNode::written)
             .reduce("", (first, second) -> first + " " + second);
-    return started.contains("java")
+    // A Gradle distribution is started by its script, bin/NAME.
+    return startCommand.contains("java")
         || file.archives().stream()
             .map(archive -> RepositoryPath.name(archive.written().replaceFirst("/$", "")))
-            .anyMatch(name -> started.contains("/bin/" + name));
+            .anyMatch(name -> startCommand.contains("/bin/" + name));
   }
 
   /**
@@ -72,39 +78,44 @@ final class ModuleByCopiedArchive {
    * @param context the folder that the image is built in
    */
   Optional<String> folder(Dockerfile file, String context) {
-    TreeSet<String> found = new TreeSet<>();
+    TreeSet<String> moduleFolders = new TreeSet<>();
     for (ConfigNode archive : file.archives()) {
-      Matcher output = OUTPUT.matcher(archive.text().orElse(""));
+      Matcher output = BUILD_OUTPUT.matcher(archive.text().orElse(""));
       if (output.matches()) {
         // BuildKit drops the leading .. of a path that leaves the context.
-        String made = output.group(1).replaceFirst("^(\\.\\./)+", "");
-        (made.startsWith("/") ? inStage(made, context) : RepositoryPath.resolve(context, made))
+        String modulePath = output.group(1).replaceFirst("^(\\.\\./)+", "");
+        // An absolute path refers to an earlier build stage.
+        (modulePath.startsWith("/")
+                ? inStage(modulePath, context)
+                : RepositoryPath.resolve(context, modulePath))
             .filter(this::isOnJvm)
-            .ifPresent(found::add);
+            .ifPresent(moduleFolders::add);
       }
     }
-    return found.size() == 1 ? Optional.of(found.first()) : Optional.empty();
+    return moduleFolders.size() == 1 ? Optional.of(moduleFolders.first()) : Optional.empty();
   }
 
   /** In a stage that holds a copy of the context, only the end of the path is known. */
   private Optional<String> inStage(String path, String context) {
-    boolean single =
-        builds.getOrDefault(context, List.of()).stream()
+    boolean isSingleModuleBuild =
+        buildsByFolder.getOrDefault(context, List.of()).stream()
             .filter(build -> isOnJvm(build) && !build.packaging().equals("pom"))
             .anyMatch(build -> build.modules().isEmpty());
-    String below = context.isEmpty() ? "" : context + "/";
-    return single
+    String contextPrefix = context.isEmpty() ? "" : context + "/";
+    return isSingleModuleBuild
         ? Optional.empty()
-        : builds.keySet().stream()
-            .filter(folder -> folder.startsWith(below) && !folder.equals(context))
-            .map(folder -> folder.substring(below.length()))
+        : buildsByFolder.keySet().stream()
+            .filter(folder -> folder.startsWith(contextPrefix) && !folder.equals(context))
+            .map(folder -> folder.substring(contextPrefix.length()))
+            // The path also has the stage's working directory before the module's folder.
             .filter(folder -> path.endsWith("/" + folder) && path.length() > folder.length() + 1)
             .max((a, b) -> Integer.compare(a.length(), b.length()))
-            .map(folder -> below + folder);
+            .map(folder -> contextPrefix + folder);
   }
 
   private boolean isOnJvm(String folder) {
-    return builds.getOrDefault(folder, List.of()).stream().anyMatch(ModuleByCopiedArchive::isOnJvm);
+    return buildsByFolder.getOrDefault(folder, List.of()).stream()
+        .anyMatch(ModuleByCopiedArchive::isOnJvm);
   }
 
   private static boolean isOnJvm(BuildModule build) {

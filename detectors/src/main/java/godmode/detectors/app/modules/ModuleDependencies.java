@@ -19,43 +19,44 @@ final class ModuleDependencies {
    */
   record Reached(List<Dependency> dependencies, Set<String> folders) {}
 
-  private final Map<String, List<BuildModule>> builds;
+  private final Map<String, List<BuildModule>> buildsByFolder;
   private final RepositoryArtifactIndex<BuildModule> artifacts = new RepositoryArtifactIndex<>();
 
-  ModuleDependencies(Map<String, List<BuildModule>> builds) {
-    this.builds = builds;
-    for (List<BuildModule> found : builds.values()) {
-      found.stream()
+  ModuleDependencies(Map<String, List<BuildModule>> buildsByFolder) {
+    this.buildsByFolder = buildsByFolder;
+    for (List<BuildModule> folderBuilds : buildsByFolder.values()) {
+      folderBuilds.stream()
           .filter(build -> build.tool() == BuildTool.MAVEN)
           .forEach(build -> artifacts.add(build, build));
     }
   }
 
-  Reached reached(List<BuildModule> from) {
+  Reached reached(List<BuildModule> startBuilds) {
     Reached reached = new Reached(new ArrayList<>(), new TreeSet<>());
-    Set<String> seen = new HashSet<>();
-    for (BuildModule build : from) {
-      seen.add(build.folder());
-      collect(build, seen, reached);
+    Set<String> visitedFolders = new HashSet<>();
+    for (BuildModule build : startBuilds) {
+      visitedFolders.add(build.folder());
+      collect(build, visitedFolders, reached);
     }
     return reached;
   }
 
-  private void collect(BuildModule build, Set<String> seen, Reached reached) {
+  private void collect(BuildModule build, Set<String> visitedFolders, Reached reached) {
     for (Dependency dependency : build.runtimeDependencies()) {
       reached.dependencies().add(dependency);
-      List<BuildModule> meant =
+      List<BuildModule> matchingModules =
           build.tool() == BuildTool.MAVEN ? artifacts.matching(dependency.coordinate()) : List.of();
       // Of several modules of one name the last is taken.
-      if (!meant.isEmpty() && seen.add(meant.get(meant.size() - 1).folder())) {
-        collect(meant.get(meant.size() - 1), seen, reached);
+      if (!matchingModules.isEmpty()
+          && visitedFolders.add(matchingModules.get(matchingModules.size() - 1).folder())) {
+        collect(matchingModules.get(matchingModules.size() - 1), visitedFolders, reached);
       }
     }
     for (String folder : build.libraries()) {
       if (reached.folders().add(folder)) {
-        builds.getOrDefault(folder, List.of()).stream()
+        buildsByFolder.getOrDefault(folder, List.of()).stream()
             .filter(library -> library.tool() == build.tool())
-            .forEach(library -> collect(library, seen, reached));
+            .forEach(library -> collect(library, visitedFolders, reached));
       }
     }
   }

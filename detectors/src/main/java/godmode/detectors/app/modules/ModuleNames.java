@@ -29,20 +29,26 @@ public final class ModuleNames {
   record Name(String text, SourceLocation at, boolean unique) {}
 
   /** Folder names that do not identify a module. */
-  private static final Set<String> STRUCTURE = Set.of("src", "source", "sources", "code", "main");
+  private static final Set<String> GENERIC_FOLDER_NAMES =
+      Set.of("src", "source", "sources", "code", "main");
 
-  /** Suffixes that only mean "service". */
-  private static final Pattern ROLE = Pattern.compile("[-_]?(micro)?service$|[-_](svc|srv)$");
+  /**
+   * Matches a suffix that only means "service", as in {@code billing-service} or {@code
+   * billing_svc}.
+   */
+  private static final Pattern SERVICE_SUFFIX =
+      Pattern.compile("[-_]?(micro)?service$|[-_](svc|srv)$");
 
-  private static final List<String> ENDINGS =
+  private static final List<String> SERVICE_SUFFIXES =
       List.of("", "-service", "_service", "service", "-microservice", "-svc", "-srv");
 
   private static final Pattern SEPARATOR = Pattern.compile("[-_.]");
 
+  /** A name with the line that gives it. */
   private record Written(String text, SourceLocation at) {}
 
-  private final TreeMap<String, List<Written>> byModule = new TreeMap<>();
-  private final TreeMap<String, Set<String>> owners = new TreeMap<>();
+  private final TreeMap<String, List<Written>> namesByModule = new TreeMap<>();
+  private final TreeMap<String, Set<String>> moduleIdsByName = new TreeMap<>();
 
   private ModuleNames() {}
 
@@ -53,24 +59,24 @@ public final class ModuleNames {
 
   private static ModuleNames find(Modules modules, ParsedRepository repository) {
     ModuleNames names = new ModuleNames();
-    TreeMap<String, ConfigNode> applications = new TreeMap<>();
+    TreeMap<String, ConfigNode> springNamesByFolder = new TreeMap<>();
     for (SpringApplication application : repository.of(SpringApplication.class)) {
-      application.name().ifPresent(name -> applications.put(application.folder(), name));
+      application.name().ifPresent(name -> springNamesByFolder.put(application.folder(), name));
     }
     for (Module module : modules.startable()) {
-      Optional.ofNullable(applications.get(module.folder()))
+      Optional.ofNullable(springNamesByFolder.get(module.folder()))
           .ifPresent(name -> names.add(module, name.written(), name.place()));
       for (BuildModule build : module.builds()) {
         names.add(module, shortName(build), build.nameAt());
-        shortForms(build.name()).forEach(end -> names.add(module, end, build.nameAt()));
+        shortForms(build.name()).forEach(shortForm -> names.add(module, shortForm, build.nameAt()));
         for (String image : build.images()) {
           names.add(module, image.substring(image.lastIndexOf('/') + 1), build.nameAt());
         }
       }
-      if (!STRUCTURE.contains(key(module.folderName()))) {
+      if (!GENERIC_FOLDER_NAMES.contains(key(module.folderName()))) {
         names.add(module, module.folderName(), modules.startOf(module));
         shortForms(module.folderName())
-            .forEach(end -> names.add(module, end, modules.startOf(module)));
+            .forEach(shortForm -> names.add(module, shortForm, modules.startOf(module)));
       }
     }
     for (Module reactor : modules.all()) {
@@ -87,7 +93,7 @@ public final class ModuleNames {
   /** The images that are deployed and not built, without registry and tag. */
   private static Set<String> images(ParsedRepository repository) {
     Set<String> images = new TreeSet<>();
-    DeployedImage.all(repository).forEach(one -> images.add(one.baseName()));
+    DeployedImage.all(repository).forEach(deployed -> images.add(deployed.baseName()));
     for (ComposeProject project : repository.of(ComposeProject.class)) {
       project.services().stream()
           .filter(service -> service.build().isEmpty())
@@ -99,12 +105,12 @@ public final class ModuleNames {
 
   /** Names {@code Order.Worker.Consumer} after the image {@code order-worker-consumer}. */
   private void addHyphenatedImages(Modules modules, Set<String> images) {
-    Set<String> unowned = new TreeSet<>(images);
-    unowned.removeAll(owners.keySet());
+    Set<String> unownedImages = new TreeSet<>(images);
+    unownedImages.removeAll(moduleIdsByName.keySet());
     for (Module module : modules.startable()) {
       for (BuildModule build : module.builds()) {
         String image = key(build.name()).replace('.', '-');
-        if (unowned.contains(image)) {
+        if (unownedImages.contains(image)) {
           add(module, image, build.nameAt());
         }
       }
@@ -116,23 +122,23 @@ public final class ModuleNames {
    * before the name of another module. One such image may be a product: {@code kafka-ui}.
    */
   private void addPrefixedImages(Modules modules, Set<String> images) {
-    Map<String, Map<String, String>> byPrefix = new TreeMap<>();
+    Map<String, Map<String, String>> imagesByPrefixAndModule = new TreeMap<>();
     for (String image : images) {
       Matcher separator = SEPARATOR.matcher(image);
       while (owner(image).isEmpty() && separator.find()) {
         Optional<String> module = owner(image.substring(separator.end()));
         if (module.isPresent()) {
-          byPrefix
+          imagesByPrefixAndModule
               .computeIfAbsent(image.substring(0, separator.start()), unused -> new TreeMap<>())
               .put(module.get(), image);
           break;
         }
       }
     }
-    byPrefix.values().removeIf(found -> found.size() < 2);
+    imagesByPrefixAndModule.values().removeIf(imagesByModule -> imagesByModule.size() < 2);
     for (Module module : modules.startable()) {
-      byPrefix.values().stream()
-          .flatMap(found -> Stream.ofNullable(found.get(module.id())))
+      imagesByPrefixAndModule.values().stream()
+          .flatMap(imagesByModule -> Stream.ofNullable(imagesByModule.get(module.id())))
           .forEach(image -> add(module, image, modules.startOf(module)));
     }
   }
@@ -143,8 +149,8 @@ public final class ModuleNames {
         !reactor.folder().isEmpty()
             && !modules.isStartable(reactor.folder())
             && reactor.builds().stream().anyMatch(build -> build.packaging().equals("pom"));
-    List<Module> below = isReactor ? modules.startableBelow(reactor.folder()) : List.of();
-    return below.size() == 1 ? Optional.of(below.get(0)) : Optional.empty();
+    List<Module> applications = isReactor ? modules.startableBelow(reactor.folder()) : List.of();
+    return applications.size() == 1 ? Optional.of(applications.get(0)) : Optional.empty();
   }
 
   private void addReactor(Module module, Module reactor) {
@@ -154,11 +160,13 @@ public final class ModuleNames {
   /** Short forms of a dotted name: {@code shop-orders} for {@code org.example.shop.orders}. */
   private static List<String> shortForms(String name) {
     List<String> parts = List.of(name.split("\\.", -1));
-    List<String> found = new ArrayList<>();
+    List<String> forms = new ArrayList<>();
+    // Takes the last two and the last three parts. A name with a slash is a Go module path or an
+    // npm scope.
     for (int count = 2; count <= 3 && count < parts.size() && !name.contains("/"); count++) {
-      found.add(String.join("-", parts.subList(parts.size() - count, parts.size())));
+      forms.add(String.join("-", parts.subList(parts.size() - count, parts.size())));
     }
-    return found;
+    return forms;
   }
 
   /** The name without an npm scope or a module path. */
@@ -170,41 +178,43 @@ public final class ModuleNames {
 
   private void add(Module module, String text, SourceLocation at) {
     String name = text.strip();
+    // "$" and "@" mark unresolved placeholders, such as ${name} and Maven's @project.name@.
     if (name.isEmpty() || name.contains("$") || name.contains("@")) {
       return;
     }
-    owners.computeIfAbsent(key(name), unused -> new TreeSet<>()).add(module.id());
-    List<Written> written = byModule.computeIfAbsent(module.id(), unused -> new ArrayList<>());
-    if (written.stream().noneMatch(known -> key(known.text()).equals(key(name)))) {
-      written.add(new Written(name, at));
+    moduleIdsByName.computeIfAbsent(key(name), unused -> new TreeSet<>()).add(module.id());
+    List<Written> moduleNames =
+        namesByModule.computeIfAbsent(module.id(), unused -> new ArrayList<>());
+    if (moduleNames.stream().noneMatch(existing -> key(existing.text()).equals(key(name)))) {
+      moduleNames.add(new Written(name, at));
     }
   }
 
   List<Name> of(Module module) {
-    return byModule.getOrDefault(module.id(), List.of()).stream()
+    return namesByModule.getOrDefault(module.id(), List.of()).stream()
         .map(name -> new Name(name.text(), name.at(), owner(name.text()).isPresent()))
         .toList();
   }
 
   /** The id of the only module with this name. */
   public Optional<String> owner(String name) {
-    Set<String> found = owners.getOrDefault(key(name), Set.of());
-    return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
+    Set<String> moduleIds = moduleIdsByName.getOrDefault(key(name), Set.of());
+    return moduleIds.size() == 1 ? moduleIds.stream().findFirst() : Optional.empty();
   }
 
   /** The names of all modules, in lower case. */
   Set<String> all() {
-    return Set.copyOf(owners.keySet());
+    return Set.copyOf(moduleIdsByName.keySet());
   }
 
   /** The only module with this name, ignoring a suffix: {@code billing-service} for billing. */
   Optional<String> ownerOfShort(String name) {
-    Set<String> found = new TreeSet<>();
-    String stem = ROLE.matcher(key(name)).replaceFirst("");
-    for (String ending : ENDINGS) {
-      found.addAll(owners.getOrDefault(stem + ending, Set.of()));
+    Set<String> moduleIds = new TreeSet<>();
+    String stem = SERVICE_SUFFIX.matcher(key(name)).replaceFirst("");
+    for (String ending : SERVICE_SUFFIXES) {
+      moduleIds.addAll(moduleIdsByName.getOrDefault(stem + ending, Set.of()));
     }
-    return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
+    return moduleIds.size() == 1 ? moduleIds.stream().findFirst() : Optional.empty();
   }
 
   private static String key(String name) {

@@ -25,18 +25,18 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The modules of a repository by folder, and which of them can be started. */
 public final class Modules {
   private final TreeMap<String, Module> byFolder = new TreeMap<>();
-  private final TreeMap<String, SourceLocation> startable = new TreeMap<>();
+  private final TreeMap<String, SourceLocation> startEvidenceByFolder = new TreeMap<>();
 
   /** The folders of modules that cannot be started. */
   private final RepositoryArtifactIndex<String> libraries = new RepositoryArtifactIndex<>();
 
-  private final Map<String, List<Module>> librariesOf = new ConcurrentHashMap<>();
+  private final Map<String, List<Module>> librariesByFolder = new ConcurrentHashMap<>();
 
   /** The modules that use a library, by the library's folder. */
-  private final Map<String, List<Module>> usersOf = new HashMap<>();
+  private final Map<String, List<Module>> usersByLibrary = new HashMap<>();
 
   /** The folders of the transitive project dependencies of Gradle and .NET modules. */
-  private final Map<String, Set<String>> parts = new HashMap<>();
+  private final Map<String, Set<String>> projectReferencesByFolder = new HashMap<>();
 
   private final RepositorySnapshot snapshot;
   private final ModuleByCopiedArchive archives;
@@ -52,35 +52,37 @@ public final class Modules {
   }
 
   private static Modules find(ParsedRepository repository) {
-    TreeMap<String, List<BuildModule>> builds = new TreeMap<>();
+    TreeMap<String, List<BuildModule>> buildsByFolder = new TreeMap<>();
     for (BuildModule build : repository.of(BuildModule.class)) {
-      builds.computeIfAbsent(build.folder(), unused -> new ArrayList<>()).add(build);
+      buildsByFolder.computeIfAbsent(build.folder(), unused -> new ArrayList<>()).add(build);
     }
-    TreeMap<String, List<ApplicationAnnotation>> annotations = new TreeMap<>();
+    TreeMap<String, List<ApplicationAnnotation>> annotationsByFolder = new TreeMap<>();
     for (ApplicationAnnotation annotation : repository.of(ApplicationAnnotation.class)) {
-      annotations.computeIfAbsent(annotation.folder(), unused -> new ArrayList<>()).add(annotation);
+      annotationsByFolder
+          .computeIfAbsent(annotation.folder(), unused -> new ArrayList<>())
+          .add(annotation);
     }
     RepositorySnapshot snapshot = repository.snapshot();
-    ModuleByCopiedArchive archives = new ModuleByCopiedArchive(builds);
-    Map<String, SourceFile> elsewhere = archives.dockerfiles(snapshot.files());
+    ModuleByCopiedArchive archives = new ModuleByCopiedArchive(buildsByFolder);
+    Map<String, SourceFile> dockerfilesOutsideModules = archives.dockerfiles(snapshot.files());
     Modules modules = new Modules(snapshot, archives);
-    ModuleDependencies reactor = new ModuleDependencies(builds);
-    builds.forEach(
-        (folder, found) -> {
-          ModuleDependencies.Reached reached = reactor.reached(found);
-          modules.parts.put(folder, reached.folders());
+    ModuleDependencies dependencyResolver = new ModuleDependencies(buildsByFolder);
+    buildsByFolder.forEach(
+        (folder, folderBuilds) -> {
+          ModuleDependencies.Reached reached = dependencyResolver.reached(folderBuilds);
+          modules.projectReferencesByFolder.put(folder, reached.folders());
           modules.byFolder.put(
               folder,
               new Module(
                   folder,
-                  found,
+                  folderBuilds,
                   reached.dependencies(),
-                  annotations.getOrDefault(folder, List.of()),
+                  annotationsByFolder.getOrDefault(folder, List.of()),
                   snapshot
                       .file(RepositoryPath.join(folder, "Dockerfile"))
-                      .or(() -> Optional.ofNullable(elsewhere.get(folder)))));
+                      .or(() -> Optional.ofNullable(dockerfilesOutsideModules.get(folder)))));
         });
-    modules.findStartable(new ModulesThatStartServers(repository.files(), builds.keySet()));
+    modules.findStartable(new ModulesThatStartServers(repository.files(), buildsByFolder.keySet()));
     modules.findUsers();
     return modules;
   }
@@ -92,24 +94,27 @@ public final class Modules {
                 .startable()
                 .or(() -> NamedSpringApplications.at(module, snapshot))
                 .or(() -> servers.at(module))
-                .ifPresent(at -> startable.put(folder, at)));
-    Map<String, Set<String>> builtWith = builtWith();
-    Set<String> parts = new HashSet<>();
-    for (String folder : startable.keySet()) {
+                .ifPresent(evidence -> startEvidenceByFolder.put(folder, evidence)));
+    Map<String, Set<String>> dependentsByFolder = dependentApplications();
+    Set<String> foldersOfParts = new HashSet<>();
+    for (String folder : startEvidenceByFolder.keySet()) {
       Module module = Optional.ofNullable(byFolder.get(folder)).orElseThrow();
       // A nested front end belongs to its module, and a root package only starts the others.
-      boolean inside = startable.keySet().stream().anyMatch(other -> isInside(folder, other));
-      boolean around = folder.isEmpty() && startable.size() > 1;
-      boolean onlyNpm = module.builds().stream().allMatch(build -> build.tool() == BuildTool.NPM);
-      boolean part = onlyNpm && (inside || around);
-      if (module.dockerfile().isEmpty() && (part || runsInOthers(module, builtWith))) {
-        parts.add(folder);
+      boolean isNested =
+          startEvidenceByFolder.keySet().stream().anyMatch(other -> isInside(folder, other));
+      boolean isRootAboveOthers = folder.isEmpty() && startEvidenceByFolder.size() > 1;
+      boolean isOnlyNpm = module.builds().stream().allMatch(build -> build.tool() == BuildTool.NPM);
+      boolean isPartOfOther = isOnlyNpm && (isNested || isRootAboveOthers);
+      // A module with its own Dockerfile is deployed by itself in any case.
+      if (module.dockerfile().isEmpty()
+          && (isPartOfOther || runsInOthers(module, dependentsByFolder))) {
+        foldersOfParts.add(folder);
       }
     }
-    parts.forEach(startable::remove);
+    foldersOfParts.forEach(startEvidenceByFolder::remove);
     for (Module module : byFolder.values()) {
       for (BuildModule build : module.builds()) {
-        if (!startable.containsKey(module.folder())) {
+        if (!startEvidenceByFolder.containsKey(module.folder())) {
           libraries.add(build, module.folder());
         }
       }
@@ -119,13 +124,13 @@ public final class Modules {
   private void findUsers() {
     for (Module module : byFolder.values()) {
       for (Module used : librariesOf(module)) {
-        usersOf.computeIfAbsent(used.folder(), unused -> new ArrayList<>()).add(module);
+        usersByLibrary.computeIfAbsent(used.folder(), unused -> new ArrayList<>()).add(module);
       }
     }
   }
 
   /** The folders of the applications that depend on another application, by its folder. */
-  private Map<String, Set<String>> builtWith() {
+  private Map<String, Set<String>> dependentApplications() {
     RepositoryArtifactIndex<String> applications = new RepositoryArtifactIndex<>();
     for (Module module : startable()) {
       module.builds().forEach(build -> applications.add(build, module.folder()));
@@ -145,20 +150,23 @@ public final class Modules {
    * Whether a module is a library: several applications depend on it, or one does and only a plugin
    * suggests that it starts.
    */
-  private boolean runsInOthers(Module module, Map<String, Set<String>> builtWith) {
-    Set<String> folders = new HashSet<>(builtWith.getOrDefault(module.folder(), Set.of()));
+  private boolean runsInOthers(Module module, Map<String, Set<String>> dependentsByFolder) {
+    Set<String> dependentFolders =
+        new HashSet<>(dependentsByFolder.getOrDefault(module.folder(), Set.of()));
     if (isDotnet(module)) {
       return false; // the project type decides, not the references to it
     }
-    for (String other : startable.keySet()) {
-      if (parts.getOrDefault(other, Set.of()).contains(module.folder())) {
-        folders.add(other);
+    for (String other : startEvidenceByFolder.keySet()) {
+      if (projectReferencesByFolder.getOrDefault(other, Set.of()).contains(module.folder())) {
+        dependentFolders.add(other);
       }
     }
-    folders.remove(module.folder());
-    return folders.size() > 1
+    dependentFolders.remove(module.folder());
+    return dependentFolders.size() > 1
         || (!module.hasMain()
-            && folders.stream().flatMap(folder -> in(folder).stream()).anyMatch(Module::hasMain));
+            && dependentFolders.stream()
+                .flatMap(folder -> in(folder).stream())
+                .anyMatch(Module::hasMain));
   }
 
   private static boolean isDotnet(Module module) {
@@ -171,11 +179,11 @@ public final class Modules {
   }
 
   Optional<Module> nearest(SourceFile file) {
-    String at = file.folder();
-    while (!at.isEmpty() && !byFolder.containsKey(at)) {
-      at = RepositoryPath.folder(at);
+    String folder = file.folder();
+    while (!folder.isEmpty() && !byFolder.containsKey(folder)) {
+      folder = RepositoryPath.folder(folder);
     }
-    return in(at);
+    return in(folder);
   }
 
   private static boolean isInside(String folder, String other) {
@@ -194,24 +202,25 @@ public final class Modules {
 
   /** The modules that can be started, sorted by folder. */
   public List<Module> startable() {
-    return startable.keySet().stream().flatMap(folder -> in(folder).stream()).toList();
+    return startEvidenceByFolder.keySet().stream().flatMap(folder -> in(folder).stream()).toList();
   }
 
   /** The startable modules below a folder. */
   List<Module> startableBelow(String folder) {
-    return startable.subMap(folder + "/", folder + (char) ('/' + 1)).keySet().stream()
+    // The character after '/' is the exclusive upper bound of all paths that start with "folder/".
+    return startEvidenceByFolder.subMap(folder + "/", folder + (char) ('/' + 1)).keySet().stream()
         .flatMap(below -> in(below).stream())
         .toList();
   }
 
   /** The repository's own libraries that a module depends on. */
   public List<Module> librariesOf(Module module) {
-    return librariesOf.computeIfAbsent(module.folder(), unused -> findLibraries(module));
+    return librariesByFolder.computeIfAbsent(module.folder(), unused -> findLibraries(module));
   }
 
   /** The modules that depend on a library, sorted by folder. */
   public List<Module> usersOf(String library) {
-    return usersOf.getOrDefault(library, List.of());
+    return usersByLibrary.getOrDefault(library, List.of());
   }
 
   private List<Module> findLibraries(Module module) {
@@ -219,7 +228,7 @@ public final class Modules {
     for (Dependency dependency : module.dependencies()) {
       folders.addAll(libraries.matching(dependency.coordinate()));
     }
-    parts.getOrDefault(module.folder(), Set.of()).stream()
+    projectReferencesByFolder.getOrDefault(module.folder(), Set.of()).stream()
         .filter(folder -> !isStartable(folder))
         .forEach(folders::add);
     return folders.stream().flatMap(folder -> in(folder).stream()).toList();
@@ -231,7 +240,7 @@ public final class Modules {
    */
   public Optional<Module> builtInto(ComposeBuild build) {
     Optional<String> context = build.context().text();
-    Optional<String> copied =
+    Optional<String> archiveModule =
         build
             .dockerfile()
             .flatMap(snapshot::file)
@@ -239,23 +248,31 @@ public final class Modules {
             .flatMap(file -> context.flatMap(folder -> archives.folder(file, folder)))
             .filter(this::isStartable);
     // A context above the module gives the build access to sibling libraries.
-    Optional<String> beside =
+    Optional<String> dockerfileModule =
         build
             .dockerfile()
             .map(RepositoryPath::folder)
             .filter(
-                folder -> context.filter(at -> at.isEmpty() || isInside(folder, at)).isPresent())
+                folder ->
+                    context
+                        .filter(
+                            contextFolder ->
+                                contextFolder.isEmpty() || isInside(folder, contextFolder))
+                        .isPresent())
             .filter(this::isStartable);
-    return copied.or(() -> beside).or(() -> context.filter(this::isStartable)).flatMap(this::in);
+    return archiveModule
+        .or(() -> dockerfileModule)
+        .or(() -> context.filter(this::isStartable))
+        .flatMap(this::in);
   }
 
   /** Whether the module of that folder can be started. */
   public boolean isStartable(String folder) {
-    return startable.containsKey(folder);
+    return startEvidenceByFolder.containsKey(folder);
   }
 
   /** Where the repository shows that a startable module can be started. */
   SourceLocation startOf(Module module) {
-    return Optional.ofNullable(startable.get(module.folder())).orElseThrow();
+    return Optional.ofNullable(startEvidenceByFolder.get(module.folder())).orElseThrow();
   }
 }

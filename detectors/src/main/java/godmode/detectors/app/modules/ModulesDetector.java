@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 @AutoService(Detector.class)
 public final class ModulesDetector implements Detector {
   /** Server types, the most specific first. */
-  private static final List<ComponentType> SERVERS =
+  private static final List<ComponentType> SERVER_TYPES =
       List.of(
           ComponentType.DISCOVERY,
           ComponentType.CONFIG_SERVER,
@@ -50,18 +50,21 @@ public final class ModulesDetector implements Detector {
           ComponentType.METRICS);
 
   /** Words in the names of gateways. */
-  private static final Pattern EDGE =
+  private static final Pattern GATEWAY_NAME =
       Pattern.compile("(?i)gateway|edge|proxy|router|ingress|zuul|(^|[-_.])gw([-_.]|$)");
 
   /**
    * Route settings. A gateway library alone makes no gateway, because dependencies and annotations
    * get copied: the module also needs a route or a gateway's name.
    */
-  private static final Pattern ROUTE =
+  private static final Pattern ROUTE_SETTING =
       Pattern.compile(
           "^zuul\\.routes\\.|^spring\\.cloud\\.gateway\\.(.+\\.)?(routes\\[|discovery\\.locator)");
 
-  private static final Pattern OWN_DATA =
+  /**
+   * Matches a Spring Data dependency, which suggests a service with its own data and not a gateway.
+   */
+  private static final Pattern DATA_ACCESS_LIBRARY =
       Pattern.compile(".*:(spring-boot-starter-data-(jpa|rest|mongodb|neo4j)|spring-data-\\w+).*");
 
   @Override
@@ -73,60 +76,69 @@ public final class ModulesDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     Modules modules = Modules.of(repository);
     ModuleNames names = ModuleNames.of(modules, repository);
-    Set<String> routing = routing(repository);
+    Set<String> foldersWithRoutes = foldersWithRoutes(repository);
     ModulesMountedIntoContainers.report(repository, id(), sink);
     for (Module module : modules.startable()) {
+      // A module that several different containers run is reported as those containers.
       if (ContainersBuiltFromModule.of(repository).isSplit(module)) {
         continue;
       }
-      EvidenceSink.Scoped out =
+      EvidenceSink.Scoped moduleSink =
           sink.of(
               id(),
               new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
-      SourceLocation at = modules.startOf(module);
-      boolean routes =
-          routing.contains(module.folder())
-              || names.of(module).stream().anyMatch(name -> EDGE.matcher(name.text()).find());
+      SourceLocation startEvidence = modules.startOf(module);
+      boolean looksLikeGateway =
+          foldersWithRoutes.contains(module.folder())
+              || names.of(module).stream()
+                  .anyMatch(name -> GATEWAY_NAME.matcher(name.text()).find());
       Optional<Server> server =
           server(module, catalog)
               .filter(
-                  found ->
-                      routes
-                          || found.technology().type() != ComponentType.GATEWAY
-                          || (found.stated() && !module.dependsOn(OWN_DATA)));
+                  candidate ->
+                      looksLikeGateway
+                          || candidate.technology().type() != ComponentType.GATEWAY
+                          || (candidate.stated() && !module.dependsOn(DATA_ACCESS_LIBRARY)));
       Optional<String> framework = framework(module, catalog);
-      out.stated(
+      moduleSink.stated(
           new ComponentSeen(
               module.id(),
               server.isPresent() ? Optional.empty() : Optional.of(ComponentType.SERVICE),
               server.isPresent() ? Optional.empty() : framework,
               ExistenceEvidenceKind.BUILT),
-          at);
-      server.ifPresent(found -> found.report(module, out));
+          startEvidence);
+      server.ifPresent(detected -> detected.report(module, moduleSink));
       for (ModuleNames.Name name : names.of(module)) {
+        // A name that several modules share must not merge them.
         if (name.unique()) {
-          out.stated(new SameAs(module.id(), name.text()), name.at());
+          moduleSink.stated(new SameAs(module.id(), name.text()), name.at());
         } else {
-          out.stated(new CalledAlso(module.id(), name.text()), name.at());
+          moduleSink.stated(new CalledAlso(module.id(), name.text()), name.at());
         }
       }
     }
   }
 
   /** The folders of applications whose settings route requests to others. */
-  private static Set<String> routing(ParsedRepository repository) {
+  private static Set<String> foldersWithRoutes(ParsedRepository repository) {
     Set<String> folders = new TreeSet<>();
     for (SpringApplication application : repository.of(SpringApplication.class)) {
       SpringConfiguration settings =
           application.view(
               new SpringApplication.Activation(List.copyOf(application.profiles()), Map.of()));
-      if (settings.settings().stream().anyMatch(s -> ROUTE.matcher(s.key()).find())) {
+      if (settings.settings().stream()
+          .anyMatch(setting -> ROUTE_SETTING.matcher(setting.key()).find())) {
         folders.add(application.folder());
       }
     }
     return folders;
   }
 
+  /**
+   * An infrastructure server that a module is.
+   *
+   * @param stated true if an annotation shows it, false if it is inferred from a dependency
+   */
   private record Server(Technology technology, SourceLocation at, boolean stated) {
     void report(Module module, EvidenceSink.Scoped sink) {
       ComponentSeen claim =
@@ -144,17 +156,18 @@ public final class ModulesDetector implements Detector {
   }
 
   private static Optional<Server> server(Module module, TechnologyLookup catalog) {
-    for (ComponentType type : SERVERS) {
-      Optional<Server> found =
-          annotated(module, catalog, type).or(() -> depending(module, catalog, type));
-      if (found.isPresent()) {
-        return found;
+    for (ComponentType type : SERVER_TYPES) {
+      Optional<Server> server =
+          serverByAnnotation(module, catalog, type)
+              .or(() -> serverByDependency(module, catalog, type));
+      if (server.isPresent()) {
+        return server;
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<Server> annotated(
+  private static Optional<Server> serverByAnnotation(
       Module module, TechnologyLookup catalog, ComponentType type) {
     for (ApplicationAnnotation annotation : module.annotations()) {
       for (FingerprintMatch match : catalog.byAnnotation(annotation.name())) {
@@ -167,18 +180,21 @@ public final class ModulesDetector implements Detector {
   }
 
   /** Finds a server by its dependency, unless it needs an annotation that the code lacks. */
-  private static Optional<Server> depending(
+  private static Optional<Server> serverByDependency(
       Module module, TechnologyLookup catalog, ComponentType type) {
     for (BuildModule build : module.builds()) {
       for (Dependency dependency : build.runtimeDependencies()) {
         for (FingerprintMatch match : byDependency(catalog, build.tool(), dependency)) {
           Technology technology = match.technology();
-          boolean server = match.side() == ConnectionSide.SERVER && match.strong();
-          boolean annotated = !technology.fingerprints().serverAnnotations().isEmpty();
-          boolean sourcesSeen = !module.annotations().isEmpty();
-          boolean byAnnotationOnly =
-              annotated && sourcesSeen && !dependency.coordinate().endsWith("authorization-server");
-          if (server && technology.type() == type && !byAnnotationOnly) {
+          boolean isServerLibrary = match.side() == ConnectionSide.SERVER && match.strong();
+          boolean hasServerAnnotation = !technology.fingerprints().serverAnnotations().isEmpty();
+          boolean areSourcesRead = !module.annotations().isEmpty();
+          // Spring Authorization Server is enabled without an annotation.
+          boolean needsMissingAnnotation =
+              hasServerAnnotation
+                  && areSourcesRead
+                  && !dependency.coordinate().endsWith("authorization-server");
+          if (isServerLibrary && technology.type() == type && !needsMissingAnnotation) {
             return Optional.of(new Server(technology, dependency.at(), false));
           }
         }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Joins a module with the Compose service that mounts it into the image of a language runtime. */
 final class ModulesMountedIntoContainers {
-  private static final Pattern RUNTIME =
+  private static final Pattern RUNTIME_IMAGE =
       Pattern.compile(
           "node|bun|deno|python|ruby|php|golang|rust|elixir|maven|gradle|openjdk|eclipse-temurin"
               + "|amazoncorretto|sdk|aspnet");
@@ -27,7 +27,8 @@ final class ModulesMountedIntoContainers {
     boolean isRuntime =
         service
             .image()
-            .filter(image -> RUNTIME.matcher(DeployedImage.baseName(image.written())).matches())
+            .filter(
+                image -> RUNTIME_IMAGE.matcher(DeployedImage.baseName(image.written())).matches())
             .isPresent();
     if (!isRuntime || service.build().isPresent() || service.isJob()) {
       return Optional.empty();
@@ -37,6 +38,7 @@ final class ModulesMountedIntoContainers {
             .filter(mount -> mount.type().equals("bind"))
             .flatMap(mount -> RepositoryPath.resolve(mount.folder(), mount.source()).stream())
             .filter(modules::isStartable)
+            // A mount of the whole repository identifies a module only if there is no other.
             .filter(folder -> !folder.isEmpty() || modules.startable().size() == 1)
             .distinct()
             .toList();
@@ -54,9 +56,9 @@ final class ModulesMountedIntoContainers {
         of(service, Modules.of(repository))
             .map(module -> new SameAs(service.name(), module.id()))
             .ifPresent(
-                same ->
+                sameAs ->
                     sink.of(detector, source)
-                        .inferred(same, service.image().orElseThrow().place()));
+                        .inferred(sameAs, service.image().orElseThrow().place()));
       }
     }
   }

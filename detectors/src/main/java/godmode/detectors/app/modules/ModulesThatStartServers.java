@@ -44,6 +44,10 @@ final class ModulesThatStartServers {
           BuildTool.COMPOSER,
           new Sign("(.*/)?public/index\\.php", "autoload"));
 
+  /**
+   * Matches the paths of code that is not the application, such as {@code examples/server.js} and
+   * {@code test_api.py}.
+   */
   private static final Pattern NOT_RUN =
       Pattern.compile(
           "(?i)(.*/)?(tests?|spec|__tests__|e2e|mocks?|docs?|examples?|samples?|fixtures|testdata|hack"
@@ -51,8 +55,11 @@ final class ModulesThatStartServers {
               + "|(.*/)?test_[^/]*");
 
   private static final Pattern GO_MAIN = Pattern.compile("(?m)^package main\\b");
-  private static final long SIZE_MAX = 100_000;
+  private static final long MAX_FILE_BYTES = 100_000;
 
+  /**
+   * What shows a server in one language: the paths of the files to search, and the code to find.
+   */
   private record Sign(Pattern file, Pattern code) {
     Sign(String path, String code) {
       this(Pattern.compile(path), Pattern.compile(code));
@@ -60,12 +67,12 @@ final class ModulesThatStartServers {
   }
 
   private final FileIndex files;
-  private final Set<String> folders;
+  private final Set<String> moduleFolders;
   private final List<SourceFile> dockerfiles;
 
-  ModulesThatStartServers(FileIndex files, Set<String> folders) {
+  ModulesThatStartServers(FileIndex files, Set<String> moduleFolders) {
     this.files = files;
-    this.folders = folders;
+    this.moduleFolders = moduleFolders;
     this.dockerfiles =
         files.below("").stream()
             .filter(file -> file.name().toLowerCase(Locale.ROOT).contains("dockerfile"))
@@ -76,9 +83,13 @@ final class ModulesThatStartServers {
   Optional<SourceLocation> at(Module module) {
     for (BuildModule build : module.builds()) {
       Sign sign = SIGNS.get(build.tool());
-      if (sign != null && !module.isForTests() && !mayBeInImage(module) && !isUsed(build)) {
+      if (sign != null
+          && !module.isForTests()
+          && !mayBeInImage(module)
+          && !isPackageOrWorkspaceRoot(build)) {
         List<SourceFile> sources = sources(module, sign);
-        if (build.tool() != BuildTool.GO || mainPackages(sources) == 1) {
+        // A Go module with several main packages is not one application.
+        if (build.tool() != BuildTool.GO || countMainPackages(sources) == 1) {
           return sources.stream()
               .filter(file -> sign.code().matcher(file.text().orElse("")).find())
               .map(file -> SourceLocation.startOf(file.path()))
@@ -90,39 +101,43 @@ final class ModulesThatStartServers {
   }
 
   /** Installable packages and workspace roots are not servers. */
-  private boolean isUsed(BuildModule build) {
+  private boolean isPackageOrWorkspaceRoot(BuildModule build) {
     return build.packaging().equals("workspaces")
         || files.has(RepositoryPath.join(build.folder(), "setup.py"));
   }
 
+  /**
+   * Whether a Dockerfile outside the module may build it: one in a folder above it, or one that
+   * mentions it.
+   */
   private boolean mayBeInImage(Module module) {
-    String own = module.folder() + "/";
+    String modulePrefix = module.folder() + "/";
     return dockerfiles.stream()
-        .filter(file -> !file.path().startsWith(own))
+        .filter(file -> !file.path().startsWith(modulePrefix))
         .anyMatch(
             file ->
                 file.folder().isEmpty()
-                    || own.startsWith(file.folder() + "/")
+                    || modulePrefix.startsWith(file.folder() + "/")
                     || file.text().orElse("").contains(module.folderName()));
   }
 
   private List<SourceFile> sources(Module module, Sign sign) {
     return files.below(module.folder()).stream()
-        .filter(file -> file.size() <= SIZE_MAX && sign.file().matcher(file.path()).matches())
-        .filter(file -> nearest(file).equals(module.folder()))
+        .filter(file -> file.size() <= MAX_FILE_BYTES && sign.file().matcher(file.path()).matches())
+        .filter(file -> nearestModuleFolder(file).equals(module.folder()))
         .filter(file -> !NOT_RUN.matcher(file.path()).matches())
         .toList();
   }
 
-  private String nearest(SourceFile file) {
-    String at = file.folder();
-    while (!at.isEmpty() && !folders.contains(at)) {
-      at = RepositoryPath.folder(at);
+  private String nearestModuleFolder(SourceFile file) {
+    String folder = file.folder();
+    while (!folder.isEmpty() && !moduleFolders.contains(folder)) {
+      folder = RepositoryPath.folder(folder);
     }
-    return at;
+    return folder;
   }
 
-  private static long mainPackages(List<SourceFile> sources) {
+  private static long countMainPackages(List<SourceFile> sources) {
     return sources.stream()
         .filter(file -> GO_MAIN.matcher(file.text().orElse("")).find())
         .map(SourceFile::folder)

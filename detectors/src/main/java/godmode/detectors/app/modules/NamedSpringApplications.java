@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 final class NamedSpringApplications {
   private static final Pattern ACTUATOR = Pattern.compile(".*spring-boot-starter-actuator.*");
 
-  private static final Pattern NAME =
+  /**
+   * Finds {@code spring.application.name} as a property, or as nested YAML keys within 200 lines.
+   */
+  private static final Pattern APPLICATION_NAME =
       Pattern.compile(
           "(?m)^spring\\.application\\.name\\s*[=:]"
               + "|^spring:[ \\t]*\\R(?:[ \\t].*\\R){0,200}?[ \\t]+application:[ \\t]*\\R[ \\t]+name:");
@@ -24,15 +27,17 @@ final class NamedSpringApplications {
 
   /** Where the configuration is; empty for libraries, parents and tests. */
   static Optional<SourceLocation> at(Module module, RepositorySnapshot snapshot) {
-    boolean parent =
+    boolean isParentOrTest =
         module.builds().stream().anyMatch(build -> build.packaging().equals("pom"))
             || module.isForTests();
-    return parent || !module.dependsOn(ACTUATOR)
+    return isParentOrTest || !module.dependsOn(ACTUATOR)
         ? Optional.empty()
         : FILES.stream()
             .map(name -> RepositoryPath.join(module.folder(), "src/main/resources/" + name))
             .flatMap(path -> snapshot.file(path).stream())
-            .filter(file -> file.text().filter(text -> NAME.matcher(text).find()).isPresent())
+            .filter(
+                file ->
+                    file.text().filter(text -> APPLICATION_NAME.matcher(text).find()).isPresent())
             .map(SourceFile::path)
             .map(SourceLocation::startOf)
             .findFirst();

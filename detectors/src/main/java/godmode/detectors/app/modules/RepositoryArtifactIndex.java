@@ -26,17 +26,17 @@ final class RepositoryArtifactIndex<T> {
     int colon = coordinate.lastIndexOf(':');
     String group = coordinate.substring(0, Math.max(0, colon));
     return byName.getOrDefault(coordinate.substring(colon + 1), List.of()).stream()
-        .filter(entry -> isSame(entry.group(), group))
+        .filter(entry -> mayBeSameGroup(entry.group(), group))
         .map(Entry::value)
         .toList();
   }
 
   /** Whether two groups may be equal; an unknown group matches any. */
-  private static boolean isSame(String one, String other) {
-    return one.equals(other) || isOpen(one) || isOpen(other);
+  private static boolean mayBeSameGroup(String group, String otherGroup) {
+    return group.equals(otherGroup) || isUnknown(group) || isUnknown(otherGroup);
   }
 
-  private static boolean isOpen(String group) {
+  private static boolean isUnknown(String group) {
     return group.isEmpty() || group.contains("${");
   }
 }

@@ -45,24 +45,29 @@ public final class RootDockerfileImage {
       return Optional.empty();
     }
     ModuleNames names = ModuleNames.of(modules, repository);
-    Map<String, Set<String>> workloads = new HashMap<>();
-    for (DeployedImage one : DeployedImage.all(repository)) {
-      if (catalog.byImage(one.image()).isEmpty()
-          && catalog.byImageName(one.image()).isEmpty()
-          && names.owner(one.workload()).isEmpty()
-          && deployments.moduleOf(one.baseName()).isEmpty()) {
-        workloads.computeIfAbsent(one.baseName(), unused -> new HashSet<>()).add(one.workload());
+    Map<String, Set<String>> workloadsByImage = new HashMap<>();
+    for (DeployedImage deployed : DeployedImage.all(repository)) {
+      if (catalog.byImage(deployed.image()).isEmpty()
+          && catalog.byImageName(deployed.image()).isEmpty()
+          && names.owner(deployed.workload()).isEmpty()
+          && deployments.moduleOf(deployed.baseName()).isEmpty()) {
+        workloadsByImage
+            .computeIfAbsent(deployed.baseName(), unused -> new HashSet<>())
+            .add(deployed.workload());
       }
     }
     List<String> candidates =
-        workloads.entrySet().stream()
-            .filter(image -> workloads.size() == 1 || areScripts(image.getValue(), repository))
+        workloadsByImage.entrySet().stream()
+            .filter(
+                image ->
+                    workloadsByImage.size() == 1
+                        || isAnyNamedAfterScript(image.getValue(), repository))
             .map(Map.Entry::getKey)
             .toList();
     return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
   }
 
-  private static boolean areScripts(Set<String> workloads, ParsedRepository repository) {
+  private static boolean isAnyNamedAfterScript(Set<String> workloads, ParsedRepository repository) {
     return workloads.stream()
         .anyMatch(
             workload ->

@@ -13,11 +13,14 @@ import java.util.stream.Stream;
 
 /** Checks whether the files of an application mention a setting. */
 public final class SettingMentionSearch {
+
+  /** Matches the paths of code, configuration, templates and Dockerfiles. */
   private static final Pattern SOURCES =
       Pattern.compile(
           "(?i).*\\.(java|kt|kts|groovy|scala|js|mjs|cjs|ts|tsx|jsx|vue|py|go|rb|php|rs|cs|ex|exs"
               + "|ya?ml|properties|toml|json|conf|cfg|ini|sh|html|template|tpl)|(.*/)?Dockerfile[^/]*");
 
+  /** Matches the paths of program code only. */
   private static final Pattern CODE =
       Pattern.compile(
           "(?i).*\\.(java|kt|groovy|scala|js|mjs|cjs|jsx|ts|tsx|vue|py|go|rb|php|rs|cs|exs?)");
@@ -29,16 +32,20 @@ public final class SettingMentionSearch {
               + SOURCES.pattern()
               + ")");
 
+  /** Matches the paths of tests, such as {@code tests/db.py} and {@code db.spec.ts}. */
   private static final Pattern TEST =
       Pattern.compile("(.*/)?(tests?|__tests__|e2e)/.*|.*[._-](test|spec)\\.\\w+");
 
-  /** Variables that a framework or an agent reads without the application naming them. */
-  private static final Pattern FRAMEWORK =
+  /**
+   * Matches variables that a framework or an agent reads without the application naming them, such
+   * as {@code SPRING_DATASOURCE_URL} and .NET's {@code ConnectionStrings__Orders}.
+   */
+  private static final Pattern FRAMEWORK_VARIABLE =
       Pattern.compile(
           "(?i)(SPRING|QUARKUS|MICRONAUT|EUREKA|MANAGEMENT|ZUUL|SECURITY|OTEL|JAEGER|DD|NEXTAUTH"
               + "|JAVA|HTTPS?)_.*|.*(__|\\.).*");
 
-  private static final long SIZE_MAX = 300_000;
+  private static final long MAX_FILE_BYTES = 300_000;
 
   /** In a larger application, every setting counts as mentioned. */
   private static final int CHARACTERS_MAX = 6_000_000;
@@ -50,7 +57,8 @@ public final class SettingMentionSearch {
   private record Texts(List<Text> all, Map<String, Boolean> mentions) {
     boolean mention(String name) {
       return mentions.computeIfAbsent(
-          fold(name), wanted -> all.stream().anyMatch(text -> text.folded.contains(wanted)));
+          fold(name),
+          foldedName -> all.stream().anyMatch(text -> text.folded.contains(foldedName)));
     }
 
     boolean lack(String name) {
@@ -59,7 +67,7 @@ public final class SettingMentionSearch {
   }
 
   private final ParsedRepository repository;
-  private final Map<String, Texts> texts = new ConcurrentHashMap<>();
+  private final Map<String, Texts> textsBySearch = new ConcurrentHashMap<>();
 
   private SettingMentionSearch(ParsedRepository repository) {
     this.repository = repository;
@@ -74,10 +82,10 @@ public final class SettingMentionSearch {
    * Whether an application has code, and none of its files mentions a name in any spelling, such as
    * {@code DATABASE_URL} or {@code databaseUrl}.
    *
-   * @param except the file that sets it
+   * @param excludedFile the file that sets it
    */
-  public boolean isUnused(String folder, String name, String except) {
-    return texts(folder, except, SOURCES).lack(name);
+  public boolean isUnused(String folder, String name, String excludedFile) {
+    return texts(folder, excludedFile, SOURCES).lack(name);
   }
 
   /** The same for code alone, because configuration is repeated for each environment. */
@@ -89,19 +97,20 @@ public final class SettingMentionSearch {
    * Whether an application reads other addresses by their exact names, and never mentions this
    * variable. The first condition excludes applications that bind variables by convention.
    *
-   * @param except the file that sets the variables
-   * @param others the names of the other addresses that the application is given
+   * @param excludedFile the file that sets the variables
+   * @param otherAddressNames the names of the other addresses that the application is given
    */
-  public boolean isIgnored(Module module, String variable, String except, List<String> others) {
-    if (others.isEmpty() || FRAMEWORK.matcher(variable).matches()) {
+  public boolean isIgnored(
+      Module module, String variable, String excludedFile, List<String> otherAddressNames) {
+    if (otherAddressNames.isEmpty() || FRAMEWORK_VARIABLE.matcher(variable).matches()) {
       return false;
     }
     List<Texts> sources =
-        folders(module).stream().map(folder -> texts(folder, except, READERS)).toList();
+        folders(module).stream().map(folder -> texts(folder, excludedFile, READERS)).toList();
     return sources.stream().noneMatch(it -> it.mention(variable))
         && sources.stream()
             .flatMap(it -> it.all().stream())
-            .anyMatch(text -> others.stream().anyMatch(text.written()::contains));
+            .anyMatch(text -> otherAddressNames.stream().anyMatch(text.written()::contains));
   }
 
   /** The folders of a module and its libraries. */
@@ -111,34 +120,34 @@ public final class SettingMentionSearch {
         .toList();
   }
 
-  private Texts texts(String folder, String except, Pattern read) {
-    return texts.computeIfAbsent(
-        String.join("\n", folder, except, read.pattern()),
-        unused -> new Texts(find(folder, except, read), new ConcurrentHashMap<>()));
+  private Texts texts(String folder, String excludedFile, Pattern pathPattern) {
+    return textsBySearch.computeIfAbsent(
+        String.join("\n", folder, excludedFile, pathPattern.pattern()),
+        unused -> new Texts(find(folder, excludedFile, pathPattern), new ConcurrentHashMap<>()));
   }
 
   /** Empty if the folder has no code, or too much. */
-  private List<Text> find(String folder, String except, Pattern read) {
-    String start = folder.isEmpty() ? "" : folder + "/";
-    List<Text> found = new ArrayList<>();
-    boolean code = false;
-    long size = 0;
+  private List<Text> find(String folder, String excludedFile, Pattern pathPattern) {
+    String folderPrefix = folder.isEmpty() ? "" : folder + "/";
+    List<Text> texts = new ArrayList<>();
+    boolean hasCode = false;
+    long totalSize = 0;
     for (SourceFile file : repository.files().below(folder)) {
       String path = file.path();
-      if (!path.equals(except)
-          && file.size() <= SIZE_MAX
-          && read.matcher(path).matches()
-          && !TEST.matcher(path.substring(start.length())).matches()) {
-        code |= CODE.matcher(path).matches();
-        size += file.size();
-        if (size > CHARACTERS_MAX) {
+      if (!path.equals(excludedFile)
+          && file.size() <= MAX_FILE_BYTES
+          && pathPattern.matcher(path).matches()
+          && !TEST.matcher(path.substring(folderPrefix.length())).matches()) {
+        hasCode |= CODE.matcher(path).matches();
+        totalSize += file.size();
+        if (totalSize > CHARACTERS_MAX) {
           return List.of();
         }
         String text = file.text().orElse("");
-        found.add(new Text(text, fold(text)));
+        texts.add(new Text(text, fold(text)));
       }
     }
-    return code ? List.copyOf(found) : List.of();
+    return hasCode ? List.copyOf(texts) : List.of();
   }
 
   private static String fold(String text) {

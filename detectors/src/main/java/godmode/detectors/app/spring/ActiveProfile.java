@@ -16,10 +16,16 @@ import java.util.stream.Stream;
 
 /** Finds the profile of a container that does not name one in {@code SPRING_PROFILES_ACTIVE}. */
 final class ActiveProfile {
-  private static final Pattern OPTION =
+
+  /**
+   * Finds {@code -Dspring.profiles.active=prod} or {@code ENV SPRING_PROFILES_ACTIVE prod} outside
+   * a comment; group 1 is the value.
+   */
+  private static final Pattern PROFILE_OPTION =
       Pattern.compile(
           "(?m)^[^#\\n]{0,500}?(?:spring\\.profiles\\.active=|SPRING_PROFILES_ACTIVE[= ])[\"']?([\\w$,{}-]+)");
 
+  /** Finds the host of a URL such as {@code jdbc:mysql://db:3306/shop} as group 1. */
   private static final Pattern HOST = Pattern.compile("//([\\w.-]+)");
 
   private ActiveProfile() {}
@@ -30,31 +36,40 @@ final class ActiveProfile {
    * deployed, and otherwise unknown.
    */
   static Optional<ApplicationProfile> of(
-      ApplicationProfile given, List<ApplicationProfile> all, ParsedRepository repository) {
-    List<ApplicationProfile> others =
-        all.stream()
-            .filter(it -> it.module().id().equals(given.module().id()) && it.base().isPresent())
+      ApplicationProfile profile,
+      List<ApplicationProfile> allProfiles,
+      ParsedRepository repository) {
+    // Only the configuration of a named profile has a base.
+    List<ApplicationProfile> namedProfiles =
+        allProfiles.stream()
+            .filter(it -> it.module().id().equals(profile.module().id()) && it.base().isPresent())
             .toList();
-    Optional<String> written =
-        DeployedModuleSettings.of(repository, Modules.of(repository)).of(given.module()).stream()
-            .filter(it -> it.environment().equals(given.environment()))
+    Optional<String> profileOption =
+        DeployedModuleSettings.of(repository, Modules.of(repository)).of(profile.module()).stream()
+            .filter(it -> it.environment().equals(profile.environment()))
             .findFirst()
             .map(DeployedModuleSettings.Deployment::activation)
-            .filter(it -> it.profiles().isEmpty() && given.base().isEmpty() && !others.isEmpty())
-            .flatMap(it -> written(it.variables(), given.module()));
-    if (written.isEmpty()) {
-      return Optional.of(given);
+            // The search is needed only if the deployment names no profile and there are profiles
+            // to choose from.
+            .filter(
+                it ->
+                    it.profiles().isEmpty() && profile.base().isEmpty() && !namedProfiles.isEmpty())
+            .flatMap(it -> findProfileOption(it.variables(), profile.module()));
+    if (profileOption.isEmpty()) {
+      return Optional.of(profile);
     }
-    if (written.get().contains("$")) {
-      List<ApplicationProfile> fitting =
-          others.stream().filter(it -> hasDeployedDatabase(it, repository)).toList();
-      return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
+    if (profileOption.get().contains("$")) {
+      List<ApplicationProfile> withDeployedDatabase =
+          namedProfiles.stream().filter(it -> hasDeployedDatabase(it, repository)).toList();
+      return withDeployedDatabase.size() == 1
+          ? Optional.of(withDeployedDatabase.get(0))
+          : Optional.empty();
     }
-    List<String> names = List.of(written.get().split(",", -1));
-    return others.stream()
+    List<String> names = List.of(profileOption.get().split(",", -1));
+    return namedProfiles.stream()
         .filter(it -> !Collections.disjoint(it.configuration().profiles(), names))
         .findFirst()
-        .or(() -> Optional.of(given));
+        .or(() -> Optional.of(profile));
   }
 
   /** Whether it is only a profile, and every deployment of its application names other ones. */
@@ -66,15 +81,18 @@ final class ActiveProfile {
         && deployments.stream().noneMatch(it -> it.activation().profiles().isEmpty());
   }
 
-  private static Optional<String> written(Map<String, ConfigNode> variables, Module module) {
-    Optional<ConfigNode> active = Optional.ofNullable(variables.get("SPRING_PROFILES_ACTIVE"));
-    if (active.filter(ConfigNode::isUnresolved).isPresent()) {
+  private static Optional<String> findProfileOption(
+      Map<String, ConfigNode> variables, Module module) {
+    Optional<ConfigNode> activeProfiles =
+        Optional.ofNullable(variables.get("SPRING_PROFILES_ACTIVE"));
+    if (activeProfiles.filter(ConfigNode::isUnresolved).isPresent()) {
+      // The caller treats any value with "$" as left to the person who deploys.
       return Optional.of("$");
     }
     return Stream.concat(
             variables.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue().written()),
             module.dockerfile().flatMap(SourceFile::text).stream())
-        .flatMap(it -> OPTION.matcher(it).results())
+        .flatMap(it -> PROFILE_OPTION.matcher(it).results())
         .map(it -> it.group(1))
         .findFirst();
   }

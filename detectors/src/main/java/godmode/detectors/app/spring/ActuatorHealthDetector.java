@@ -26,18 +26,19 @@ public final class ActuatorHealthDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
       if (profile.module().dependsOn(ACTUATOR)) {
-        EvidenceSink.Scoped out = profile.sink(id(), sink);
+        EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
         String module = profile.module().id();
         profile
             .setting(List.of("management.endpoints.web.base-path"))
-            .filter(base -> text(base).startsWith("/"))
+            .filter(basePath -> text(basePath).startsWith("/"))
             .map(
-                base ->
+                basePath ->
                     ObservedValue.stated(
                         Attributes.HEALTH_PATH,
-                        text(base).replaceFirst("/+$", "") + "/health",
-                        base.value().place()))
-            .ifPresent(observed -> out.stated(new AttributeSeen(module, observed), observed.at()));
+                        text(basePath).replaceFirst("/+$", "") + "/health",
+                        basePath.value().place()))
+            .ifPresent(
+                observed -> profileSink.stated(new AttributeSeen(module, observed), observed.at()));
       }
     }
   }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class ActuatorReadinessDetector implements Detector {
   private static final Pattern ACTUATOR = Pattern.compile(".*spring-boot-starter-actuator.*");
-  private static final String HEALTH = "management.endpoint.health.";
+  private static final String HEALTH_PREFIX = "management.endpoint.health.";
 
   @Override
   public String id() {
@@ -43,12 +43,12 @@ public final class ActuatorReadinessDetector implements Detector {
     for (ReadinessProbe probe : ReadinessProbe.all(repository, catalog)) {
       List<ApplicationProfile> profiles =
           probe.module(repository, catalog).map(byModule::get).orElse(List.of());
-      deployed(probe, profiles).ifPresent(profile -> report(probe, profile, sink));
+      deployedProfile(probe, profiles).ifPresent(profile -> report(probe, profile, sink));
     }
   }
 
   /** The configuration in the environment of a probe, or else the default one. */
-  private static Optional<ApplicationProfile> deployed(
+  private static Optional<ApplicationProfile> deployedProfile(
       ReadinessProbe probe, List<ApplicationProfile> profiles) {
     return Stream.concat(
             probe.unit().sources().stream().map(Evidence.Source::environment),
@@ -61,13 +61,14 @@ public final class ActuatorReadinessDetector implements Detector {
 
   private void report(ReadinessProbe probe, ApplicationProfile profile, EvidenceSink sink) {
     SpringConfiguration settings = profile.configuration();
+    // If DOWN is mapped to a 2xx status, no failed indicator makes the probe fail.
     if (settings
-        .text(HEALTH + "status.http-mapping.down")
+        .text(HEALTH_PREFIX + "status.http-mapping.down")
         .filter(status -> status.startsWith("2"))
         .isPresent()) {
       return;
     }
-    Predicate<String> isAsked = asked(probe.path(), settings);
+    Predicate<String> isAsked = indicatorsAskedBy(probe.path(), settings);
     for (LibraryNames indicator :
         LibraryNames.of("library-needs.yaml").groups().getOrDefault("indicators", List.of())) {
       String key = indicator.one("key");
@@ -87,25 +88,27 @@ public final class ActuatorReadinessDetector implements Detector {
   }
 
   /** Which indicators answer a path. A group has only those that it includes. */
-  private static Predicate<String> asked(String path, SpringConfiguration settings) {
-    String health =
+  private static Predicate<String> indicatorsAskedBy(String path, SpringConfiguration settings) {
+    String healthPath =
         settings
                 .text("management.endpoints.web.base-path")
                 .orElse("/actuator")
                 .replaceFirst("/+$", "")
             + "/health";
-    if (path.endsWith(health)) {
+    if (path.endsWith(healthPath)) {
       return key -> true;
     }
-    String last = path.substring(path.lastIndexOf('/') + 1);
-    if (!path.equals("/readyz") && !path.endsWith(health + "/" + last)) {
+    String lastSegment = path.substring(path.lastIndexOf('/') + 1);
+    // Spring Boot offers /readyz as an additional path of the readiness group.
+    if (!path.equals("/readyz") && !path.endsWith(healthPath + "/" + lastSegment)) {
       return key -> false;
     }
-    String group = HEALTH + "group." + (path.equals("/readyz") ? "readiness" : last);
+    String group = HEALTH_PREFIX + "group." + (path.equals("/readyz") ? "readiness" : lastSegment);
     List<String> included = names(settings, group + ".include");
     List<String> excluded = names(settings, group + ".exclude");
+    // The path can also name one indicator, as in /actuator/health/db.
     return key ->
-        key.equals(last)
+        key.equals(lastSegment)
             || ((included.contains(key) || included.contains("*")) && !excluded.contains(key));
   }
 
