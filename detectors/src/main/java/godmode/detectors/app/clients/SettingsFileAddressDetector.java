@@ -43,32 +43,55 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class SettingsFileAddressDetector implements Detector {
-  private static final Pattern FILE =
+
+  /**
+   * Matches settings files such as {@code .env.local}, {@code appsettings.Production.json} and
+   * {@code config.yaml}, unless the name contains "test".
+   */
+  private static final Pattern SETTINGS_FILE =
       Pattern.compile(
           "(?i)(?!.*test)(\\.env(\\..*)?|(appsettings|ocelot|config|settings|default|development"
               + "|production|local|docker)([._-][\\w.-]+)?\\.(json|ya?ml))");
 
-  /** Keys whose value is a host even if it is a single word. */
-  private static final Pattern HOST =
+  /**
+   * Matches keys whose value is a host even if it is a single word, such as {@code Redis.Host} or
+   * Ocelot's {@code Routes.ServiceName}.
+   */
+  private static final Pattern HOST_KEY =
       Pattern.compile(
           "(?i).*(hosts?|hostname|addr|address|servers?|brokers?|connectionstring.*)|(Re)?Routes\\.ServiceName");
 
-  private static final Pattern ROUTE = Pattern.compile("(?i)^((Re)?Routes|ReverseProxy)\\.");
+  /**
+   * Matches the start of a key in the routes of Ocelot ({@code Routes.}, {@code ReRoutes.}) or YARP
+   * ({@code ReverseProxy.}).
+   */
+  private static final Pattern ROUTE_KEY = Pattern.compile("(?i)^((Re)?Routes|ReverseProxy)\\.");
 
-  /** .NET allows comments in JSON. */
+  /** Matches a line comment, which .NET allows in JSON, but not the two slashes of a URL. */
   private static final Pattern COMMENT = Pattern.compile("(?m)(^|(?<=[,{\\[\"]) )\\h*//[^\\n]*");
 
-  private static final Pattern GENERAL_END =
+  /**
+   * Matches a last word that does not name the target, such as {@code .BaseUrl} or {@code .Host}.
+   */
+  private static final Pattern GENERIC_KEY_SUFFIX =
       Pattern.compile("(?i)\\.(base_?)?(ur[il]|host|addr|address|endpoint)$");
 
   private static final List<String> ENVIRONMENT_VARIABLES =
       List.of("ASPNETCORE_ENVIRONMENT", "DOTNET_ENVIRONMENT");
 
-  /** The files of the environments that .NET defines. Programs load others by their own rules. */
+  /**
+   * Matches the files of the environments that .NET defines; group 1 is the environment. Programs
+   * load other files by their own rules.
+   */
   private static final Pattern ENVIRONMENT_FILE =
       Pattern.compile("(?i)appsettings\\.(Development|Staging|Production)\\.json");
 
-  private static final int BLOCK_MAX = 50;
+  /**
+   * Limits how many URLs of one block are looked up in the code, because each costs a text search.
+   */
+  private static final int URLS_PER_BLOCK_MAX = 50;
+
+  /** Larger files hold data rather than settings; in bytes. */
   private static final long SIZE_MAX = 100_000;
 
   @Override
@@ -81,7 +104,7 @@ public final class SettingsFileAddressDetector implements Detector {
     Modules modules = Modules.of(repository);
     ApplicationFolders folders = new ApplicationFolders(repository, modules);
     LocalhostResolver localhost = new LocalhostResolver(repository);
-    Set<String> once = new HashSet<>();
+    Set<String> reportedKeys = new HashSet<>();
     for (SourceFile file : settingsFiles(repository, catalog)) {
       List<ApplicationFolders.Owner> owners = folders.owners(file);
       Optional<Module> module =
@@ -90,12 +113,13 @@ public final class SettingsFileAddressDetector implements Detector {
         ApplicationFolders.Owner owner = owners.get(0);
         Reader reader = new Reader(repository, catalog, localhost, file, module.get());
         EvidenceSink.Scoped out = sink.of(id(), owner.source());
-        List<Found> all = reader.connections(owner.id());
-        boolean isUnloaded = !all.isEmpty() && reader.isOfOtherEnvironment();
-        for (Found found : all) {
-          boolean isIgnored = isUnloaded || reader.isIgnored(found, all);
-          if (once.add(owner.id() + " " + found.claim().target() + " " + isIgnored)) {
-            (isIgnored ? out.possible() : out).inferred(found.claim(), found.setting().at());
+        List<Found> addresses = reader.connections(owner.id());
+        boolean isFileNeverLoaded = !addresses.isEmpty() && reader.isOfOtherEnvironment();
+        for (Found address : addresses) {
+          // An address that the program does not use is only a possible connection.
+          boolean isIgnored = isFileNeverLoaded || reader.isIgnored(address, addresses);
+          if (reportedKeys.add(owner.id() + " " + address.claim().target() + " " + isIgnored)) {
+            (isIgnored ? out.possible() : out).inferred(address.claim(), address.setting().at());
           }
         }
       }
@@ -105,7 +129,7 @@ public final class SettingsFileAddressDetector implements Detector {
   /** The first file with an address is its evidence, so those that a deployment selects lead. */
   private static List<SourceFile> settingsFiles(
       ParsedRepository repository, TechnologyLookup catalog) {
-    Set<String> selected =
+    Set<String> selectedFileNames =
         UnitGroups.of(repository, catalog).stream()
             .flatMap(group -> group.servers().stream())
             .flatMap(unit -> ENVIRONMENT_VARIABLES.stream().map(unit.variables().values()::get))
@@ -113,30 +137,36 @@ public final class SettingsFileAddressDetector implements Detector {
             .map(environment -> "appsettings." + environment + ".json")
             .collect(Collectors.toSet());
     return repository.snapshot().files().stream()
-        .filter(file -> file.size() <= SIZE_MAX && FILE.matcher(file.name()).matches())
-        .sorted(Comparator.comparing(file -> !selected.contains(file.name())))
+        .filter(file -> file.size() <= SIZE_MAX && SETTINGS_FILE.matcher(file.name()).matches())
+        .sorted(Comparator.comparing(file -> !selectedFileNames.contains(file.name())))
         .toList();
   }
 
   /** An application's settings are in its root or a config folder; other files belong to tools. */
   private static boolean isOwn(SourceFile file, Module module) {
-    String below = file.folder().substring(module.folder().length());
-    return below.matches("(?i)/?((src/|internal/)?(conf|configs?|configuration|settings))?")
+    String relativeFolder = file.folder().substring(module.folder().length());
+    // Matches "", "/config" or "/src/settings". Other detectors read the settings of Maven and
+    // Gradle modules.
+    return relativeFolder.matches(
+            "(?i)/?((src/|internal/)?(conf|configs?|configuration|settings))?")
         && module.builds().stream()
             .noneMatch(
                 build -> build.tool() == BuildTool.MAVEN || build.tool() == BuildTool.GRADLE);
   }
 
+  /** A connection, with the setting that holds its address. */
   private record Found(ConnectionSeen claim, RawSetting setting) {
     /** The key without general last words: {@code Urls.Orders} of {@code Urls.Orders.Host}. */
     String path() {
-      return GENERAL_END.matcher(setting.key()).replaceFirst("");
+      return GENERIC_KEY_SUFFIX.matcher(setting.key()).replaceFirst("");
     }
 
+    /** The enclosing section with its final dot: {@code Urls.} of {@code Urls.Orders.Host}. */
     String block() {
       return path().substring(0, path().lastIndexOf('.') + 1);
     }
 
+    /** The word that names the target: {@code Orders} of {@code Urls.Orders.Host}. */
     String name() {
       return path().substring(block().length());
     }
@@ -156,33 +186,34 @@ public final class SettingsFileAddressDetector implements Detector {
               file.name(),
               COMMENT.matcher(text).replaceAll(""),
               SourceLocation.startOf(file.path()));
-      List<Found> found = new ArrayList<>();
+      List<Found> connections = new ArrayList<>();
       for (int i = 0; i < settings.size(); i++) {
         RawSetting setting = settings.get(i);
         String value = setting.value().replace("127.0.0.1", "localhost");
         for (Address address : AddressParser.in(value)) {
-          if ((!address.isBare() || HOST.matcher(setting.key()).matches())
+          // A single word is a host only if its key says so.
+          if ((!address.isBare() || HOST_KEY.matcher(setting.key()).matches())
               && !LocalhostResolver.isNotCalled(setting.key())) {
             String port = address.port().isEmpty() ? portBeside(settings, i) : address.port();
             target(address, port)
                 .map(target -> connection(owner, target, setting, address))
                 .or(() -> database(owner, setting, address))
                 .filter(claim -> isInEffect(setting))
-                .ifPresent(claim -> found.add(new Found(claim, setting)));
+                .ifPresent(claim -> connections.add(new Found(claim, setting)));
           }
         }
       }
-      return found;
+      return connections;
     }
 
     /** Whether each deployment of the module names an environment, and none that of this file. */
     boolean isOfOtherEnvironment() {
-      Matcher name = ENVIRONMENT_FILE.matcher(file.name());
+      Matcher fileName = ENVIRONMENT_FILE.matcher(file.name());
       List<DeployedModuleSettings.Deployment> deployments =
           DeployedModuleSettings.of(repository, Modules.of(repository)).of(module);
-      return name.matches()
+      return fileName.matches()
           && !deployments.isEmpty()
-          && deployments.stream().allMatch(it -> selectsOtherThan(name.group(1), it));
+          && deployments.stream().allMatch(it -> selectsOtherThan(fileName.group(1), it));
     }
 
     private static boolean selectsOtherThan(
@@ -193,28 +224,35 @@ public final class SettingsFileAddressDetector implements Detector {
               .map(it -> it.text().orElse(""))
               .toList();
       return !selected.isEmpty()
+          // A value with other characters, such as an unresolved variable, could select any
+          // environment.
           && selected.stream()
               .allMatch(it -> it.matches("[\\w.-]+") && !it.equalsIgnoreCase(environment));
     }
 
     /** Whether the code names other URLs of the same block, and not this one. */
-    boolean isIgnored(Found url, List<Found> all) {
+    boolean isIgnored(Found url, List<Found> addresses) {
       SettingMentionSearch mentions = SettingMentionSearch.of(repository);
       List<String> folders = mentions.folders(module);
       return url.claim().kind() == ConnectionKind.CALL
           && url.claim().protocol().equals("http")
           && mentions.isUnusedInCode(folders, url.name())
-          && all.stream()
+          && addresses.stream()
               .filter(other -> other.claim().protocol().equals("http"))
               .filter(other -> other.block().equals(url.block()))
-              .limit(BLOCK_MAX)
+              .limit(URLS_PER_BLOCK_MAX)
               .anyMatch(other -> !mentions.isUnusedInCode(folders, other.name()));
     }
 
+    /**
+     * The component behind an address: the one that listens on a local port, or another one whose
+     * name is the host.
+     */
     private Optional<String> target(Address address, String port) {
       if (address.isLocal()) {
         return localhost
             .application(file)
+            // The port may be missing, or be a variable.
             .filter(caller -> port.matches("\\d{2,5}"))
             .flatMap(caller -> localhost.answering(Integer.parseInt(port), caller));
       }
@@ -225,28 +263,29 @@ public final class SettingsFileAddressDetector implements Detector {
 
     private static ConnectionSeen connection(
         String owner, String target, RawSetting setting, Address address) {
-      boolean routes = ROUTE.matcher(setting.key()).find();
+      boolean isRoute = ROUTE_KEY.matcher(setting.key()).find();
       return new ConnectionSeen(
           owner,
           target,
-          routes ? ConnectionKind.ROUTE : ConnectionKind.CALL,
-          routes || address.scheme().startsWith("http") ? "http" : "",
+          isRoute ? ConnectionKind.ROUTE : ConnectionKind.CALL,
+          isRoute || address.scheme().startsWith("http") ? "http" : "",
           List.of());
     }
 
     /** A database on the host, which no container provides. */
     private Optional<ConnectionSeen> database(String owner, RawSetting setting, Address address) {
-      ObservedValue<?> name =
+      ObservedValue<?> databaseName =
           ObservedValue.stated(Attributes.DATABASE, address.database(), setting.at());
       return catalog
           .byUrlScheme(setting.value())
-          .filter(found -> found.type() == ComponentType.DATABASE)
-          .filter(found -> address.isLocal() && !address.database().isEmpty())
-          .filter(found -> localhost.application(file).isPresent())
+          .filter(technology -> technology.type() == ComponentType.DATABASE)
+          .filter(technology -> address.isLocal() && !address.database().isEmpty())
+          .filter(technology -> localhost.application(file).isPresent())
           .map(Technology::id)
           .map(
               id ->
-                  new ConnectionSeen(owner, "tech:" + id, ConnectionKind.DATA, id, List.of(name)));
+                  new ConnectionSeen(
+                      owner, "tech:" + id, ConnectionKind.DATA, id, List.of(databaseName)));
     }
 
     /** Whether no deployment overrides a setting and, for a variable, the code reads it. */
@@ -263,16 +302,21 @@ public final class SettingsFileAddressDetector implements Detector {
     }
 
     /** The {@code DB_PORT} of a {@code DB_HOST}. In a list, each port follows its host. */
-    private static String portBeside(List<RawSetting> settings, int host) {
-      String wanted = fold(settings.get(host).key()).replaceFirst("host(name)?$", "") + "port";
-      return Stream.of(settings.subList(host, settings.size()), settings.subList(0, host))
+    private static String portBeside(List<RawSetting> settings, int hostIndex) {
+      String portKey =
+          fold(settings.get(hostIndex).key()).replaceFirst("host(name)?$", "") + "port";
+      return Stream.of(settings.subList(hostIndex, settings.size()), settings.subList(0, hostIndex))
           .flatMap(List::stream)
-          .filter(setting -> fold(setting.key()).equals(wanted))
+          .filter(setting -> fold(setting.key()).equals(portKey))
           .map(RawSetting::value)
           .findFirst()
           .orElse("");
     }
 
+    /**
+     * Keeps only letters and digits, so that the variable {@code Urls__Orders} equals the key
+     * {@code Urls.Orders}.
+     */
     private static String fold(String name) {
       return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }

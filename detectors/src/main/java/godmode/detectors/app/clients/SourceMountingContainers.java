@@ -15,10 +15,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The containers that mount source files of the repository. */
+/**
+ * Finds the Compose containers that run a source file because they mount it, as Airflow's
+ * containers mount their DAGs.
+ */
 final class SourceMountingContainers {
   /** Among containers with the same sources, workers come before schedulers. */
-  private static final List<Pattern> RUNNING =
+  private static final List<Pattern> PREFERRED_ROLES =
       List.of(Pattern.compile("(?i)worker|executor"), Pattern.compile("(?i)schedul"));
 
   private final List<Mounted> mounted = new ArrayList<>();
@@ -26,6 +29,11 @@ final class SourceMountingContainers {
   /** A container as the subject of claims. */
   record Owner(String name, Evidence.Source source) {}
 
+  /**
+   * A path of the repository that a container mounts.
+   *
+   * @param words the service's name and command, in which its role is searched
+   */
   private record Mounted(String path, String words, Owner owner) {}
 
   SourceMountingContainers(ParsedRepository repository, TechnologyLookup catalog) {
@@ -36,39 +44,46 @@ final class SourceMountingContainers {
               SourceFileKind.COMPOSE,
               Environment.named(project.environment()));
       for (ComposeService service : project.services()) {
-        boolean store =
+        boolean isStore =
             service
                 .image()
                 .flatMap(image -> catalog.byImage(image.written()))
                 .filter(PublishOrConsumeClassifier::isShared)
                 .isPresent();
-        if (!store && !service.isJob()) {
-          mounts(service, new Owner(service.name(), source));
+        if (!isStore && !service.isJob()) {
+          addMounts(service, new Owner(service.name(), source));
         }
       }
     }
   }
 
-  private void mounts(ComposeService service, Owner owner) {
+  private void addMounts(ComposeService service, Owner owner) {
     String words = service.name() + " " + String.join(" ", service.commandWords());
     for (ComposeMount mount : service.volumes()) {
       Optional<String> path =
           mount.type().equals("bind")
               ? RepositoryPath.resolve(mount.folder(), mount.source())
               : Optional.empty();
-      path.filter(at -> !at.isEmpty()).ifPresent(at -> mounted.add(new Mounted(at, words, owner)));
+      // A mount of the whole repository does not show which files the container runs.
+      path.filter(mountedPath -> !mountedPath.isEmpty())
+          .ifPresent(mountedPath -> mounted.add(new Mounted(mountedPath, words, owner)));
     }
   }
 
   /** The containers that run a file; none if it is not mounted. */
   List<Owner> running(String file) {
-    List<Mounted> given =
+    List<Mounted> containingMounts =
         mounted.stream()
-            .filter(one -> file.equals(one.path()) || file.startsWith(one.path() + "/"))
+            .filter(mount -> file.equals(mount.path()) || file.startsWith(mount.path() + "/"))
             .toList();
-    return Stream.concat(RUNNING.stream(), Stream.of(Pattern.compile("")))
-        .map(words -> given.stream().filter(one -> words.matcher(one.words()).find()).toList())
-        .filter(chosen -> !chosen.isEmpty())
+    // The empty pattern comes last and matches every container.
+    return Stream.concat(PREFERRED_ROLES.stream(), Stream.of(Pattern.compile("")))
+        .map(
+            role ->
+                containingMounts.stream()
+                    .filter(mount -> role.matcher(mount.words()).find())
+                    .toList())
+        .filter(mountsOfRole -> !mountsOfRole.isEmpty())
         .findFirst()
         .orElse(List.of())
         .stream()

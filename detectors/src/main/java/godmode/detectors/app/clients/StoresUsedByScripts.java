@@ -25,13 +25,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Which stores and brokers of the Compose files a script uses, by its imports and by a text search
- * for their names in quotes. It reads no calls: {@link ScriptBrokerUse} leaves these to the parser.
+ * Finds which stores and brokers of the Compose files a script uses, by its imports and by a text
+ * search for their names in quotes. It reads no calls: {@link ScriptBrokerUse} leaves these to the
+ * parser.
  */
 final class StoresUsedByScripts {
+
+  /** Matches a string literal without spaces, such as {@code "db:5432"}; group 1 is its content. */
   private static final Pattern QUOTED = Pattern.compile("[\"']([^\"'\\s]{2,300})[\"']");
 
-  /** Spark names its sources and sinks in settings and formats. */
+  /**
+   * Matches the settings and formats in which Spark names its sources and sinks, such as {@code
+   * "spark.cassandra.connection.host"}; group 1 is the technology.
+   */
   private static final Pattern SPARK =
       Pattern.compile(
           "[\"'](?:spark\\.|org\\.apache\\.spark\\.sql\\.)?"
@@ -84,44 +90,48 @@ final class StoresUsedByScripts {
       return List.of();
     }
     String text = file.text().orElse("");
-    boolean spark = text.contains("pyspark");
-    Map<String, Use> found = new LinkedHashMap<>();
-    Map<String, Use> clients = new LinkedHashMap<>();
+    boolean usesSpark = text.contains("pyspark");
+    Map<String, Use> usesByTechnology = new LinkedHashMap<>();
+    Map<String, Use> clientUses = new LinkedHashMap<>();
     for (ImportedPackages.Import imported : ImportedPackages.of(file)) {
-      client(imported.name().replace('_', '-'))
+      technologyOfClient(imported.name().replace('_', '-'))
           .filter(this::isDeployed)
           .ifPresent(
-              it ->
-                  clients.putIfAbsent(
-                      it.id(), ofClient(it, new SourceLocation(file.path(), imported.line(), 1))));
+              technology ->
+                  clientUses.putIfAbsent(
+                      technology.id(),
+                      ofClient(technology, new SourceLocation(file.path(), imported.line(), 1))));
     }
-    int number = 0;
+    int lineNumber = 0;
     for (String line : text.lines().toList()) {
-      number++;
-      SourceLocation at = new SourceLocation(file.path(), number, 1);
+      lineNumber++;
+      SourceLocation at = new SourceLocation(file.path(), lineNumber, 1);
+      // Very long lines hold generated code or data.
       if (line.strip().startsWith("#") || line.length() > 1_000) {
         continue;
       }
       Matcher quoted = QUOTED.matcher(line);
       while (quoted.find()) {
         for (Address address : AddressParser.in(quoted.group(1))) {
-          Technology there = address.isBare() ? null : byHost.get(address.host());
-          if (there != null) {
-            found.putIfAbsent(there.id(), new Use(address.host(), there, at));
+          // A single word such as "redis" may be any label.
+          Technology technology = address.isBare() ? null : byHost.get(address.host());
+          if (technology != null) {
+            usesByTechnology.putIfAbsent(technology.id(), new Use(address.host(), technology, at));
           }
         }
       }
 
-      Matcher format = SPARK.matcher(spark ? line : "");
+      Matcher format = SPARK.matcher(usesSpark ? line : "");
       while (format.find()) {
         catalog
             .byId(format.group(1))
             .filter(this::isDeployed)
-            .ifPresent(it -> clients.putIfAbsent(it.id(), ofClient(it, at)));
+            .ifPresent(it -> clientUses.putIfAbsent(it.id(), ofClient(it, at)));
       }
     }
-    clients.forEach(found::putIfAbsent);
-    return List.copyOf(found.values());
+    // A use that names the container is more exact than one of a client library.
+    clientUses.forEach(usesByTechnology::putIfAbsent);
+    return List.copyOf(usesByTechnology.values());
   }
 
   /** Whether the Compose files have a store or broker. */
@@ -131,7 +141,7 @@ final class StoresUsedByScripts {
 
   /** The deployed technologies whose client a Go file imports. */
   List<Use> ofGo(SourceFile file) {
-    Map<String, Use> found = new LinkedHashMap<>();
+    Map<String, Use> usesByTechnology = new LinkedHashMap<>();
     for (ImportedPackages.Import imported : ImportedPackages.of(file)) {
       catalog.byDependency(imported.ecosystem(), imported.name()).stream()
           .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
@@ -139,12 +149,12 @@ final class StoresUsedByScripts {
           .filter(it -> PublishOrConsumeClassifier.isShared(it) && isDeployed(it))
           .findFirst()
           .ifPresent(
-              it -> {
+              technology -> {
                 SourceLocation at = new SourceLocation(file.path(), imported.line(), 1);
-                found.putIfAbsent(it.id(), ofClient(it, at));
+                usesByTechnology.putIfAbsent(technology.id(), ofClient(technology, at));
               });
     }
-    return List.copyOf(found.values());
+    return List.copyOf(usesByTechnology.values());
   }
 
   private static Use ofClient(Technology technology, SourceLocation at) {
@@ -156,11 +166,13 @@ final class StoresUsedByScripts {
   }
 
   /** A package name may extend the module name: {@code kafka} comes from kafka-python. */
-  private Optional<Technology> client(String module) {
+  private Optional<Technology> technologyOfClient(String module) {
     return Stream.of("%s", "%s-python", "python-%s", "%s-driver", "%s-client", "%s-py", "%s-binary")
         .flatMap(
-            name ->
-                catalog.byDependency(PackageEcosystem.PYPI, name.replace("%s", module)).stream())
+            namePattern ->
+                catalog
+                    .byDependency(PackageEcosystem.PYPI, namePattern.replace("%s", module))
+                    .stream())
         .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
         .map(FingerprintMatch::technology)
         .filter(PublishOrConsumeClassifier::isShared)

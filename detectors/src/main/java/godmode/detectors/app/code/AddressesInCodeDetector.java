@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class AddressesInCodeDetector implements Detector {
-  private static final List<String> SOURCES =
+  private static final List<String> SOURCE_EXTENSIONS =
       List.of(
           "js", "mjs", "cjs", "ts", "jsx", "tsx", "vue", "py", "go", "rb", "php", "rs", "cs", "kt",
           "scala", "ex", "exs", "java");
@@ -55,7 +55,10 @@ public final class AddressesInCodeDetector implements Detector {
   private static final Pattern JAVA_FRAMEWORK =
       Pattern.compile("(org\\.springframework|io\\.quarkus|io\\.micronaut).*");
 
-  /** Tests, tooling and third-party code. */
+  /**
+   * Matches the paths of tests, tooling and third-party code, such as {@code tests/a.py}, {@code
+   * app.spec.ts}, {@code webpack.config.js} and {@code OrderTests.cs}.
+   */
   private static final Pattern NOT_RUN =
       Pattern.compile(
           "(?i)(.*/)?(tests?|specs?|__tests__|__mocks__|mocks?|e2e|cypress|node_modules|vendor"
@@ -65,18 +68,24 @@ public final class AddressesInCodeDetector implements Detector {
               + "|(.*/)?(webpack|vite|vue|karma|protractor|jest|gulpfile|gruntfile|rollup|next"
               + "|playwright|setupproxy|conftest|test)[^/]*|(.*/)?[^/]*Tests?\\.(cs|kt|scala|php)");
 
+  /** Matches a line that begins with the comment marker of some language. */
   private static final Pattern COMMENT = Pattern.compile("\\s*(//|#|\\*|/\\*|<!--|--\\s).*");
+
+  /** Matches a string literal without spaces; group 1 is its content. */
   private static final Pattern QUOTED = Pattern.compile("[\"'`]([^\"'`\\s]{2,300})[\"'`]");
 
-  /** An environment variable and its default. */
-  private static final Pattern DEFAULT =
+  /**
+   * Matches an environment variable (group 1) and its default (group 2), as in {@code
+   * process.env.DB_HOST || 'db'} or {@code os.getenv("DB_HOST", "db")}.
+   */
+  private static final Pattern VARIABLE_WITH_DEFAULT =
       Pattern.compile(
           "(?i)(?:env(?:iron(?:ment)?)?(?:_?var\\w*)?|get_?env\\w*|get|fetch|config\\w*|lookup_?env)"
               + "(?:\\.|\\(|\\[|::var\\()\\s*[\"']?([A-Za-z_]\\w*)[\"']?\\s*[)\\]]*"
               + "\\s*(?:,|\\|\\||\\?\\?|\\?:|\\bor\\b|\\.unwrap_or(?:_else)?\\()\\s*"
               + "(?:\\|_?\\|\\s*)?[\"'`]([^\"'`\\s]{2,300})[\"'`]");
 
-  /** An option whose name says that it is an address: {@code host: 'redis'}. */
+  /** Matches a name (group 1) that is set to a string (group 2), such as {@code host: 'redis'}. */
   private static final Pattern OPTION =
       Pattern.compile("\\b([A-Za-z_]\\w*)[\"']?\\s*(?::|=>?|:=)\\s*[\"'`]([\\w.:-]{2,200})[\"'`]");
 
@@ -91,7 +100,10 @@ public final class AddressesInCodeDetector implements Detector {
   private static final Pattern HOST_AND_PORT =
       Pattern.compile("(?i)[\\w.-]+:(\\d{4,5}|80|443|[$#]?\\{[\\w.]*port})");
 
-  /** Connection strings of pairs: {@code "Server=db;Username=app"}. */
+  /**
+   * Matches a connection string of pairs, such as {@code "Server=db;Username=app"}; group 1 is the
+   * host.
+   */
   private static final Pattern PAIR =
       Pattern.compile(
           "[\"'][^\"']{0,200}?\\b(?i:server|host|hostname|data"
@@ -105,6 +117,7 @@ public final class AddressesInCodeDetector implements Detector {
   /** Larger files are generated or bundled, in bytes. */
   private static final long SIZE_MAX = 300_000;
 
+  /** Longer lines hold generated code or data; in characters. */
   private static final int LINE_MAX = 1_000;
 
   @Override
@@ -127,20 +140,20 @@ public final class AddressesInCodeDetector implements Detector {
       readers.put(folder, new Reader(id, names, deployments.variables(id), catalog, out));
     }
     ContainersBuiltFromModule containers = ContainersBuiltFromModule.of(repository);
-    for (SourceFile file : repository.files().ending(SOURCES)) {
-      Optional<String> folder = around(file.folder(), folders);
-      boolean runs = !NOT_RUN.matcher(inside(file.path(), folder.orElse(""))).matches();
-      if (!runs || file.size() > SIZE_MAX || isLeftToOthers(file, modules)) {
+    for (SourceFile file : repository.files().ending(SOURCE_EXTENSIONS)) {
+      Optional<String> folder = nearestFolder(file.folder(), folders);
+      boolean isRun = !NOT_RUN.matcher(relativePath(file.path(), folder.orElse(""))).matches();
+      if (!isRun || file.size() > SIZE_MAX || isLeftToOthers(file, modules)) {
         continue;
       }
-      Optional<List<Module>> referring = containers.builtWith(file);
-      if (referring.isPresent()) {
-        referring.get().stream()
+      Optional<List<Module>> libraryUsers = containers.builtWith(file);
+      if (libraryUsers.isPresent()) {
+        libraryUsers.get().stream()
             .flatMap(module -> Stream.ofNullable(readers.get(module.folder())))
             .forEach(reader -> reader.files.add(file));
       } else {
-        List<ContainersBuiltFromModule.Program> built = containers.running(file, folder);
-        for (ContainersBuiltFromModule.Program program : built) {
+        List<ContainersBuiltFromModule.Program> programs = containers.running(file, folder);
+        for (ContainersBuiltFromModule.Program program : programs) {
           readers
               .computeIfAbsent(
                   "service " + program.name(),
@@ -154,9 +167,9 @@ public final class AddressesInCodeDetector implements Detector {
               .files
               .add(file);
         }
-        if (built.isEmpty()) {
+        if (programs.isEmpty()) {
           folder
-              .flatMap(at -> Optional.ofNullable(readers.get(at)))
+              .flatMap(applicationFolder -> Optional.ofNullable(readers.get(applicationFolder)))
               .ifPresent(it -> it.files.add(file));
         }
       }
@@ -165,21 +178,22 @@ public final class AddressesInCodeDetector implements Detector {
     readers.values().forEach(it -> it.read(mentions));
   }
 
+  /** Whether a file is Java code that other detectors parse, or that belongs to no module. */
   private static boolean isLeftToOthers(SourceFile file, Modules modules) {
     return file.name().endsWith(".java")
         && modules.around(file).filter(module -> !module.dependsOn(JAVA_FRAMEWORK)).isEmpty();
   }
 
   /** The nearest of these folders above a file. */
-  private static Optional<String> around(String folder, Set<String> folders) {
-    String at = folder;
-    while (!at.isEmpty() && !folders.contains(at)) {
-      at = at.substring(0, Math.max(0, at.lastIndexOf('/')));
+  private static Optional<String> nearestFolder(String folder, Set<String> folders) {
+    String current = folder;
+    while (!current.isEmpty() && !folders.contains(current)) {
+      current = current.substring(0, Math.max(0, current.lastIndexOf('/')));
     }
-    return folders.contains(at) ? Optional.of(at) : Optional.empty();
+    return folders.contains(current) ? Optional.of(current) : Optional.empty();
   }
 
-  private static String inside(String path, String folder) {
+  private static String relativePath(String path, String folder) {
     return folder.isEmpty() ? path : path.substring(folder.length() + 1);
   }
 
@@ -187,22 +201,28 @@ public final class AddressesInCodeDetector implements Detector {
   private static final class Reader {
     private final String owner;
     private final ModuleAndServiceNames names;
-    private final Set<String> variables;
+
+    /** The environment variables that the application's deployments set. */
+    private final Set<String> deployedVariables;
+
     private final TechnologyLookup catalog;
     private final EvidenceSink.Scoped out;
-    private final Set<String> once = new HashSet<>();
+
+    /** What has been reported: each host, and the keys "call of HOST" and "unused HOST". */
+    private final Set<String> reported = new HashSet<>();
+
     private final List<SourceFile> files = new ArrayList<>();
     private final UnusedAddressConstants constants = new UnusedAddressConstants(files);
 
     Reader(
         String owner,
         ModuleAndServiceNames names,
-        Set<String> variables,
+        Set<String> deployedVariables,
         TechnologyLookup catalog,
         EvidenceSink.Scoped out) {
       this.owner = owner;
       this.names = names;
-      this.variables = variables;
+      this.deployedVariables = deployedVariables;
       this.catalog = catalog;
       this.out = out;
     }
@@ -210,9 +230,9 @@ public final class AddressesInCodeDetector implements Detector {
     void read(HostMentions mentions) {
       for (SourceFile file : files) {
         String text = file.text().orElse("");
-        List<Integer> numbers = mentions.linesIn(text);
-        List<String> lines = numbers.isEmpty() ? List.of() : text.lines().toList();
-        for (int number : numbers) {
+        List<Integer> lineNumbers = mentions.linesIn(text);
+        List<String> lines = lineNumbers.isEmpty() ? List.of() : text.lines().toList();
+        for (int number : lineNumbers) {
           String line = lines.get(number - 1);
           if (line.length() <= LINE_MAX && !COMMENT.matcher(line).matches()) {
             read(new SourceLine(file.path(), number, text, lines));
@@ -223,9 +243,11 @@ public final class AddressesInCodeDetector implements Detector {
 
     /** A fast filter for {@link #PAIR}, which is slow on lines that do not match. */
     private static boolean mayHavePair(String line) {
-      for (int at = line.indexOf('='); at >= 0; at = line.indexOf('=', at + 1)) {
+      for (int equalsIndex = line.indexOf('=');
+          equalsIndex >= 0;
+          equalsIndex = line.indexOf('=', equalsIndex + 1)) {
         for (String end : PAIR_ENDS) {
-          if (line.regionMatches(true, at - end.length(), end, 0, end.length())) {
+          if (line.regionMatches(true, equalsIndex - end.length(), end, 0, end.length())) {
             return true;
           }
         }
@@ -233,41 +255,44 @@ public final class AddressesInCodeDetector implements Detector {
       return false;
     }
 
-    private void read(SourceLine read) {
-      String line = read.text();
-      Matcher unset = DEFAULT.matcher(line);
-      boolean isSet = false;
-      while (unset.find()) {
-        isSet |= variables.contains(unset.group(1));
-        if (!isSet && AddressParser.isAddressName(unset.group(1))) {
-          report(unset.group(1), unset.group(2), read, unset.start(2));
+    private void read(SourceLine sourceLine) {
+      String line = sourceLine.text();
+      Matcher variable = VARIABLE_WITH_DEFAULT.matcher(line);
+      boolean isOverridden = false;
+      while (variable.find()) {
+        isOverridden |= deployedVariables.contains(variable.group(1));
+        if (!isOverridden && AddressParser.isAddressName(variable.group(1))) {
+          report(variable.group(1), variable.group(2), sourceLine, variable.start(2));
         }
       }
-      if (isSet) {
+      // A deployment sets the variable, so the default on this line is never used.
+      if (isOverridden) {
         return;
       }
       Matcher option = OPTION.matcher(line);
       while (option.find()) {
         if (AddressParser.isAddressName(option.group(1))
             && !LABEL.matcher(option.group()).matches()) {
-          report(option.group(1), option.group(2), read, option.start(2));
+          report(option.group(1), option.group(2), sourceLine, option.start(2));
         }
       }
       Matcher pair = PAIR.matcher(line);
       while (mayHavePair(line) && pair.find()) {
-        report("", pair.group(1), read, pair.start(1));
+        report("", pair.group(1), sourceLine, pair.start(1));
       }
       Matcher quoted = QUOTED.matcher(line);
       while (line.contains(":") && quoted.find()) {
         if (quoted.group(1).contains("://")) {
-          report("", quoted.group(1), read, quoted.start(1));
+          report("", quoted.group(1), sourceLine, quoted.start(1));
         } else if (HOST_AND_PORT.matcher(quoted.group(1)).matches()) {
-          report("", quoted.group(1).replaceFirst(":.*", ""), read, quoted.start(1));
+          // Keeps the host, and drops the port.
+          report("", quoted.group(1).replaceFirst(":.*", ""), sourceLine, quoted.start(1));
         }
       }
     }
 
-    private void report(String name, String value, SourceLine line, int start) {
+    private void report(String name, String value, SourceLine line, int column) {
+      // Cuts the value at its first placeholder, as in "http://orders/${id}".
       for (Address address : AddressParser.in(value.replaceFirst("\\$?\\{.*$", ""))) {
         String host = address.host();
         if (!names.isKnown(host) || names.isOf(host, owner) || host.equals(owner)) {
@@ -280,17 +305,20 @@ public final class AddressesInCodeDetector implements Detector {
             technology
                 .map(Technology::id)
                 .orElse(address.scheme().startsWith("http") ? "http" : "");
-        SourceLocation at = line.at(start);
+        SourceLocation at = line.at(column);
         boolean isCalled =
-            kind == ConnectionKind.CALL && !once.contains("call of " + host) && line.calls(start);
-        if (!once.contains(host) && constants.isUnused(line, start)) {
-          if (once.add("unused " + host)) {
+            kind == ConnectionKind.CALL
+                && !reported.contains("call of " + host)
+                && line.calls(column);
+        // A host is reported once, and again if later code shows that it is used or called.
+        if (!reported.contains(host) && constants.isUnused(line, column)) {
+          if (reported.add("unused " + host)) {
             out.possible().inferred(new ConnectionSeen(owner, host, kind, protocol, List.of()), at);
           }
         } else if (isCalled) {
-          once.addAll(List.of(host, "call of " + host));
+          reported.addAll(List.of(host, "call of " + host));
           out.stated(ConnectionSeen.call(owner, host, protocol, at), at);
-        } else if (once.add(host)) {
+        } else if (reported.add(host)) {
           out.stated(new ConnectionSeen(owner, host, kind, protocol, List.of()), at);
         }
       }

@@ -8,10 +8,14 @@ import java.util.List;
 
 /** Finds the lines that name a component after a quote, in one pass that copies no other text. */
 final class HostMentions {
-  private static final int HASHES = 1 << 16;
+
+  /** The size of the hash filter, a power of two so that a mask selects the bit. */
+  private static final int HASH_COUNT = 1 << 16;
 
   private final ModuleAndServiceNames names;
-  private final BitSet hashes = new BitSet(HASHES);
+
+  /** The hashes of all names, which rule out most words without creating a string. */
+  private final BitSet nameHashes = new BitSet(HASH_COUNT);
 
   /** Programs that share a file ask about the same text. */
   private final IdentityHashMap<String, List<Integer>> linesByText = new IdentityHashMap<>();
@@ -19,7 +23,7 @@ final class HostMentions {
   HostMentions(ModuleAndServiceNames names) {
     this.names = names;
     for (String name : names.all()) {
-      hashes.set(name.chars().reduce(0, (hash, character) -> next(hash, (char) character)));
+      nameHashes.set(name.chars().reduce(0, (hash, character) -> nextHash(hash, (char) character)));
     }
   }
 
@@ -29,21 +33,22 @@ final class HostMentions {
   }
 
   private List<Integer> search(String text) {
-    List<Integer> found = new ArrayList<>();
+    List<Integer> lineNumbers = new ArrayList<>();
     int line = 1;
-    for (int at = 0; at < text.length(); at++) {
-      char character = text.charAt(at);
+    for (int index = 0; index < text.length(); index++) {
+      char character = text.charAt(index);
       if (character == '"' || character == '\'' || character == '`') {
-        int lineEnd = lineEnd(text, at);
-        if (hasName(text, at + 1, lineEnd)) {
-          found.add(line);
+        int lineEnd = lineEnd(text, index);
+        if (hasName(text, index + 1, lineEnd)) {
+          lineNumbers.add(line);
         }
-        at = lineEnd - 1;
-      } else if (character == '\n' || (character == '\r' && !text.startsWith("\n", at + 1))) {
+        index = lineEnd - 1;
+        // A carriage return before a line feed is part of the same line break.
+      } else if (character == '\n' || (character == '\r' && !text.startsWith("\n", index + 1))) {
         line++;
       }
     }
-    return found;
+    return lineNumbers;
   }
 
   private static int lineEnd(String text, int from) {
@@ -58,21 +63,23 @@ final class HostMentions {
   private boolean hasName(String text, int from, int to) {
     int start = from;
     int hash = 0;
-    for (int at = from; at <= to; at++) {
-      if (at < to && isHostCharacter(text.charAt(at))) {
-        hash = next(hash, text.charAt(at));
-      } else if (at > start && hashes.get(hash) && names.isKnown(text.substring(start, at))) {
+    for (int index = from; index <= to; index++) {
+      if (index < to && isHostCharacter(text.charAt(index))) {
+        hash = nextHash(hash, text.charAt(index));
+      } else if (index > start
+          && nameHashes.get(hash)
+          && names.isKnown(text.substring(start, index))) {
         return true;
       } else {
-        start = at + 1;
+        start = index + 1;
         hash = 0;
       }
     }
     return false;
   }
 
-  private static int next(int hash, char character) {
-    return (hash * 31 + Character.toLowerCase(character)) & (HASHES - 1);
+  private static int nextHash(int hash, char character) {
+    return (hash * 31 + Character.toLowerCase(character)) & (HASH_COUNT - 1);
   }
 
   private static boolean isHostCharacter(char c) {

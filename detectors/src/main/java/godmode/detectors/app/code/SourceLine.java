@@ -21,9 +21,14 @@ record SourceLine(String path, int number, String source, List<String> lines) {
           + "|(?:\\w*[hH]ttp\\w*|\\w*[cC]lient|session)\\.(?:[gG]et|[pP]ost|[pP]ut|[pP]atch|[dD]elete"
           + "|[hH]ead|[rR]equest)\\w*|NewRequest(?:WithContext)?)(?:<[^()<>]*>)?\\(";
 
-  private static final Pattern BEFORE = Pattern.compile(CLIENT + "[^()]*$");
+  /** Matches text that ends inside the arguments of such a call, as {@code axios.get("} does. */
+  private static final Pattern OPEN_CLIENT_CALL = Pattern.compile(CLIENT + "[^()]*$");
 
-  private static final Pattern ASSIGNED =
+  /**
+   * Matches an assignment such as {@code const url = "…"} or {@code self.url = "…"}; group 1 is the
+   * variable.
+   */
+  private static final Pattern ASSIGNMENT =
       Pattern.compile(
           "^\\s*(?:(?:export|public|private|static|readonly|final|const|let|var|val)\\s+)*"
               + "(?:(?:this|self)\\.|@|\\$)?([A-Za-z_]\\w*)\\s*(?::\\s*\\w+\\s*)?:?=[^=>].*");
@@ -33,16 +38,17 @@ record SourceLine(String path, int number, String source, List<String> lines) {
   }
 
   /** The place of a column that is counted from 0. */
-  SourceLocation at(int start) {
-    return new SourceLocation(path, number, start + 1);
+  SourceLocation at(int column) {
+    return new SourceLocation(path, number, column + 1);
   }
 
   /** Whether an HTTP client gets the address at this column, directly or through a variable. */
-  boolean calls(int start) {
-    if (BEFORE.matcher(text().substring(0, start)).find()) {
+  boolean calls(int column) {
+    if (OPEN_CLIENT_CALL.matcher(text().substring(0, column)).find()) {
       return true;
     }
-    Matcher variable = ASSIGNED.matcher(text());
+    Matcher variable = ASSIGNMENT.matcher(text());
+    // Searches the whole file for a client call that has the variable among its arguments.
     return variable.matches()
         && Pattern.compile(CLIENT + "[^()\\n]{0,200}\\b" + variable.group(1) + "\\b")
             .matcher(source)

@@ -17,6 +17,10 @@ import java.util.regex.Pattern;
  * or Traefik. A call to such a name is a call to the Service behind it.
  */
 public final class IngressHostNames {
+
+  /**
+   * Matches a URL such as {@code https://shop.example/api?x=1}; group 1 is its path, if it has one.
+   */
   private static final Pattern URL_PATH = Pattern.compile("^[\\w+.-]+://[^/]+(/[^?#\\s]*)?.*");
 
   private final Map<String, List<Route>> byHost = new HashMap<>();
@@ -39,9 +43,11 @@ public final class IngressHostNames {
   }
 
   private void add(PublishedRoute route) {
+    // A missing or wildcard host does not identify the target of a call.
     if (!route.host().isEmpty() && !route.host().startsWith("*")) {
       byHost
           .computeIfAbsent(route.host().toLowerCase(Locale.ROOT), unused -> new ArrayList<>())
+          // The backend "orders.shop.svc" is the Service "orders".
           .add(new Route(route.prefix(), route.backend().replaceFirst("\\..*$", "")));
     }
   }
@@ -59,11 +65,13 @@ public final class IngressHostNames {
     }
     Matcher url = URL_PATH.matcher(address);
     String path = url.matches() && url.group(1) != null ? url.group(1) : "/";
-    List<Route> fitting = routes.stream().filter(route -> path.startsWith(route.path())).toList();
-    int longest = fitting.stream().mapToInt(route -> route.path().length()).max().orElse(0);
+    List<Route> matchingRoutes =
+        routes.stream().filter(route -> path.startsWith(route.path())).toList();
+    int longestPath =
+        matchingRoutes.stream().mapToInt(route -> route.path().length()).max().orElse(0);
     List<String> services =
-        fitting.stream()
-            .filter(route -> route.path().length() == longest)
+        matchingRoutes.stream()
+            .filter(route -> route.path().length() == longestPath)
             .map(Route::service)
             .distinct()
             .sorted(Comparator.naturalOrder())

@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
  * for port numbers, which only tells the applications behind {@code localhost} apart.
  */
 public final class ListeningPorts {
+
+  /** Matches a port of four or five digits after an optional quote; it is group 1 of every form. */
   private static final String PORT = "[\"']?(\\d{4,5})\\b";
 
   /** How one kind of file names the application's port. */
@@ -28,6 +30,10 @@ public final class ListeningPorts {
     }
   }
 
+  /**
+   * The forms match, in this order, {@code localhost:5001}, {@code PORT=3000}, {@code
+   * app.listen(3000)}, {@code app.run(port=5000)} and {@code ":8080"}.
+   */
   private static final List<Form> FORMS =
       List.of(
           new Form("launchSettings\\.json", "(?:localhost:|\"sslPort\":\\s*)" + PORT),
@@ -40,6 +46,7 @@ public final class ListeningPorts {
           new Form(".*\\.py", "\\.run\\([^()]{0,200}\\bport\\s*=\\s*" + PORT),
           new Form(".*\\.go", "\"(?:0\\.0\\.0\\.0)?:" + PORT + "\""));
 
+  /** Larger files are generated or bundled; in bytes. */
   private static final long SIZE_MAX = 100_000;
 
   private final Map<Integer, Set<String>> byPort = new HashMap<>();
@@ -66,7 +73,9 @@ public final class ListeningPorts {
         application
             .view(new SpringApplication.Activation(List.of(), Map.of()))
             .text("server.port")
+            // This is Spring Boot's default port.
             .or(() -> Optional.of("8080"))
+            // The value may be a placeholder, or 0 for a random port.
             .filter(port -> port.matches("\\d{2,5}"))
             .ifPresent(port -> ports.add(port, Module.id(application.folder())));
       }

@@ -32,18 +32,18 @@ public final class PublishedPorts {
      * Ranks proximity: two points per common folder, and one if the project contains the other
      * folder.
      */
-    int near(String other) {
-      int shared = 0;
-      String[] mine = folder.split("/", -1);
-      String[] theirs = other.split("/", -1);
-      while (shared < mine.length
-          && shared < theirs.length
-          && !mine[shared].isEmpty()
-          && mine[shared].equals(theirs[shared])) {
-        shared++;
+    int proximityTo(String otherFolder) {
+      int sharedDepth = 0;
+      String[] ownSegments = folder.split("/", -1);
+      String[] otherSegments = otherFolder.split("/", -1);
+      while (sharedDepth < ownSegments.length
+          && sharedDepth < otherSegments.length
+          && !ownSegments[sharedDepth].isEmpty()
+          && ownSegments[sharedDepth].equals(otherSegments[sharedDepth])) {
+        sharedDepth++;
       }
-      boolean around = folder.isEmpty() || (other + "/").startsWith(folder + "/");
-      return 2 * shared + (around ? 1 : 0);
+      boolean containsOther = folder.isEmpty() || (otherFolder + "/").startsWith(folder + "/");
+      return 2 * sharedDepth + (containsOther ? 1 : 0);
     }
   }
 
@@ -99,21 +99,31 @@ public final class PublishedPorts {
   }
 
   private Optional<Published> nearest(int port, String folder, Environment environment) {
-    List<Published> all = byPort.getOrDefault(port, List.of());
-    int nearest = all.stream().mapToInt(one -> one.near(folder)).max().orElse(0);
-    List<Published> near = all.stream().filter(one -> one.near(folder) == nearest).toList();
+    List<Published> publishers = byPort.getOrDefault(port, List.of());
+    int bestProximity =
+        publishers.stream().mapToInt(published -> published.proximityTo(folder)).max().orElse(0);
+    List<Published> nearestPublishers =
+        publishers.stream()
+            .filter(published -> published.proximityTo(folder) == bestProximity)
+            .toList();
     TreeSet<String> owners = new TreeSet<>();
-    near.forEach(one -> owners.add(one.owner()));
-    for (Environment where : List.of(environment, Environment.DEV, Environment.DEFAULT)) {
-      if (owners.size() > 1 && near.stream().anyMatch(one -> one.environment().equals(where))) {
+    nearestPublishers.forEach(published -> owners.add(published.owner()));
+    // A tie goes to the caller's environment, and else to the setups that developers start on their
+    // machine.
+    for (Environment preferred : List.of(environment, Environment.DEV, Environment.DEFAULT)) {
+      if (owners.size() > 1
+          && nearestPublishers.stream()
+              .anyMatch(published -> published.environment().equals(preferred))) {
         owners.clear();
-        near.stream()
-            .filter(one -> one.environment().equals(where))
-            .forEach(one -> owners.add(one.owner()));
+        nearestPublishers.stream()
+            .filter(published -> published.environment().equals(preferred))
+            .forEach(published -> owners.add(published.owner()));
       }
     }
     return owners.size() == 1
-        ? near.stream().filter(one -> owners.contains(one.owner())).findFirst()
+        ? nearestPublishers.stream()
+            .filter(published -> owners.contains(published.owner()))
+            .findFirst()
         : Optional.empty();
   }
 }

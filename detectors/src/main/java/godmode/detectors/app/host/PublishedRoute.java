@@ -17,10 +17,20 @@ import java.util.stream.Stream;
  * @param backend the name or host name of the Service
  */
 public record PublishedRoute(String host, String path, String backend, SourceLocation at) {
-  private static final Pattern RULE = Pattern.compile("(Host|PathPrefix|Path)\\(([^)]*)\\)");
+
+  /**
+   * Matches one matcher of a Traefik rule, such as {@code PathPrefix(`/api`)}; group 1 is its name,
+   * and group 2 its arguments.
+   */
+  private static final Pattern TRAEFIK_MATCHER =
+      Pattern.compile("(Host|PathPrefix|Path)\\(([^)]*)\\)");
+
+  /** Matches one quoted argument; group 1 is its content. */
   private static final Pattern QUOTED = Pattern.compile("[`\"']([^`\"']+)[`\"']");
 
-  /** Those of an Ingress, or of a route of the Gateway API, Istio, OpenShift or Traefik. */
+  /**
+   * The routes of an Ingress, or of a route object of the Gateway API, Istio, OpenShift or Traefik.
+   */
   public static List<PublishedRoute> in(KubernetesObject object) {
     ConfigNode spec = object.root().at("spec").orElse(object.root());
     Stream<PublishedRoute> routes =
@@ -32,22 +42,22 @@ public record PublishedRoute(String host, String path, String backend, SourceLoc
                       rule ->
                           items(rule, "backendRefs")
                               .flatMap(
-                                  it ->
-                                      to(
-                                          it.at("name"),
+                                  backend ->
+                                      routesTo(
+                                          backend.at("name"),
                                           texts(spec, "hostnames"),
-                                          first(rule, "matches", "path.value"))));
+                                          firstPath(rule, "matches", "path.value"))));
           case "VirtualService" ->
               items(spec, "http")
                   .flatMap(
                       rule ->
                           items(rule, "route")
                               .flatMap(
-                                  it ->
-                                      to(
-                                          it.get("destination.host"),
+                                  destination ->
+                                      routesTo(
+                                          destination.get("destination.host"),
                                           texts(spec, "hosts"),
-                                          first(rule, "match", "uri.prefix"))));
+                                          firstPath(rule, "match", "uri.prefix"))));
           case "IngressRoute" ->
               items(spec, "routes")
                   .flatMap(
@@ -56,12 +66,14 @@ public record PublishedRoute(String host, String path, String backend, SourceLoc
                               .flatMap(it -> it.at("name").stream())
                               .filter(it -> it.text().isPresent())
                               .flatMap(
-                                  it ->
+                                  serviceName ->
                                       ofTraefik(
-                                          rule.text("match").orElse(""), it.written(), it.place())
+                                          rule.text("match").orElse(""),
+                                          serviceName.written(),
+                                          serviceName.place())
                                           .stream()));
           case "Route" ->
-              to(
+              routesTo(
                   spec.get("to.name"),
                   spec.text("host").stream().toList(),
                   spec.text("path").orElse("/"));
@@ -70,22 +82,22 @@ public record PublishedRoute(String host, String path, String backend, SourceLoc
     return routes.toList();
   }
 
-  /** Those of a rule such as {@code Host(`a`) && PathPrefix(`/b`)}. */
+  /** The routes of a Traefik rule such as {@code Host(`a`) && PathPrefix(`/b`)}. */
   public static List<PublishedRoute> ofTraefik(String rule, String backend, SourceLocation at) {
     List<String> hosts = new ArrayList<>();
     String path = "/";
-    Matcher matchers = RULE.matcher(rule);
-    while (matchers.find()) {
-      Matcher quoted = QUOTED.matcher(matchers.group(2));
+    Matcher matcher = TRAEFIK_MATCHER.matcher(rule);
+    while (matcher.find()) {
+      Matcher quoted = QUOTED.matcher(matcher.group(2));
       while (quoted.find()) {
-        if (matchers.group(1).equals("Host")) {
+        if (matcher.group(1).equals("Host")) {
           hosts.add(quoted.group(1));
         } else {
           path = quoted.group(1);
         }
       }
     }
-    return each(hosts, path, backend, at).toList();
+    return forEachHost(hosts, path, backend, at).toList();
   }
 
   /** The path up to its first wildcard or group. */
@@ -95,6 +107,8 @@ public record PublishedRoute(String host, String path, String backend, SourceLoc
 
   /** Its host and path as far as they are written; the fallback if they say nothing. */
   public String function(String fallback) {
+    // A wildcard or templated host names nothing. The pattern removes the "/", "/." or "/?" that
+    // remains of a catch-all path.
     String name =
         (host.equals("*") || host.contains("$") ? "" : host) + prefix().replaceFirst("/[.?]?$", "");
     return name.isEmpty() ? fallback : name;
@@ -108,32 +122,39 @@ public record PublishedRoute(String host, String path, String backend, SourceLoc
                     items(rule, "http.paths")
                         .flatMap(
                             path ->
-                                to(
+                                routesTo(
                                     service(path.at("backend")),
                                     rule.text("host").stream().toList(),
                                     path.text("path").orElse("/"))));
+    // The older API version calls the default backend "backend".
     return Stream.concat(
-        rules, to(service(spec.at("defaultBackend").or(() -> spec.at("backend"))), List.of(), "/"));
+        rules,
+        routesTo(service(spec.at("defaultBackend").or(() -> spec.at("backend"))), List.of(), "/"));
   }
 
   private static Optional<ConfigNode> service(Optional<ConfigNode> backend) {
+    // The older API version has "serviceName" instead of "service.name".
     return backend.flatMap(it -> it.get("service.name").or(() -> it.at("serviceName")));
   }
 
-  private static Stream<PublishedRoute> to(
+  private static Stream<PublishedRoute> routesTo(
       Optional<ConfigNode> backend, List<String> hosts, String path) {
     return backend.filter(it -> it.text().isPresent()).stream()
-        .flatMap(it -> each(hosts, path, it.written(), it.place()));
+        .flatMap(it -> forEachHost(hosts, path, it.written(), it.place()));
   }
 
-  private static Stream<PublishedRoute> each(
+  private static Stream<PublishedRoute> forEachHost(
       List<String> hosts, String path, String backend, SourceLocation at) {
     return (hosts.isEmpty() ? Stream.of("") : hosts.stream())
         .map(host -> new PublishedRoute(host, path, backend, at));
   }
 
-  private static String first(ConfigNode rule, String list, String path) {
-    return items(rule, list).flatMap(match -> match.text(path).stream()).findFirst().orElse("/");
+  /** The path that the first match of a rule names; the root if none does. */
+  private static String firstPath(ConfigNode rule, String matchesKey, String pathKey) {
+    return items(rule, matchesKey)
+        .flatMap(match -> match.text(pathKey).stream())
+        .findFirst()
+        .orElse("/");
   }
 
   private static List<String> texts(ConfigNode value, String path) {

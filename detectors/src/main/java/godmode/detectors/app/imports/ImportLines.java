@@ -14,17 +14,38 @@ import java.util.regex.Pattern;
  * @param imports in the order of the file; for Python's {@code from a import b}, also {@code a.b}
  */
 public record ImportLines(List<Import> imports) {
+
+  /** Longer lines hold minified or generated code. */
   private static final int LINE_LENGTH_MAX = 2_000;
 
+  /**
+   * Matches {@code import static a.b.C}. Here and in the following patterns, group 1 is the module.
+   */
   private static final Pattern JVM = Pattern.compile("import\\s+(?:static\\s+)?([\\w.]+)");
+
+  /** Matches {@code require "redis"}. */
   private static final Pattern RUBY = Pattern.compile("require\\s+[\"']([\\w-]+)[\"'/]");
+
+  /** Matches {@code pub use tokio}. */
   private static final Pattern RUST = Pattern.compile("(?:pub\\s+)?use\\s+(?:::)?(\\w+)");
+
+  /** Matches {@code global using Db = Npgsql.Types;}. */
   private static final Pattern CSHARP =
       Pattern.compile("(?:global\\s+)?using\\s+(?:static\\s+)?(?:\\w+\\s*=\\s*)?([\\w.]+)\\s*;");
+
+  /** Matches {@code from a.b import c, d}; group 2 is the list of names. */
   private static final Pattern PYTHON_FROM = Pattern.compile("from\\s+([\\w.]+)\\s+import\\b(.*)");
+
+  /** Matches each name of a list such as {@code (a as x, b)}, without its alias. */
   private static final Pattern PYTHON_NAME = Pattern.compile("(?:^|[,(])\\s*([\\w.]+)");
+
+  /**
+   * Matches {@code from "pg"}, {@code import "pg"}, {@code require("pg")} and {@code import("pg")}.
+   */
   private static final Pattern JAVASCRIPT =
       Pattern.compile("\\b(?:from|import|(?:require|import)\\s*\\()\\s*['\"`]([^'\"`\\s]+)['\"`]");
+
+  /** Matches the quoted path of an import, such as {@code "net/http"}. */
   private static final Pattern GO = Pattern.compile("[\"`]([^\"`\\s]+)[\"`]");
 
   /** A module as it is written, and the line that imports it. */
@@ -47,16 +68,16 @@ public record ImportLines(List<Import> imports) {
       case "rs" -> statements(lines, RUST, "use ", "pub use ");
       default -> {}
     }
-    return new ImportLines(List.copyOf(lines.found));
+    return new ImportLines(List.copyOf(lines.imports));
   }
 
   private static void statements(Lines lines, Pattern statement, String... keywords) {
     while (lines.next()) {
       for (String keyword : keywords) {
         if (lines.startsWith(keyword)) {
-          Matcher written = statement.matcher(lines.current());
-          if (written.lookingAt()) {
-            lines.add(written.group(1));
+          Matcher match = statement.matcher(lines.current());
+          if (match.lookingAt()) {
+            lines.add(match.group(1));
           }
         }
       }
@@ -64,6 +85,7 @@ public record ImportLines(List<Import> imports) {
   }
 
   private static void python(Lines lines) {
+    // The prefix for the names on the next lines while a "from" import continues; otherwise empty.
     String continuedPackage = "";
     while (lines.next()) {
       if (lines.startsWith("import ")) {
@@ -71,12 +93,13 @@ public record ImportLines(List<Import> imports) {
         lines.addAll(PYTHON_NAME, lines.before("#").substring("import".length()), "");
       } else if (lines.startsWith("from ")) {
         String line = lines.before("#");
-        Matcher from = PYTHON_FROM.matcher(line);
-        if (from.matches()) {
-          String module = from.group(1);
+        Matcher fromImport = PYTHON_FROM.matcher(line);
+        if (fromImport.matches()) {
+          String module = fromImport.group(1);
+          // A relative import such as "from . import a" already ends with the dot.
           String prefix = module.endsWith(".") ? module : module + ".";
           lines.add(module);
-          lines.addAll(PYTHON_NAME, from.group(2), prefix);
+          lines.addAll(PYTHON_NAME, fromImport.group(2), prefix);
           boolean continues = line.endsWith("\\") || (line.contains("(") && !line.contains(")"));
           continuedPackage = continues ? prefix : "";
         }
@@ -92,6 +115,7 @@ public record ImportLines(List<Import> imports) {
 
   private static void javaScript(Lines lines) {
     while (lines.next()) {
+      // Skips comment lines, and runs the slow pattern only on lines that can match.
       if (!lines.startsWith("/") && !lines.startsWith("*") && lines.mayImportText()) {
         lines.addAll(JAVASCRIPT, lines.before(" //"), "");
       }
@@ -100,6 +124,7 @@ public record ImportLines(List<Import> imports) {
 
   private static void go(Lines lines) {
     boolean isInGroup = false;
+    // All imports of a Go file precede its first function.
     while (lines.next() && !lines.startsWith("func ")) {
       if (isInGroup || lines.startsWith("import")) {
         String line = lines.before("//");
@@ -112,10 +137,10 @@ public record ImportLines(List<Import> imports) {
   /** Steps through the lines of a text without copying them, and collects their imports. */
   private static final class Lines {
     private final String text;
-    private final List<Import> found = new ArrayList<>();
-    private int number;
-    private int start;
-    private int end = -1;
+    private final List<Import> imports = new ArrayList<>();
+    private int lineNumber;
+    private int lineStart;
+    private int lineEnd = -1;
 
     Lines(String text) {
       this.text = text;
@@ -124,35 +149,35 @@ public record ImportLines(List<Import> imports) {
     /** Goes to the first visible character of the next line that is not too long. */
     boolean next() {
       do {
-        start = end + 1;
-        if (start >= text.length()) {
+        lineStart = lineEnd + 1;
+        if (lineStart >= text.length()) {
           return false;
         }
-        int lineBreak = text.indexOf('\n', start);
-        end = lineBreak < 0 ? text.length() : lineBreak;
-        number++;
-      } while (end - start >= LINE_LENGTH_MAX);
-      while (start < end && text.charAt(start) <= ' ') {
-        start++;
+        int lineBreak = text.indexOf('\n', lineStart);
+        lineEnd = lineBreak < 0 ? text.length() : lineBreak;
+        lineNumber++;
+      } while (lineEnd - lineStart >= LINE_LENGTH_MAX);
+      while (lineStart < lineEnd && text.charAt(lineStart) <= ' ') {
+        lineStart++;
       }
       return true;
     }
 
     boolean startsWith(String word) {
-      return text.startsWith(word, start);
+      return text.startsWith(word, lineStart);
     }
 
     /** Whether a keyword of JavaScript's imports stands before a quote. */
     boolean mayImportText() {
-      int wordEnd = start;
-      for (int at = start; at < end; at++) {
-        char character = text.charAt(at);
+      int wordEnd = lineStart;
+      for (int index = lineStart; index < lineEnd; index++) {
+        char character = text.charAt(index);
         if (character == '\'' || character == '"' || character == '`') {
           if (endsAt("from", wordEnd) || endsAt("import", wordEnd) || endsAt("require", wordEnd)) {
             return true;
           }
         } else if (character > ' ' && character != '(') {
-          wordEnd = at + 1;
+          wordEnd = index + 1;
         }
       }
       return false;
@@ -163,23 +188,23 @@ public record ImportLines(List<Import> imports) {
     }
 
     String current() {
-      return text.substring(start, end).strip();
+      return text.substring(lineStart, lineEnd).strip();
     }
 
     /** The line without a comment that starts with this text. */
-    String before(String comment) {
+    String before(String commentMarker) {
       String line = current();
-      int at = line.indexOf(comment);
-      return at < 0 ? line : line.substring(0, at).strip();
+      int commentStart = line.indexOf(commentMarker);
+      return commentStart < 0 ? line : line.substring(0, commentStart).strip();
     }
 
     void add(String module) {
-      found.add(new Import(module, number));
+      imports.add(new Import(module, lineNumber));
     }
 
     void addAll(Pattern pattern, String code, String prefix) {
-      for (Matcher written = pattern.matcher(code); written.find(); ) {
-        add(prefix + written.group(1));
+      for (Matcher match = pattern.matcher(code); match.find(); ) {
+        add(prefix + match.group(1));
       }
     }
   }

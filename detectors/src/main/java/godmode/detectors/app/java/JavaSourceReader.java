@@ -25,7 +25,12 @@ import java.util.regex.Pattern;
 @AutoService(FormatReader.class)
 @SuppressWarnings("rawtypes")
 public final class JavaSourceReader implements FormatReader<JavaSource> {
-  private static final String SOURCES = "src/main/java/";
+  private static final String SOURCE_ROOT = "src/main/java/";
+
+  /**
+   * Matches the folders of Maven archetypes and of sample projects for tests, such as {@code
+   * plugin/src/it/basic}.
+   */
   private static final Pattern NO_MODULE =
       Pattern.compile("(.*/)?(archetype-resources|src/(it|test|main/resources)|testdata)(/.*)?");
 
@@ -36,11 +41,11 @@ public final class JavaSourceReader implements FormatReader<JavaSource> {
 
   @Override
   public List<JavaSource> read(RepositorySnapshot snapshot, ProblemSink problems) {
-    Map<String, Boolean> modules = new HashMap<>();
+    Map<String, Boolean> isModuleByFolder = new HashMap<>();
     List<SourceLoader.Candidate> candidates = new ArrayList<>();
     for (SourceFile file : snapshot.files()) {
       module(file.path())
-          .filter(folder -> modules.computeIfAbsent(folder, JavaSourceReader::isModule))
+          .filter(folder -> isModuleByFolder.computeIfAbsent(folder, JavaSourceReader::isModule))
           .ifPresent(folder -> candidates.add(new SourceLoader.Candidate(file, folder)));
     }
     return SourceLoader.read(
@@ -63,10 +68,13 @@ public final class JavaSourceReader implements FormatReader<JavaSource> {
     if (!path.endsWith(".java")) {
       return Optional.empty();
     }
-    int at = path.lastIndexOf(SOURCES);
-    while (at > 0 && path.charAt(at - 1) != '/') {
-      at = path.lastIndexOf(SOURCES, at - 1);
+    int rootIndex = path.lastIndexOf(SOURCE_ROOT);
+    // The match must begin a path segment, which it does not in "mysrc/main/java/".
+    while (rootIndex > 0 && path.charAt(rootIndex - 1) != '/') {
+      rootIndex = path.lastIndexOf(SOURCE_ROOT, rootIndex - 1);
     }
-    return at < 0 ? Optional.empty() : Optional.of(path.substring(0, Math.max(0, at - 1)));
+    return rootIndex < 0
+        ? Optional.empty()
+        : Optional.of(path.substring(0, Math.max(0, rootIndex - 1)));
   }
 }

@@ -17,24 +17,49 @@ import java.util.regex.Pattern;
 
 /** Scans a Kotlin file for annotations, strings, and calls on variables with a declared type. */
 final class KotlinScanner {
+
+  /** Matches {@code @Value} or {@code @field:org.acme.Value}; group 1 is the simple name. */
   private static final Pattern ANNOTATION =
       Pattern.compile("@(?:[a-z]+:)?(?:[a-z]\\w*\\.)*([A-Z]\\w*)\\b");
-  private static final Pattern TYPED =
+
+  /** Matches {@code client: WebClient}; group 1 is the variable, and group 2 its type. */
+  private static final Pattern TYPED_VARIABLE =
       Pattern.compile("\\b([a-z]\\w*)\\s*:\\s*(?:[a-z]\\w*\\.)*([A-Z]\\w*)");
-  private static final Pattern MADE =
+
+  /** Matches {@code val client = RestTemplate(}; group 1 is the variable, and group 2 its type. */
+  private static final Pattern CONSTRUCTED_VARIABLE =
       Pattern.compile("\\bval\\s+([a-z]\\w*)\\s*=\\s*([A-Z]\\w*)(?:<[^<>()]*>)?\\(");
+
+  /** Matches {@code client?.get<Order>(}; group 1 is the receiver, and group 2 the method. */
   private static final Pattern CALL =
       Pattern.compile(
           "\\b([A-Za-z]\\w*)\\s*[?!]{0,2}\\.\\s*([a-z]\\w*)\\s*(?:<[^()\"{};=]{0,100}>)?\\(");
+
+  /** Matches a further call of a chain, such as {@code .uri(}; group 1 is the method. */
   private static final Pattern NEXT_CALL =
       Pattern.compile("\\s*[?!]{0,2}\\.\\s*([a-z]\\w*)\\s*(?:<[^()\"{};=]{0,100}>)?\\(");
+
+  /** Matches {@code const val TOPIC = "orders"}; group 1 is the name, and group 2 the literal. */
   private static final Pattern CONSTANT =
       Pattern.compile("\\bconst\\s+val\\s+([A-Z]\\w*)(?:\\s*:\\s*String)?\\s*=\\s*(\"[^\"\\n]*\")");
-  private static final Pattern NAMED =
+
+  /**
+   * Matches a named argument such as {@code topics = ["a"]}; group 1 is the name, and group 2 the
+   * value.
+   */
+  private static final Pattern NAMED_ARGUMENT =
       Pattern.compile("([a-z]\\w*)\\s*=(?!=)\\s*(.*)", Pattern.DOTALL);
+
+  /** Matches {@code ["a", "b"]} and {@code arrayOf("a", "b")}. */
   private static final Pattern ARRAY =
       Pattern.compile("(?:\\[|arrayOf\\s*\\()(.*)[\\])]", Pattern.DOTALL);
+
+  /** Matches {@code Order::class.java}; group 1 is the simple name. */
   private static final Pattern CLASS = Pattern.compile("(?:\\w+\\.)*(\\w+)::class(?:\\.java)?");
+
+  /**
+   * Matches a literal such as {@code "http://orders/api"} or Spring Cloud's {@code "lb://orders"}.
+   */
   private static final Pattern ADDRESS = Pattern.compile("\"(?:https?|lb|wss?)://[^\"\\n]*\"");
 
   private final MaskedKotlinText text;
@@ -47,19 +72,19 @@ final class KotlinScanner {
   }
 
   /** Scans one file of a module. */
-  static JavaSource of(String folder, String path, String written) {
-    KotlinScanner scan = new KotlinScanner(new MaskedKotlinText(path, written));
-    Matcher constant = CONSTANT.matcher(scan.code);
+  static JavaSource of(String folder, String path, String source) {
+    KotlinScanner scanner = new KotlinScanner(new MaskedKotlinText(path, source));
+    Matcher constant = CONSTANT.matcher(scanner.code);
     while (constant.find()) {
-      scan.constants.putIfAbsent(constant.group(1), MaskedKotlinText.valueOf(constant.group(2)));
+      scanner.constants.putIfAbsent(constant.group(1), MaskedKotlinText.valueOf(constant.group(2)));
     }
-    Map<String, String> types = scan.types();
+    Map<String, String> types = scanner.types();
     return new JavaSource(
         folder,
         path,
-        scan.annotations(),
-        scan.calls(types),
-        scan.addresses(),
+        scanner.annotations(),
+        scanner.calls(types),
+        scanner.addresses(),
         new TreeSet<>(types.values()),
         List.of(),
         true);
@@ -67,100 +92,107 @@ final class KotlinScanner {
 
   /** The types of fields and parameters. A name that is declared twice has no known type. */
   private Map<String, String> types() {
-    Map<String, Set<String>> found = new LinkedHashMap<>();
-    for (Pattern pattern : List.of(TYPED, MADE)) {
+    Map<String, Set<String>> typesByName = new LinkedHashMap<>();
+    for (Pattern pattern : List.of(TYPED_VARIABLE, CONSTRUCTED_VARIABLE)) {
       Matcher typed = pattern.matcher(code);
       while (typed.find()) {
         if (!text.isQuoted(typed.start())) {
-          found.computeIfAbsent(typed.group(1), unused -> new TreeSet<>()).add(typed.group(2));
+          typesByName
+              .computeIfAbsent(typed.group(1), unused -> new TreeSet<>())
+              .add(typed.group(2));
         }
       }
     }
     Map<String, String> types = new LinkedHashMap<>();
-    found.forEach(
-        (name, all) -> {
-          if (all.size() == 1) {
-            types.put(name, all.iterator().next());
+    typesByName.forEach(
+        (name, declaredTypes) -> {
+          if (declaredTypes.size() == 1) {
+            types.put(name, declaredTypes.iterator().next());
           }
         });
     return types;
   }
 
   private List<AnnotationUse> annotations() {
-    List<AnnotationUse> found = new ArrayList<>();
-    Matcher use = ANNOTATION.matcher(code);
-    while (use.find()) {
-      if (text.isQuoted(use.start())) {
+    List<AnnotationUse> annotations = new ArrayList<>();
+    Matcher annotation = ANNOTATION.matcher(code);
+    while (annotation.find()) {
+      if (text.isQuoted(annotation.start())) {
         continue;
       }
       Map<String, List<StringValue>> values = new LinkedHashMap<>();
-      if (use.end() < code.length() && code.charAt(use.end()) == '(') {
-        for (Part part : parts(use.end())) {
-          Matcher named = NAMED.matcher(part.text());
+      if (annotation.end() < code.length() && code.charAt(annotation.end()) == '(') {
+        for (Part part : parts(annotation.end())) {
+          Matcher named = NAMED_ARGUMENT.matcher(part.text());
           boolean isNamed = !part.text().startsWith("\"") && named.matches();
           String value = isNamed ? named.group(2) : part.text();
-          int at = part.at() + part.text().length() - value.length();
+          int valueOffset = part.offset() + part.text().length() - value.length();
           values
+              // An unnamed argument of an annotation is its "value".
               .computeIfAbsent(isNamed ? named.group(1) : "value", unused -> new ArrayList<>())
-              .addAll(values(value, at));
+              .addAll(values(value, valueOffset));
         }
       }
-      found.add(new AnnotationUse(use.group(1), values, text.at(use.start())));
+      annotations.add(new AnnotationUse(annotation.group(1), values, text.at(annotation.start())));
     }
-    return found;
+    return annotations;
   }
 
-  private List<StringValue> values(String value, int at) {
+  private List<StringValue> values(String value, int offset) {
     Matcher array = ARRAY.matcher(value);
     if (!array.matches()) {
-      return List.of(new StringValue(value(value), text.at(at)));
+      return List.of(new StringValue(value(value), text.at(offset)));
     }
-    int from = value.indexOf(value.charAt(0) == '[' ? '[' : '(');
-    List<StringValue> found = new ArrayList<>();
-    for (Part part : parts(at + from)) {
-      found.add(new StringValue(value(part.text()), text.at(part.at())));
+    int openingBracket = value.indexOf(value.charAt(0) == '[' ? '[' : '(');
+    List<StringValue> elements = new ArrayList<>();
+    for (Part part : parts(offset + openingBracket)) {
+      elements.add(new StringValue(value(part.text()), text.at(part.offset())));
     }
-    return found;
+    return elements;
   }
 
   /** Resolves a string, a constant of the file or a class name; anything else is unknown. */
-  private String value(String written) {
-    String one = written.strip();
-    if (one.length() > 1 && one.startsWith("\"") && one.endsWith("\"")) {
-      boolean whole = !one.startsWith("\"\"\"") && one.indexOf('"', 1) < one.length() - 1;
-      return whole && !one.contains("\\\"") ? StringValue.UNKNOWN : MaskedKotlinText.valueOf(one);
+  private String value(String expression) {
+    String stripped = expression.strip();
+    if (stripped.length() > 1 && stripped.startsWith("\"") && stripped.endsWith("\"")) {
+      // An unescaped quote inside means an expression such as "a" + b + "c".
+      boolean hasInnerQuote =
+          !stripped.startsWith("\"\"\"") && stripped.indexOf('"', 1) < stripped.length() - 1;
+      return hasInnerQuote && !stripped.contains("\\\"")
+          ? StringValue.UNKNOWN
+          : MaskedKotlinText.valueOf(stripped);
     }
-    Matcher type = CLASS.matcher(one);
+    Matcher type = CLASS.matcher(stripped);
     if (type.matches()) {
       return type.group(1);
     }
-    String name = one.substring(one.lastIndexOf('.') + 1);
+    String name = stripped.substring(stripped.lastIndexOf('.') + 1);
     return Optional.ofNullable(constants.get(name)).orElse(StringValue.UNKNOWN);
   }
 
   /** An argument and its offset. */
-  private record Part(String text, int at) {}
+  private record Part(String text, int offset) {}
 
   /** The comma-separated arguments in the parentheses that open here. */
-  private List<Part> parts(int open) {
-    List<Part> found = new ArrayList<>();
+  private List<Part> parts(int openingOffset) {
+    List<Part> arguments = new ArrayList<>();
     int depth = 0;
-    int from = open + 1;
-    for (int i = open; i < code.length(); i++) {
+    int argumentStart = openingOffset + 1;
+    for (int i = openingOffset; i < code.length(); i++) {
       char c = code.charAt(i);
       if (text.isQuoted(i)) {
         continue;
       }
       depth += "([{".indexOf(c) >= 0 ? 1 : ")]}".indexOf(c) >= 0 ? -1 : 0;
       if (depth == 0 || (c == ',' && depth == 1)) {
-        add(from, i, found);
-        from = i + 1;
+        add(argumentStart, i, arguments);
+        argumentStart = i + 1;
       }
       if (depth == 0) {
         break;
       }
     }
-    return found;
+    return arguments;
   }
 
   private void add(int from, int to, List<Part> parts) {
@@ -172,36 +204,39 @@ final class KotlinScanner {
   }
 
   private List<Invocation> calls(Map<String, String> types) {
-    List<Invocation> found = new ArrayList<>();
+    List<Invocation> invocations = new ArrayList<>();
     Matcher call = CALL.matcher(code);
     while (call.find()) {
-      String on = call.group(1);
-      String type = Character.isUpperCase(on.charAt(0)) ? on : types.get(on);
+      String receiver = call.group(1);
+      // A capitalized receiver is a class or an object, so it is its own type.
+      String type = Character.isUpperCase(receiver.charAt(0)) ? receiver : types.get(receiver);
       if (type != null && !text.isQuoted(call.start())) {
-        found.add(invocation(type, call.group(2), call.start(2), call.end() - 1));
-        Matcher next = NEXT_CALL.matcher(code);
+        invocations.add(invocation(type, call.group(2), call.start(2), call.end() - 1));
+        Matcher chainedCall = NEXT_CALL.matcher(code);
         int end = end(call.end() - 1);
-        while (next.region(end, code.length()).lookingAt()) {
-          found.add(invocation(type, next.group(1), next.start(1), next.end() - 1));
-          end = end(next.end() - 1);
+        // The further calls of a chain are attributed to the type on which it began.
+        while (chainedCall.region(end, code.length()).lookingAt()) {
+          invocations.add(
+              invocation(type, chainedCall.group(1), chainedCall.start(1), chainedCall.end() - 1));
+          end = end(chainedCall.end() - 1);
         }
       }
     }
-    return found;
+    return invocations;
   }
 
-  private Invocation invocation(String type, String method, int at, int open) {
+  private Invocation invocation(String type, String method, int methodOffset, int openingOffset) {
     List<StringValue> arguments =
-        parts(open).stream()
-            .map(part -> new StringValue(value(part.text()), text.at(part.at())))
+        parts(openingOffset).stream()
+            .map(part -> new StringValue(value(part.text()), text.at(part.offset())))
             .toList();
-    return new Invocation(type, method, arguments, text.at(at));
+    return new Invocation(type, method, arguments, text.at(methodOffset));
   }
 
   /** The offset after the parentheses that open here. */
-  private int end(int open) {
+  private int end(int openingOffset) {
     int depth = 0;
-    for (int i = open; i < code.length(); i++) {
+    for (int i = openingOffset; i < code.length(); i++) {
       char c = code.charAt(i);
       if (!text.isQuoted(i)) {
         depth += "([{".indexOf(c) >= 0 ? 1 : ")]}".indexOf(c) >= 0 ? -1 : 0;
@@ -214,12 +249,12 @@ final class KotlinScanner {
   }
 
   private List<StringValue> addresses() {
-    List<StringValue> found = new ArrayList<>();
+    List<StringValue> addresses = new ArrayList<>();
     Matcher address = ADDRESS.matcher(code);
     while (address.find()) {
-      found.add(
+      addresses.add(
           new StringValue(MaskedKotlinText.valueOf(address.group()), text.at(address.start())));
     }
-    return found;
+    return addresses;
   }
 }

@@ -23,6 +23,11 @@ import java.util.regex.Pattern;
 @AutoService(FormatReader.class)
 @SuppressWarnings("rawtypes")
 public final class KotlinSourceReader implements FormatReader<KotlinSource> {
+
+  /**
+   * Matches a path such as {@code orders/src/main/kotlin/App.kt}; group 1 is the module's folder,
+   * unless that is the root.
+   */
   private static final Pattern SOURCE =
       Pattern.compile("(?:(.*)/)?src/main/(?:kotlin|java)/.*\\.kt");
 
@@ -36,8 +41,8 @@ public final class KotlinSourceReader implements FormatReader<KotlinSource> {
 
   @Override
   public List<KotlinSource> read(RepositorySnapshot snapshot, ProblemSink problems) {
-    List<KotlinSource> found = new ArrayList<>();
-    TreeMap<String, List<String>> modules = new TreeMap<>();
+    List<KotlinSource> sources = new ArrayList<>();
+    TreeMap<String, List<String>> filesByModule = new TreeMap<>();
     for (SourceFile file : snapshot.files()) {
       Matcher path = SOURCE.matcher(file.path());
       if (!file.path().endsWith(".kt") || !path.matches()) {
@@ -46,11 +51,11 @@ public final class KotlinSourceReader implements FormatReader<KotlinSource> {
       String folder = Optional.ofNullable(path.group(1)).orElse("");
       String text = JavaSourceReader.isModule(folder) ? file.text().orElse("") : "";
       if (!text.isEmpty() && text.length() <= LENGTH_MAX) {
-        found.add(new KotlinSource(KotlinScanner.of(folder, file.path(), text)));
-        modules.computeIfAbsent(folder, unused -> new ArrayList<>()).add(file.path());
+        sources.add(new KotlinSource(KotlinScanner.of(folder, file.path(), text)));
+        filesByModule.computeIfAbsent(folder, unused -> new ArrayList<>()).add(file.path());
       }
     }
-    modules.forEach(
+    filesByModule.forEach(
         (folder, files) ->
             problems.accept(
                 new ReadProblem(
@@ -63,6 +68,6 @@ public final class KotlinSourceReader implements FormatReader<KotlinSource> {
                         files.size() == 1 ? "" : "s",
                         (folder.isEmpty() ? "this module" : folder)
                             + (files.size() == 1 ? " is" : " are")))));
-    return found;
+    return sources;
   }
 }

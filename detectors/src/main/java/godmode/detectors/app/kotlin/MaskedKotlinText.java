@@ -7,11 +7,14 @@ import java.util.stream.IntStream;
 
 /** A Kotlin file with its comments blanked and its string literals marked. */
 final class MaskedKotlinText {
-  private static final String RAW = "\"\"\"";
+  private static final String RAW_QUOTES = "\"\"\"";
 
   private final String path;
   private final char[] code;
+
+  /** For each offset, whether it lies in a string literal. */
   private final boolean[] quoted;
+
   private final int[] lineStarts;
 
   MaskedKotlinText(String path, String text) {
@@ -23,62 +26,65 @@ final class MaskedKotlinText {
                 IntStream.of(0),
                 IntStream.range(0, code.length).filter(i -> code[i] == '\n').map(i -> i + 1))
             .toArray();
-    int at = 0;
-    while (at < code.length) {
-      at = next(text, at);
+    int offset = 0;
+    while (offset < code.length) {
+      offset = next(text, offset);
     }
   }
 
   /** Blanks a comment or marks a string that begins here, and returns the next offset. */
-  private int next(String text, int at) {
-    if (text.startsWith("//", at)) {
-      return blank(at, end(text, "\n", at));
+  private int next(String text, int offset) {
+    if (text.startsWith("//", offset)) {
+      return blank(offset, indexOrEnd(text, "\n", offset));
     }
-    if (text.startsWith("/*", at)) {
-      return blank(at, comment(text, at));
+    if (text.startsWith("/*", offset)) {
+      return blank(offset, commentEnd(text, offset));
     }
-    if (text.startsWith(RAW, at)) {
-      int close = text.indexOf(RAW, at + RAW.length());
-      return mark(at, close < 0 ? code.length : close + RAW.length());
+    if (text.startsWith(RAW_QUOTES, offset)) {
+      int close = text.indexOf(RAW_QUOTES, offset + RAW_QUOTES.length());
+      return mark(offset, close < 0 ? code.length : close + RAW_QUOTES.length());
     }
-    if (code[at] == '"') {
-      return mark(at, quote(at));
+    if (code[offset] == '"') {
+      return mark(offset, stringEnd(offset));
     }
-    boolean character = code[at] == '\'' && at + 2 < code.length;
-    if (character && code[at + 1] == '\\') {
-      return Math.min(code.length, at + 4);
+    // A character literal can hold a quote, so it is skipped whole: three characters, or four with
+    // an escape.
+    boolean isCharLiteral = code[offset] == '\'' && offset + 2 < code.length;
+    if (isCharLiteral && code[offset + 1] == '\\') {
+      return Math.min(code.length, offset + 4);
     }
-    return character && code[at + 2] == '\'' ? at + 3 : at + 1;
+    return isCharLiteral && code[offset + 2] == '\'' ? offset + 3 : offset + 1;
   }
 
-  /** Kotlin comments nest. */
-  private static int comment(String text, int from) {
+  /** The offset after a block comment. Kotlin comments nest. */
+  private static int commentEnd(String text, int from) {
     int depth = 0;
-    for (int at = from; at < text.length(); at++) {
-      if (text.startsWith("/*", at)) {
+    for (int offset = from; offset < text.length(); offset++) {
+      if (text.startsWith("/*", offset)) {
         depth++;
-        at++;
-      } else if (text.startsWith("*/", at)) {
-        at++;
+        offset++;
+      } else if (text.startsWith("*/", offset)) {
+        offset++;
         if (--depth == 0) {
-          return at + 1;
+          return offset + 1;
         }
       }
     }
     return text.length();
   }
 
-  private static int end(String text, String of, int from) {
-    int found = text.indexOf(of, from);
-    return found < 0 ? text.length() : found;
+  private static int indexOrEnd(String text, String target, int from) {
+    int index = text.indexOf(target, from);
+    return index < 0 ? text.length() : index;
   }
 
-  private int quote(int from) {
-    int at = from + 1;
-    while (at < code.length && code[at] != '"' && code[at] != '\n') {
-      at += code[at] == '\\' ? 2 : 1;
+  private int stringEnd(int from) {
+    int offset = from + 1;
+    while (offset < code.length && code[offset] != '"' && code[offset] != '\n') {
+      // A backslash escapes the next character.
+      offset += code[offset] == '\\' ? 2 : 1;
     }
-    return Math.min(code.length, at + 1);
+    return Math.min(code.length, offset + 1);
   }
 
   private int blank(int from, int to) {
@@ -99,14 +105,15 @@ final class MaskedKotlinText {
   }
 
   /** Whether a character is in a string literal. */
-  boolean isQuoted(int at) {
-    return quoted[at];
+  boolean isQuoted(int offset) {
+    return quoted[offset];
   }
 
   /** The place of an offset. */
   SourceLocation at(int index) {
-    int found = Arrays.binarySearch(lineStarts, index);
-    int line = found >= 0 ? found : -found - 2;
+    int searchResult = Arrays.binarySearch(lineStarts, index);
+    // A miss returns -(insertion point) - 1, and the line is the one before the insertion point.
+    int line = searchResult >= 0 ? searchResult : -searchResult - 2;
     return new SourceLocation(path, line + 1, index - lineStarts[line] + 1);
   }
 
@@ -115,13 +122,16 @@ final class MaskedKotlinText {
    * unknown.
    */
   static String valueOf(String literal) {
-    boolean raw = literal.startsWith(RAW) && literal.length() >= 2 * RAW.length();
-    String inner =
-        raw
-            ? literal.substring(RAW.length(), literal.length() - RAW.length())
+    boolean isRaw = literal.startsWith(RAW_QUOTES) && literal.length() >= 2 * RAW_QUOTES.length();
+    String content =
+        isRaw
+            ? literal.substring(RAW_QUOTES.length(), literal.length() - RAW_QUOTES.length())
             : literal.substring(1, literal.length() - 1);
-    String dollars = raw ? inner.replace("${'$'}", "\u0000") : inner.replace("\\$", "\u0000");
-    return dollars
+    // A literal dollar sign is hidden as NUL, so that it is not taken for a template.
+    String withHiddenDollars =
+        isRaw ? content.replace("${'$'}", "\u0000") : content.replace("\\$", "\u0000");
+    return withHiddenDollars
+        // Matches the templates "${order.id}" and "$name".
         .replaceAll("\\$\\{[^{}]*}|\\$[A-Za-z_]\\w*", "{}")
         .replace('\u0000', '$')
         .replace("\\\"", "\"")

@@ -33,26 +33,29 @@ import java.util.stream.Stream;
  */
 public final class ContainersBuiltFromModule {
   /** Folders that have one program in each subfolder. */
-  private static final Pattern HOLDERS =
+  private static final Pattern PROGRAM_PARENT_FOLDERS =
       Pattern.compile("(?i)cmd|apps?|services?|packages|src|bin|functions|projects|microservices");
 
-  private static final Pattern CODE =
+  /** Matches the path of a source file, such as {@code cmd/api/main.go}. */
+  private static final Pattern SOURCE_FILE =
       Pattern.compile(".*\\.(js|mjs|cjs|ts|tsx|py|go|rb|php|rs|cs|kt|scala|java|exs?)");
 
   /** Dockerfile folders that do not identify a program. */
-  private static final Pattern DOCKER =
+  private static final Pattern GENERIC_DOCKERFILE_FOLDER =
       Pattern.compile("(?i)(.*/)?(docker(files?)?|build|deploy(ments?)?|images?|infra|\\.\\w+)");
 
+  /** Matches the image of a web server, such as {@code nginx:1.27} or {@code library/httpd}. */
   private static final Pattern WEB_SERVER =
       Pattern.compile("(.*/)?(nginx(-unprivileged)?|httpd|caddy)([:@].*)?");
 
+  /** For file extensions that share a runtime with another one, that other extension. */
   private static final Map<String, String> SAME_RUNTIME =
       Map.of(
           "mjs", "js", "cjs", "js", "ts", "js", "tsx", "js", "kt", "java", "scala", "java", "exs",
           "ex");
 
   private final ParsedRepository repository;
-  private final Map<String, List<Program>> byFolder = new TreeMap<>();
+  private final Map<String, List<Program>> programsByContext = new TreeMap<>();
 
   /** The languages of the code in and below each folder. */
   private final Map<String, Set<String>> languages = new HashMap<>();
@@ -60,6 +63,7 @@ public final class ContainersBuiltFromModule {
   /** What each container copies; absent if its Dockerfile is unknown or copies nothing. */
   private final Map<Program, CopiedPaths> copied = new HashMap<>();
 
+  /** Whether several workloads run different folders of the root module. */
   private boolean isRootSplit;
 
   /**
@@ -90,7 +94,7 @@ public final class ContainersBuiltFromModule {
     ContainersBuiltFromModule containers = new ContainersBuiltFromModule(repository);
     Set<String> folders = new TreeSet<>();
     for (SourceFile file : repository.snapshot().files()) {
-      if (CODE.matcher(file.path()).matches()) {
+      if (SOURCE_FILE.matcher(file.path()).matches()) {
         folders.add(file.folder());
         containers.noteLanguage(file);
       }
@@ -101,16 +105,19 @@ public final class ContainersBuiltFromModule {
               "compose:" + String.join("+", project.files()),
               SourceFileKind.COMPOSE,
               Environment.named(project.environment()));
-      List<ComposeService> built =
+      List<ComposeService> builtServices =
           project.services().stream().filter(it -> it.build().isPresent()).toList();
       for (ComposeService service : project.services()) {
-        Optional<ComposeBuild> build = build(service, built).filter(unused -> !service.isJob());
+        Optional<ComposeBuild> build =
+            build(service, builtServices).filter(unused -> !service.isJob());
+        // A context with a colon is a URL, such as that of a Git repository.
         Optional<String> context =
             build.flatMap(it -> it.context().text()).filter(text -> !text.contains(":"));
         context.ifPresent(folder -> containers.add(service, build.get(), source, folder, folders));
       }
     }
-    if (!containers.byFolder.containsKey("")) {
+    // Workloads are matched by their image names only if Compose builds nothing from the root.
+    if (!containers.programsByContext.containsKey("")) {
       containers.addWorkloads(folders);
     }
     return containers;
@@ -132,12 +139,12 @@ public final class ContainersBuiltFromModule {
             service.name(),
             source,
             folder(service, build, context, folders)
-                .filter(own -> !isDjangoProject(own, repository)),
+                .filter(programFolder -> !isDjangoProject(programFolder, repository)),
             dockerfile
                 .flatMap(Dockerfile::base)
                 .filter(base -> WEB_SERVER.matcher(base.written()).matches())
                 .isPresent());
-    byFolder.computeIfAbsent(context, unused -> new ArrayList<>()).add(program);
+    programsByContext.computeIfAbsent(context, unused -> new ArrayList<>()).add(program);
     dockerfile
         .filter(it -> it.base().isPresent() && !it.copied().isEmpty())
         .ifPresent(it -> copied.put(program, CopiedPaths.of(service, it, context, repository)));
@@ -146,6 +153,7 @@ public final class ContainersBuiltFromModule {
   private void noteLanguage(SourceFile file) {
     String language = language(file);
     String folder = file.folder();
+    // If a folder already has the language, so do all folders above it.
     while (!folder.isEmpty()
         && languages.computeIfAbsent(folder, unused -> new HashSet<>()).add(language)) {
       folder = RepositoryPath.folder(folder);
@@ -161,24 +169,30 @@ public final class ContainersBuiltFromModule {
             .filter(build -> build.tool() != BuildTool.MAVEN && build.tool() != BuildTool.GRADLE)
             .map(build -> RepositoryPath.name(build.name()) + "-")
             .toList();
-    List<Program> found = new ArrayList<>();
-    Map<String, Optional<String>> byWord = new HashMap<>();
-    for (DeployedImage one : DeployedImage.all(repository)) {
-      String image = one.baseName();
+    List<Program> programs = new ArrayList<>();
+    Map<String, Optional<String>> folderByWord = new HashMap<>();
+    for (DeployedImage deployed : DeployedImage.all(repository)) {
+      String image = deployed.baseName();
       prefixes.stream()
           .filter(image::startsWith)
-          .flatMap(prefix -> Stream.of(one.workload(), image.substring(prefix.length()), image))
+          .flatMap(
+              prefix -> Stream.of(deployed.workload(), image.substring(prefix.length()), image))
           .flatMap(
               word ->
-                  byWord.computeIfAbsent(fold(word), it -> folderNamed(it, "", folders)).stream())
+                  folderByWord
+                      .computeIfAbsent(fold(word), it -> folderNamed(it, "", folders))
+                      .stream())
           .findFirst()
+          // A folder that is a module of its own is a component anyway.
           .filter(folder -> !modules.isStartable(folder))
           .ifPresent(
               folder ->
-                  found.add(new Program(one.workload(), one.source(), Optional.of(folder), false)));
+                  programs.add(
+                      new Program(
+                          deployed.workload(), deployed.source(), Optional.of(folder), false)));
     }
-    if (found.stream().map(Program::folder).distinct().count() > 1) {
-      byFolder.put("", found);
+    if (programs.stream().map(Program::folder).distinct().count() > 1) {
+      programsByContext.put("", programs);
       isRootSplit = true;
     }
   }
@@ -189,16 +203,18 @@ public final class ContainersBuiltFromModule {
   }
 
   /** The build of a service, or that of another service with the same image. */
-  private static Optional<ComposeBuild> build(ComposeService service, List<ComposeService> built) {
+  private static Optional<ComposeBuild> build(
+      ComposeService service, List<ComposeService> builtServices) {
     Optional<String> image = service.image().map(ConfigNode::written);
     return service
         .build()
         .or(
             () ->
-                built.stream()
+                builtServices.stream()
                     .filter(
-                        it ->
-                            image.isPresent() && it.image().map(ConfigNode::written).equals(image))
+                        other ->
+                            image.isPresent()
+                                && other.image().map(ConfigNode::written).equals(image))
                     .flatMap(it -> it.build().stream())
                     .findFirst());
   }
@@ -206,15 +222,18 @@ public final class ContainersBuiltFromModule {
   /** The Dockerfile's folder, or the one that build arguments, command or service name mention. */
   private static Optional<String> folder(
       ComposeService service, ComposeBuild build, String context, Set<String> folders) {
-    Optional<String> own =
+    Optional<String> dockerfileFolder =
         build
             .dockerfile()
             .map(RepositoryPath::folder)
-            .filter(at -> !at.equals(context) && !DOCKER.matcher(at).matches());
-    if (own.isPresent()) {
-      return own;
+            .filter(
+                folder ->
+                    !folder.equals(context)
+                        && !GENERIC_DOCKERFILE_FOLDER.matcher(folder).matches());
+    if (dockerfileFolder.isPresent()) {
+      return dockerfileFolder;
     }
-    Stream<String> written =
+    Stream<String> hints =
         Stream.of(
                 build.arguments().values().stream()
                     .filter(ConfigNode::isScalar)
@@ -224,7 +243,7 @@ public final class ContainersBuiltFromModule {
                 withoutSharedApplication(service.commandWords()),
                 Stream.of(service.name()))
             .flatMap(words -> words);
-    return written
+    return hints
         .map(word -> fold(word.substring(word.lastIndexOf('/') + 1)))
         .filter(word -> word.length() > 1)
         .flatMap(word -> folderNamed(word, context, folders).stream())
@@ -251,7 +270,8 @@ public final class ContainersBuiltFromModule {
       if (folder.startsWith(start)) {
         String[] names = folder.substring(start.length()).split("/", -1);
         for (int i = 0; i < names.length; i++) {
-          if (fold(names[i]).equals(word) && (i == 0 || HOLDERS.matcher(names[i - 1]).matches())) {
+          if (fold(names[i]).equals(word)
+              && (i == 0 || PROGRAM_PARENT_FOLDERS.matcher(names[i - 1]).matches())) {
             return Optional.of(start + String.join("/", List.of(names).subList(0, i + 1)));
           }
         }
@@ -268,43 +288,52 @@ public final class ContainersBuiltFromModule {
    * The containers that run a file, if several are built from its folder or it belongs to no
    * application. Otherwise empty.
    *
-   * @param around the folder of the file's application, if any
+   * @param applicationFolder the folder of the file's application, if any
    */
-  public List<Program> running(SourceFile file, Optional<String> around) {
-    List<Program> built = byFolder.getOrDefault(around.orElse(""), List.of());
-    if (built.isEmpty() || (built.size() == 1 && around.isPresent())) {
+  public List<Program> running(SourceFile file, Optional<String> applicationFolder) {
+    List<Program> programs =
+        programsByContext.getOrDefault(applicationFolder.orElse(""), List.of());
+    if (programs.isEmpty() || (programs.size() == 1 && applicationFolder.isPresent())) {
       return List.of();
     }
-    List<Program> own = built.stream().filter(program -> program.owns(file)).toList();
-    if (!own.isEmpty() || !file.path().endsWith(".go")) {
-      return own.isEmpty()
-          ? thatGet(
-              file, built.stream().filter(it -> !it.isWebServer() && canRun(it, file)).toList())
-          : own;
+    List<Program> owningPrograms = programs.stream().filter(program -> program.owns(file)).toList();
+    if (!owningPrograms.isEmpty() || !file.path().endsWith(".go")) {
+      return owningPrograms.isEmpty()
+          ? withFileInImage(
+              file, programs.stream().filter(it -> !it.isWebServer() && canRun(it, file)).toList())
+          : owningPrograms;
     }
+    // For a shared Go file, the imports show which programs contain it.
     GoImports packages = GoImports.of(repository);
-    List<Program> using =
-        built.stream()
-            .filter(it -> it.folder().filter(at -> packages.reach(at, file.folder())).isPresent())
+    List<Program> importingPrograms =
+        programs.stream()
+            .filter(
+                it ->
+                    it.folder()
+                        .filter(programFolder -> packages.reach(programFolder, file.folder()))
+                        .isPresent())
             .toList();
-    return using.isEmpty() ? built : using;
+    return importingPrograms.isEmpty() ? programs : importingPrograms;
   }
 
   /** Leaves out the containers whose images lack a source file, unless all of them do. */
-  private List<Program> thatGet(SourceFile shared, List<Program> programs) {
-    List<Program> getting =
+  private List<Program> withFileInImage(SourceFile sharedFile, List<Program> programs) {
+    List<Program> programsWithFile =
         programs.stream()
-            .filter(it -> Stream.ofNullable(copied.get(it)).allMatch(paths -> paths.has(shared)))
+            .filter(
+                it -> Stream.ofNullable(copied.get(it)).allMatch(paths -> paths.has(sharedFile)))
             .toList();
-    return getting.isEmpty() || !CODE.matcher(shared.path()).matches() ? programs : getting;
+    return programsWithFile.isEmpty() || !SOURCE_FILE.matcher(sharedFile.path()).matches()
+        ? programs
+        : programsWithFile;
   }
 
   /** A program whose own code is in other languages does not run a shared file. */
-  private boolean canRun(Program program, SourceFile shared) {
-    Set<String> own = program.folder().map(languages::get).orElse(Set.of());
-    return own.isEmpty()
-        || !CODE.matcher(shared.path()).matches()
-        || own.contains(language(shared));
+  private boolean canRun(Program program, SourceFile sharedFile) {
+    Set<String> ownLanguages = program.folder().map(languages::get).orElse(Set.of());
+    return ownLanguages.isEmpty()
+        || !SOURCE_FILE.matcher(sharedFile.path()).matches()
+        || ownLanguages.contains(language(sharedFile));
   }
 
   private static String language(SourceFile file) {
