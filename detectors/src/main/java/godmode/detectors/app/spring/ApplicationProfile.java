@@ -29,11 +29,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The configuration of one application in one environment. For an environment that is only a
- * profile, it has just the settings that differ from the default.
+ * The configuration of one Spring application in one environment, with helpers that report its
+ * connections. For an environment that is only a Spring profile, it has just the settings that
+ * differ from the default.
  *
- * @param base the default configuration, for the environment of a profile
- * @param around resolves addresses that name no component
+ * <p>A target such as {@code tech:redis} stands for whichever component runs that technology.
+ *
+ * @param base the default configuration, if the environment is only a profile; empty for the
+ *     default environment and for deployments
+ * @param around resolves host names and local ports to components
  */
 record ApplicationProfile(
     Module module,
@@ -41,17 +45,22 @@ record ApplicationProfile(
     SpringConfiguration configuration,
     Optional<SpringConfiguration> base,
     HostResolver around) {
+
+  /**
+   * Matches config clients, such as {@code spring-cloud-starter-config} or an artifact that ends in
+   * {@code -config}.
+   */
   private static final Pattern CONFIG_CLIENT =
       Pattern.compile(".*(spring-cloud-(starter-config|config-client)|-config)");
 
   /** The settings specific to this environment, resolved or not. */
   List<Property> settings() {
-    return configuration.settings().stream().filter(this::isOwn).toList();
+    return configuration.settings().stream().filter(this::differsFromBase).toList();
   }
 
   /** A setting specific to this environment. */
   Optional<Property> setting(String key) {
-    return configuration.property(key).filter(this::isOwn);
+    return configuration.property(key).filter(this::differsFromBase);
   }
 
   /** The first of several keys that is specific to this environment. */
@@ -61,7 +70,7 @@ record ApplicationProfile(
 
   /** The settings below a key that are specific to this environment. */
   List<Property> below(String prefix) {
-    return configuration.below(prefix).stream().filter(this::isOwn).toList();
+    return configuration.below(prefix).stream().filter(this::differsFromBase).toList();
   }
 
   /** The items of an inline or indexed list that is specific to this environment. */
@@ -72,9 +81,9 @@ record ApplicationProfile(
         : items;
   }
 
-  private boolean isOwn(Property property) {
-    return base.flatMap(other -> other.get(property.key()))
-        .map(other -> !other.toString().equals(property.value().toString()))
+  private boolean differsFromBase(Property property) {
+    return base.flatMap(baseConfiguration -> baseConfiguration.get(property.key()))
+        .map(baseValue -> !baseValue.toString().equals(property.value().toString()))
         .orElse(true);
   }
 
@@ -98,10 +107,12 @@ record ApplicationProfile(
             .flatMap(deployment -> deployment.activation().variables().values().stream())
             .map(value -> value.place().file())
             .collect(Collectors.toSet());
+    // A setting from neither the module nor a deployment must come from the config server's files.
     return !module.dependsOn(CONFIG_CLIENT)
         || configuration.settings().stream()
             .map(property -> property.value().place())
-            .anyMatch(at -> !isOwnFile(at) && !deploymentFiles.contains(at.file()));
+            .anyMatch(
+                location -> !isOwnFile(location) && !deploymentFiles.contains(location.file()));
   }
 
   /** A sink for evidence about this application and environment. */
@@ -133,13 +144,13 @@ record ApplicationProfile(
       if (!ConnectionString.isLoopback(host)) {
         targets.add(around.hosts().service(host, "").orElse(host));
       } else if (!protocol.equals("http")) {
-        List<String> beside =
+        List<String> portOwners =
             address.localPorts().stream()
                 .flatMap(port -> around.ports().owner(port, module.folder(), environment).stream())
                 // A module of the repository shows its own technology.
                 .filter(owner -> !owner.startsWith("path:"))
                 .toList();
-        targets.addAll(beside.isEmpty() ? List.of("tech:" + protocol) : beside);
+        targets.addAll(portOwners.isEmpty() ? List.of("tech:" + protocol) : portOwners);
       }
     }
     return List.copyOf(targets);
@@ -175,15 +186,16 @@ record ApplicationProfile(
   }
 
   /** The hosts under a key such as {@code spring.redis.host}, with the port of the sibling key. */
-  ConnectionString hosts(String key, String written) {
+  ConnectionString hosts(String key, String hostList) {
     Optional<Integer> port =
         key.endsWith(".host")
             ? configuration
                 .text(key.replaceFirst("host$", "port"))
+                // An unresolved placeholder is not a port.
                 .filter(text -> text.matches("\\d{2,5}"))
                 .map(Integer::valueOf)
             : Optional.empty();
-    return ConnectionString.ofHosts(written).withDefaultPort(port);
+    return ConnectionString.ofHosts(hostList).withDefaultPort(port);
   }
 
   /** Adds the technology's default port if the address has none. */
@@ -192,7 +204,7 @@ record ApplicationProfile(
     return address.withDefaultPort(
         catalog
             .byId(technology)
-            .flatMap(found -> found.fingerprints().ports().stream().findFirst()));
+            .flatMap(entry -> entry.fingerprints().ports().stream().findFirst()));
   }
 
   /** Like {@link #connect}; without a known host, connects to whatever runs the technology. */
@@ -231,6 +243,7 @@ record ApplicationProfile(
       String technology,
       ConnectionString address,
       SourceLocation at) {
+    // Several hosts of a store are its members, whereas those of a service may be unrelated.
     if (catalog.byId(technology).filter(it -> it.type().keepsState()).isPresent()) {
       oneCluster(sink, address.hosts(), at);
     }
@@ -239,12 +252,12 @@ record ApplicationProfile(
         catalog
             .byId(technology)
             .ifPresent(
-                found ->
+                entry ->
                     sink.stated(
                         new ComponentSeen(
                             host,
-                            Optional.of(found.type()),
-                            Optional.of(found.id()),
+                            Optional.of(entry.type()),
+                            Optional.of(entry.id()),
                             ExistenceEvidenceKind.ADDRESSED),
                         at));
       }

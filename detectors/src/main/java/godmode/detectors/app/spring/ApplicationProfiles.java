@@ -16,9 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Every startable Spring application in every environment that configures it differently. */
+/** Lists every startable Spring application in every environment that configures it differently. */
 final class ApplicationProfiles {
-  private static final Pattern SPRING = Pattern.compile("org\\.springframework\\.(boot|cloud):.*");
+  private static final Pattern SPRING_DEPENDENCY =
+      Pattern.compile("org\\.springframework\\.(boot|cloud):.*");
 
   private ApplicationProfiles() {}
 
@@ -31,7 +32,7 @@ final class ApplicationProfiles {
     Modules modules = Modules.of(repository);
     HostResolver hosts = HostResolver.of(repository);
     DeployedModuleSettings deployments = DeployedModuleSettings.of(repository, modules);
-    List<ApplicationProfile> found = new ArrayList<>();
+    List<ApplicationProfile> profiles = new ArrayList<>();
     Map<String, SpringApplication> applications = new HashMap<>();
     repository
         .of(SpringApplication.class)
@@ -39,13 +40,13 @@ final class ApplicationProfiles {
     for (Module module : modules.startable()) {
       SpringApplication application = applications.get(module.folder());
       if (application != null) {
-        found.addAll(of(application, module, deployments, hosts));
-      } else if (module.dependsOn(SPRING)) {
-        SpringApplication bare = SpringApplication.withoutFiles(module.folder());
-        found.addAll(of(bare, module, deployments, hosts));
+        profiles.addAll(of(application, module, deployments, hosts));
+      } else if (module.dependsOn(SPRING_DEPENDENCY)) {
+        SpringApplication withoutFiles = SpringApplication.withoutFiles(module.folder());
+        profiles.addAll(of(withoutFiles, module, deployments, hosts));
       }
     }
-    return found;
+    return profiles;
   }
 
   private static List<ApplicationProfile> of(
@@ -53,37 +54,39 @@ final class ApplicationProfiles {
       Module module,
       DeployedModuleSettings deployments,
       HostResolver hosts) {
-    List<ApplicationProfile> found = new ArrayList<>();
-    List<Environment> seen = new ArrayList<>();
-    List<String> deployed = new ArrayList<>();
+    List<ApplicationProfile> profiles = new ArrayList<>();
+    List<Environment> coveredEnvironments = new ArrayList<>();
+    List<String> activatedProfiles = new ArrayList<>();
     for (DeployedModuleSettings.Deployment deployment : deployments.of(module)) {
-      if (!seen.contains(deployment.environment())) {
-        SpringConfiguration view = application.view(deployment.activation());
-        found.add(
+      if (!coveredEnvironments.contains(deployment.environment())) {
+        SpringConfiguration configuration = application.view(deployment.activation());
+        profiles.add(
             new ApplicationProfile(
-                module, deployment.environment(), view, Optional.empty(), hosts));
-        seen.add(deployment.environment());
-        deployed.addAll(view.profiles());
+                module, deployment.environment(), configuration, Optional.empty(), hosts));
+        coveredEnvironments.add(deployment.environment());
+        activatedProfiles.addAll(configuration.profiles());
       }
     }
     SpringConfiguration base =
-        found.stream()
-            .filter(perspective -> perspective.environment().equals(Environment.DEFAULT))
+        profiles.stream()
+            .filter(candidate -> candidate.environment().equals(Environment.DEFAULT))
             .findFirst()
             .map(ApplicationProfile::configuration)
             .orElseGet(() -> application.view(Activation.NONE));
-    if (!seen.contains(Environment.DEFAULT)) {
-      found.add(
+    if (!coveredEnvironments.contains(Environment.DEFAULT)) {
+      profiles.add(
           0, new ApplicationProfile(module, Environment.DEFAULT, base, Optional.empty(), hosts));
-      deployed.addAll(base.profiles());
+      activatedProfiles.addAll(base.profiles());
     }
     for (String profile : application.profiles()) {
       Environment environment = Environment.named(profile);
-      if (!deployed.contains(profile)
+      // A profile that no deployment activates is an environment of its own. The profile "native"
+      // only selects the file backend of a config server.
+      if (!activatedProfiles.contains(profile)
           && !profile.equals("native")
-          && !seen.contains(environment)
+          && !coveredEnvironments.contains(environment)
           && !environment.equals(Environment.DEFAULT)) {
-        found.add(
+        profiles.add(
             new ApplicationProfile(
                 module,
                 environment,
@@ -92,6 +95,6 @@ final class ApplicationProfiles {
                 hosts));
       }
     }
-    return found;
+    return profiles;
   }
 }

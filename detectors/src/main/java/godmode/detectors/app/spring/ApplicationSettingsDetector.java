@@ -16,11 +16,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The settings of applications that the catalog describes, as their own files write them. */
+/**
+ * Reports the Spring Boot settings that the catalog describes, as the files of each application set
+ * them.
+ */
 @AutoService(Detector.class)
 public final class ApplicationSettingsDetector implements Detector {
   private static final String FRAMEWORK = "spring-boot";
-  private static final Pattern HUMP = Pattern.compile("(?<=[a-z])[A-Z]");
+
+  /** Matches a capital letter after a small one, such as the P in {@code maxPoll}. */
+  private static final Pattern CAMEL_CASE_HUMP = Pattern.compile("(?<=[a-z])[A-Z]");
 
   @Override
   public String id() {
@@ -34,20 +39,20 @@ public final class ApplicationSettingsDetector implements Detector {
       return;
     }
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
-      List<RawSetting> written =
-          profile.settings().stream().map(ApplicationSettingsDetector::written).toList();
-      if (!written.isEmpty()) {
-        EvidenceSink.Scoped out = profile.sink(id(), sink);
+      List<RawSetting> settings =
+          profile.settings().stream().map(ApplicationSettingsDetector::toRawSetting).toList();
+      if (!settings.isEmpty()) {
+        EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
         for (ObservedValue<?> observed :
-            ServerSettingsReader.described(framework.get(), written, written.get(0).at())
+            ServerSettingsReader.described(framework.get(), settings, settings.get(0).at())
                 .values()) {
-          out.stated(new AttributeSeen(profile.module().id(), observed), observed.at());
+          profileSink.stated(new AttributeSeen(profile.module().id(), observed), observed.at());
         }
       }
     }
   }
 
-  private static RawSetting written(Property property) {
+  private static RawSetting toRawSetting(Property property) {
     return new RawSetting(
         canonical(property.key()), property.value().written(), property.value().place());
   }
@@ -58,6 +63,8 @@ public final class ApplicationSettingsDetector implements Detector {
    */
   private static String canonical(String key) {
     String dotted = key.replace(".[", ".").replace('[', '.').replace("]", "");
-    return HUMP.matcher(dotted).replaceAll(hump -> "-" + hump.group().toLowerCase(Locale.ROOT));
+    return CAMEL_CASE_HUMP
+        .matcher(dotted)
+        .replaceAll(hump -> "-" + hump.group().toLowerCase(Locale.ROOT));
   }
 }

@@ -31,11 +31,11 @@ import java.util.regex.Pattern;
 public final class CircuitBreakerDashboardDetector implements Detector {
   private static final Pattern TURBINE = Pattern.compile("EnableTurbine(Stream|Amqp)?");
   private static final Pattern DASHBOARD = Pattern.compile("EnableHystrixDashboard");
-  private static final Pattern BREAKERS =
+  private static final Pattern ENABLES_BREAKERS =
       Pattern.compile("EnableHystrix|EnableCircuitBreaker|SpringCloudApplication");
 
   /** Turbine does not poll applications that push their stream to a broker. */
-  private static final Pattern PUSHING = Pattern.compile(".*hystrix-(stream|amqp).*");
+  private static final Pattern PUSHING_DEPENDENCY = Pattern.compile(".*hystrix-(stream|amqp).*");
 
   @Override
   public String id() {
@@ -44,56 +44,64 @@ public final class CircuitBreakerDashboardDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    List<ApplicationProfile> running =
-        ApplicationProfiles.of(repository).stream().filter(p -> p.base().isEmpty()).toList();
-    Map<String, SourceLocation> watched = watched(running, ModuleSources.of(repository));
-    for (ApplicationProfile profile : running) {
+    // Profiles that no deployment activates are left out.
+    List<ApplicationProfile> profiles =
+        ApplicationProfiles.of(repository).stream()
+            .filter(profile -> profile.base().isEmpty())
+            .toList();
+    Map<String, SourceLocation> breakerSites =
+        findBreakerSites(profiles, ModuleSources.of(repository));
+    for (ApplicationProfile profile : profiles) {
       annotation(profile.module(), TURBINE)
           .ifPresent(
               turbine -> {
-                EvidenceSink.Scoped out = profile.sink(id(), sink);
-                boolean collects = turbine.name().equals("EnableTurbine");
-                if (collects) {
-                  collect(profile, watched, out);
+                EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
+                // The stream variants receive their metrics from a broker instead.
+                boolean pollsApplications = turbine.name().equals("EnableTurbine");
+                if (pollsApplications) {
+                  collect(profile, breakerSites, profileSink);
                 }
-                connectDashboard(profile, running, turbine, out);
+                connectDashboard(profile, profiles, turbine, profileSink);
               });
     }
   }
 
   /** The applications with circuit breakers, and where their code has one. */
-  private static Map<String, SourceLocation> watched(
-      List<ApplicationProfile> running, ModuleSources sources) {
-    TreeMap<String, SourceLocation> found = new TreeMap<>();
-    for (ApplicationProfile profile : running) {
+  private static Map<String, SourceLocation> findBreakerSites(
+      List<ApplicationProfile> profiles, ModuleSources sources) {
+    TreeMap<String, SourceLocation> sitesByModule = new TreeMap<>();
+    for (ApplicationProfile profile : profiles) {
       Module module = profile.module();
-      if (module.dependsOn(PUSHING)) {
+      if (module.dependsOn(PUSHING_DEPENDENCY)) {
         continue;
       }
       sources.of(module).stream()
           .flatMap((JavaSource source) -> source.annotated("HystrixCommand").stream())
           .map(AnnotationUse::at)
           .findFirst()
-          .or(() -> annotation(module, BREAKERS).map(ApplicationAnnotation::at))
-          .ifPresent(at -> found.putIfAbsent(module.id(), at));
+          .or(() -> annotation(module, ENABLES_BREAKERS).map(ApplicationAnnotation::at))
+          .ifPresent(at -> sitesByModule.putIfAbsent(module.id(), at));
     }
-    return found;
+    return sitesByModule;
   }
 
   private static void collect(
-      ApplicationProfile turbine, Map<String, SourceLocation> watched, EvidenceSink.Scoped sink) {
-    List<ConfigNode> listed = new ArrayList<>();
+      ApplicationProfile turbine,
+      Map<String, SourceLocation> breakerSites,
+      EvidenceSink.Scoped sink) {
+    List<ConfigNode> listedApplications = new ArrayList<>();
     for (String key : List.of("turbine.app-config", "turbine.aggregator.app-config")) {
-      listed.addAll(turbine.list(key));
+      listedApplications.addAll(turbine.list(key));
     }
-    for (ConfigNode application : listed) {
+    for (ConfigNode application : listedApplications) {
       String name = application.written().strip().toLowerCase(Locale.ROOT);
+      // A dollar sign is left from a placeholder that could not be resolved.
       if (!name.isEmpty() && !name.contains("$")) {
         sink.stated(connection(turbine.module(), name, "http"), application.place());
       }
     }
-    if (listed.isEmpty()) {
-      watched.forEach(
+    if (listedApplications.isEmpty()) {
+      breakerSites.forEach(
           (module, at) -> {
             if (!module.equals(turbine.module().id())) {
               sink.inferred(connection(turbine.module(), module, "http"), at);
@@ -105,14 +113,14 @@ public final class CircuitBreakerDashboardDetector implements Detector {
   /** Connects the only dashboard to a Turbine that has no dashboard of its own. */
   private static void connectDashboard(
       ApplicationProfile turbine,
-      List<ApplicationProfile> running,
-      ApplicationAnnotation collecting,
+      List<ApplicationProfile> profiles,
+      ApplicationAnnotation turbineAnnotation,
       EvidenceSink.Scoped sink) {
     if (annotation(turbine.module(), DASHBOARD).isPresent()) {
       return;
     }
     List<Module> dashboards =
-        running.stream()
+        profiles.stream()
             .map(ApplicationProfile::module)
             .distinct()
             .filter(module -> annotation(module, DASHBOARD).isPresent())
@@ -126,7 +134,7 @@ public final class CircuitBreakerDashboardDetector implements Detector {
               ConnectionKind.METRICS,
               "http",
               List.of()),
-          collecting.at());
+          turbineAnnotation.at());
     }
   }
 

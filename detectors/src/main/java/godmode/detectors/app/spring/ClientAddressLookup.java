@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Looks up the address of a client whose code has only a configuration key. */
 final class ClientAddressLookup {
-  private static final List<String> MICROPROFILE =
+  private static final List<String> MICROPROFILE_KEYS =
       List.of(
           "quarkus.rest-client.%s.url",
           "quarkus.rest-client.%s.uri",
@@ -19,33 +19,42 @@ final class ClientAddressLookup {
           "%s/mp-rest/url",
           "%s/mp-rest/uri");
 
-  private static final List<String> FEIGN =
+  private static final List<String> FEIGN_KEYS =
       List.of("spring.cloud.openfeign.client.config.%s.url", "feign.client.config.%s.url");
 
-  private static final List<String> MICRONAUT =
+  private static final List<String> MICRONAUT_KEYS =
       List.of("micronaut.http.services.%s.url", "micronaut.http.services.%s.urls");
 
   /** The settings of each kind of client, by its annotation. */
-  private static final Map<String, List<String>> BY_ANNOTATION =
-      Map.of("RegisterRestClient", MICROPROFILE, "FeignClient", FEIGN, "Client", MICRONAUT);
+  private static final Map<String, List<String>> KEYS_BY_ANNOTATION =
+      Map.of(
+          "RegisterRestClient",
+          MICROPROFILE_KEYS,
+          "FeignClient",
+          FEIGN_KEYS,
+          "Client",
+          MICRONAUT_KEYS);
 
-  /** Quarkus resolves Stork addresses through its own settings. */
+  /**
+   * Matches {@code stork://orders/api}; group 1 is the service, which Quarkus resolves through its
+   * own settings.
+   */
   private static final Pattern STORK = Pattern.compile("stork://([^/:]+).*");
 
   private ClientAddressLookup() {}
 
   /** Placeholders for the address settings that exist. */
   static List<StringValue> addresses(AnnotationUse client, SpringConfiguration settings) {
-    List<StringValue> found = new ArrayList<>();
+    List<StringValue> placeholders = new ArrayList<>();
     for (StringValue name : client.first("configKey", "contextId", "name", "value", "id")) {
-      for (String key : BY_ANNOTATION.getOrDefault(client.name(), List.of())) {
-        String named = key.replace("%s", settings.replaced(name.text()).strip());
-        if (settings.text(named).isPresent()) {
-          found.add(new StringValue("${" + named + "}", name.at()));
+      for (String keyTemplate : KEYS_BY_ANNOTATION.getOrDefault(client.name(), List.of())) {
+        String key = keyTemplate.replace("%s", settings.replaced(name.text()).strip());
+        if (settings.text(key).isPresent()) {
+          placeholders.add(new StringValue("${" + key + "}", name.at()));
         }
       }
     }
-    return found;
+    return placeholders;
   }
 
   /** Resolves a Stork address; other addresses are returned unchanged. */

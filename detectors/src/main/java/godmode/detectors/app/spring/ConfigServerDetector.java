@@ -17,11 +17,18 @@ import java.util.regex.Pattern;
 @AutoService(Detector.class)
 public final class ConfigServerDetector implements Detector {
   private static final String CONFIG_SERVER = "spring-cloud-config";
-  private static final Pattern CLIENT =
+  private static final Pattern CLIENT_DEPENDENCY =
       Pattern.compile(".*spring-cloud-(starter-config|config-client)");
-  private static final Pattern SERVER = Pattern.compile(".*spring-cloud-config-server");
+  private static final Pattern SERVER_DEPENDENCY = Pattern.compile(".*spring-cloud-config-server");
+
+  /** Matches {@code optional:configserver:http://config:8888}. Group 1 is the address. */
   private static final Pattern IMPORT = Pattern.compile("(?:optional:)?configserver:(.*)");
-  private static final Pattern REPOSITORY =
+
+  /**
+   * Matches {@code https://github.com/acme/config.git} or {@code git@github.com:acme/config}. Group
+   * 1 is the host, and group 2 the path.
+   */
+  private static final Pattern GIT_URL =
       Pattern.compile(
           "(?:https?://|ssh://|git@)(?:[^@/]*@)?([^/:$]+)[:/](?:\\d+/)?([^$]+?)(?:\\.git)?/?");
 
@@ -37,20 +44,22 @@ public final class ConfigServerDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
-      EvidenceSink.Scoped out = profile.sink(id(), sink);
-      server(profile, out);
-      if (!isOff(profile) && !profile.module().dependsOn(SERVER)) {
-        client(profile, catalog, out);
+      EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
+      connectServerToRepository(profile, profileSink);
+      if (!isClientDisabled(profile) && !profile.module().dependsOn(SERVER_DEPENDENCY)) {
+        connectClient(profile, catalog, profileSink);
       }
-      other(profile, catalog, out, "consul", CONSUL, "spring.cloud.consul.host");
-      other(profile, catalog, out, "nacos", NACOS, "spring.cloud.nacos.config.server-addr");
-      other(profile, catalog, out, "vault", VAULT, "spring.cloud.vault.uri");
-      other(profile, catalog, out, "vault", VAULT, "spring.cloud.vault.host");
+      connectOtherSource(
+          profile, catalog, profileSink, "consul", CONSUL, "spring.cloud.consul.host");
+      connectOtherSource(
+          profile, catalog, profileSink, "nacos", NACOS, "spring.cloud.nacos.config.server-addr");
+      connectOtherSource(profile, catalog, profileSink, "vault", VAULT, "spring.cloud.vault.uri");
+      connectOtherSource(profile, catalog, profileSink, "vault", VAULT, "spring.cloud.vault.host");
     }
   }
 
   /** Only the application's own files can turn the config client off. */
-  private static boolean isOff(ApplicationProfile profile) {
+  private static boolean isClientDisabled(ApplicationProfile profile) {
     return profile
         .configuration()
         .get("spring.cloud.config.enabled")
@@ -59,15 +68,15 @@ public final class ConfigServerDetector implements Detector {
         .isPresent();
   }
 
-  private static void client(
+  private static void connectClient(
       ApplicationProfile profile, TechnologyLookup catalog, EvidenceSink.Scoped sink) {
-    boolean byName =
+    boolean usesDiscovery =
         profile
             .configuration()
             .text("spring.cloud.config.discovery.enabled")
             .filter("true"::equals)
             .isPresent();
-    if (byName) {
+    if (usesDiscovery) {
       profile
           .setting("spring.cloud.config.discovery.service-id")
           .ifPresent(
@@ -75,21 +84,25 @@ public final class ConfigServerDetector implements Detector {
                   connect(profile, catalog, sink, name.value().written(), name.value().place()));
       return;
     }
-    boolean found = false;
+    boolean hasImport = false;
     for (ConfigNode location : profile.list("spring.config.import")) {
       Matcher matcher = IMPORT.matcher(location.written().strip());
       if (matcher.matches() && !matcher.group(1).isBlank()) {
         connect(profile, catalog, sink, matcher.group(1), location.place());
-        found = true;
+        hasImport = true;
       }
     }
-    for (ConfigNode uri : found ? List.<ConfigNode>of() : profile.list("spring.cloud.config.uri")) {
+    // An address in spring.config.import takes precedence over the older setting.
+    for (ConfigNode uri :
+        hasImport ? List.<ConfigNode>of() : profile.list("spring.cloud.config.uri")) {
       connect(profile, catalog, sink, uri.written(), uri.place());
     }
-    boolean addressed = found || !profile.configuration().list("spring.cloud.config.uri").isEmpty();
-    if (!addressed && profile.base().isEmpty()) {
+    boolean hasAddress =
+        hasImport || !profile.configuration().list("spring.cloud.config.uri").isEmpty();
+    // The client library then uses its default address, or gets one from the deployment.
+    if (!hasAddress && profile.base().isEmpty()) {
       profile.module().dependencies().stream()
-          .filter(dependency -> CLIENT.matcher(dependency.coordinate()).matches())
+          .filter(dependency -> CLIENT_DEPENDENCY.matcher(dependency.coordinate()).matches())
           .findFirst()
           .ifPresent(
               dependency ->
@@ -114,7 +127,7 @@ public final class ConfigServerDetector implements Detector {
         sink, catalog, CONFIG_SERVER, ConnectionString.ofHosts(address), ConnectionKind.CONFIG, at);
   }
 
-  private static void other(
+  private static void connectOtherSource(
       ApplicationProfile profile,
       TechnologyLookup catalog,
       EvidenceSink.Scoped sink,
@@ -124,7 +137,7 @@ public final class ConfigServerDetector implements Detector {
     if (profile.module().dependsOn(dependency)) {
       profile
           .setting(key)
-          .map(found -> found.value())
+          .map(property -> property.value())
           .ifPresent(
               value ->
                   profile.connectTo(
@@ -137,23 +150,29 @@ public final class ConfigServerDetector implements Detector {
     }
   }
 
-  private static void server(ApplicationProfile profile, EvidenceSink.Scoped sink) {
-    List<String> profiles = profile.configuration().profiles();
-    if (profiles.contains("native") && !profiles.contains("git")) {
+  private static void connectServerToRepository(
+      ApplicationProfile profile, EvidenceSink.Scoped sink) {
+    List<String> activeProfiles = profile.configuration().profiles();
+    if (activeProfiles.contains("native") && !activeProfiles.contains("git")) {
       return; // it serves files of its own, whatever else is configured
     }
     profile
         .setting("spring.cloud.config.server.git.uri")
-        .map(found -> found.value())
+        .map(property -> property.value())
         .ifPresent(
             uri -> {
-              Matcher matcher = REPOSITORY.matcher(uri.written().strip());
+              Matcher matcher = GIT_URL.matcher(uri.written().strip());
               if (matcher.matches()) {
-                String name = matcher.group(1) + "/" + matcher.group(2);
-                ExternalHostAliases.configRepository(sink, name, matcher.group(1), uri.place());
+                String repositoryName = matcher.group(1) + "/" + matcher.group(2);
+                ExternalHostAliases.configRepository(
+                    sink, repositoryName, matcher.group(1), uri.place());
                 sink.stated(
                     new ConnectionSeen(
-                        profile.module().id(), name, ConnectionKind.CONFIG, "git", List.of()),
+                        profile.module().id(),
+                        repositoryName,
+                        ConnectionKind.CONFIG,
+                        "git",
+                        List.of()),
                     uri.place());
               }
             });

@@ -14,10 +14,15 @@ import java.util.stream.Collectors;
 
 /** Resolves the addresses in the code of an application, for each deployment that runs it. */
 public final class ConfiguredAddresses {
+
+  /**
+   * Matches {@code http://orders:8080/api} or {@code lb://orders}. The groups are the host, the
+   * port with its colon, and the rest.
+   */
   private static final Pattern URL =
       Pattern.compile("(?:https?|lb)://([\\w.-]+)(:\\d+)?((?:[/?{].*)?)");
 
-  private final Map<String, List<ApplicationProfile>> byModule;
+  private final Map<String, List<ApplicationProfile>> profilesByModule;
   private final ModuleAndServiceHosts hosts;
 
   /**
@@ -31,7 +36,7 @@ public final class ConfiguredAddresses {
   private ConfiguredAddresses(ParsedRepository repository) {
     List<ApplicationProfile> profiles = ApplicationProfiles.of(repository);
     this.hosts = ModuleAndServiceHosts.of(repository, profiles);
-    this.byModule =
+    this.profilesByModule =
         profiles.stream()
             .filter(profile -> profile.base().isEmpty())
             .collect(Collectors.groupingBy(profile -> profile.module().id()));
@@ -45,20 +50,20 @@ public final class ConfiguredAddresses {
   /**
    * The address in each environment that gives one.
    *
-   * @param module its id
-   * @param urls with placeholders; the first counts that then has a host
+   * @param urls the candidates, with placeholders; the first that resolves to a URL with a host is
+   *     used
    */
-  public SortedMap<Environment, Address> resolve(String module, List<String> urls) {
-    SortedMap<Environment, Address> found = new TreeMap<>();
-    for (ApplicationProfile profile : byModule.getOrDefault(module, List.of())) {
+  public SortedMap<Environment, Address> resolve(String moduleId, List<String> urls) {
+    SortedMap<Environment, Address> addresses = new TreeMap<>();
+    for (ApplicationProfile profile : profilesByModule.getOrDefault(moduleId, List.of())) {
       urls.stream()
           .map(url -> URL.matcher(profile.configuration().replaced(url).strip()))
           .filter(Matcher::matches)
           .findFirst()
           .flatMap(url -> address(url, profile))
-          .ifPresent(address -> found.put(profile.environment(), address));
+          .ifPresent(address -> addresses.put(profile.environment(), address));
     }
-    return found;
+    return addresses;
   }
 
   private Optional<Address> address(Matcher url, ApplicationProfile profile) {
@@ -69,6 +74,7 @@ public final class ConfiguredAddresses {
           .onLocalPort(host + Objects.requireNonNullElse(url.group(2), ""), profile)
           .map(target -> new Address(target, path));
     }
+    // A name such as orders.shop.svc.cluster.local is a Kubernetes Service.
     boolean isInternal = hosts.isKnown(host) || host.matches(".*\\.svc(\\..*)?");
     return Optional.of(new Address(host, path.filter(unused -> isInternal)));
   }

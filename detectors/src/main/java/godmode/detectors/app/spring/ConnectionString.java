@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * The parts of an address or connection string.
  *
- * @param hosts without ports, in written order; unresolved hosts are left out
+ * @param hosts the hosts without ports, in written order; unresolved hosts are left out
  * @param complete whether no host was left out
  * @param database the path after the hosts; empty if absent or unknown
  * @param localPorts the ports of the hosts that mean the local machine
@@ -28,13 +28,21 @@ record ConnectionString(
           "docker.for.mac.localhost",
           "192.168.99.100");
 
-  /** Authority, then path, then what follows: {@code //user:pw@a:1,b:2/orders?x=y}. */
+  /**
+   * Matches {@code jdbc:mysql://user:pw@a:1,b:2/orders?x=y}. The groups are authority, path and
+   * parameters.
+   */
   private static final Pattern URL =
       Pattern.compile("^[\\w.+:\\-]*?(?:thin:@)?//([^/?#;]*)(?:/([^?#;]*))?(?:[?#;](.*))?$");
 
+  /**
+   * Matches {@code jdbc:oracle:thin:@db:1521:orders}. Group 1 is the host, and group 2 the
+   * database.
+   */
   private static final Pattern ORACLE =
       Pattern.compile("^jdbc:oracle:thin:@([^:/()]+):\\d+[:/](.+)$");
 
+  /** Captures the port in {@code localhost:5432/orders}, but not a part of {@code ::1}. */
   private static final Pattern PORT = Pattern.compile("(?<=[^:/]):(\\d{2,5})(?=$|[/?#;])");
 
   /** Distinguishes a host from the start of a file path such as {@code ./data}. */
@@ -43,10 +51,14 @@ record ConnectionString(
   /** A literal {@code host:port} is a placeholder. */
   private static final Pattern EXAMPLE = Pattern.compile("(?i).*:port");
 
+  /** Captures the database in parameters of SQL Server, such as {@code databaseName=orders}. */
   private static final Pattern DATABASE_NAME =
       Pattern.compile("(?i)(?:^|;)\\s*(?:databaseName|database|initial catalog)=([^;]*)");
 
-  /** Two schemas of one PostgreSQL database share no table. */
+  /**
+   * Captures the schema in {@code currentSchema=billing}. It counts as part of the database name,
+   * because two schemas of one PostgreSQL database share no table.
+   */
   private static final Pattern SCHEMA = Pattern.compile("(?:^|&)currentSchema=([^&]*)");
 
   ConnectionString {
@@ -70,11 +82,13 @@ record ConnectionString(
       return new ConnectionString(List.of(), true, "", List.of());
     }
     String path = url.group(2) == null ? "" : url.group(2);
-    Matcher named = DATABASE_NAME.matcher(url.group(3) == null ? "" : url.group(3));
+    Matcher databaseParameter = DATABASE_NAME.matcher(url.group(3) == null ? "" : url.group(3));
     Matcher schema = SCHEMA.matcher(url.group(3) == null ? "" : url.group(3));
     String authority = url.group(1);
-    String database = named.find() && path.isEmpty() ? named.group(1) : path;
+    String database =
+        databaseParameter.find() && path.isEmpty() ? databaseParameter.group(1) : path;
     return of(
+        // The user and the password precede the at sign.
         authority.substring(authority.lastIndexOf('@') + 1),
         schema.find() && !database.isEmpty() ? database + "/" + schema.group(1) : database);
   }
@@ -93,7 +107,7 @@ record ConnectionString(
       if (host.isEmpty() || !HAS_LETTER_OR_DIGIT.matcher(host).find()) {
         continue;
       }
-      if (isName(host) && !EXAMPLE.matcher(part.strip()).matches()) {
+      if (isLiteral(host) && !EXAMPLE.matcher(part.strip()).matches()) {
         if (!hosts.contains(host)) {
           hosts.add(host);
         }
@@ -104,7 +118,7 @@ record ConnectionString(
         complete = false;
       }
     }
-    return new ConnectionString(hosts, complete, isName(database) ? database : "", localPorts);
+    return new ConnectionString(hosts, complete, isLiteral(database) ? database : "", localPorts);
   }
 
   private static Optional<Integer> port(String part) {
@@ -114,21 +128,24 @@ record ConnectionString(
 
   /** Adds the default port to local hosts that have none. */
   ConnectionString withDefaultPort(Optional<Integer> port) {
-    boolean local = localPorts.isEmpty() && hosts.stream().anyMatch(ConnectionString::isLoopback);
-    return local && port.isPresent()
+    boolean lacksLocalPort =
+        localPorts.isEmpty() && hosts.stream().anyMatch(ConnectionString::isLoopback);
+    return lacksLocalPort && port.isPresent()
         ? new ConnectionString(hosts, complete, database, List.of(port.get()))
         : this;
   }
 
   private static String host(String part) {
-    int scheme = part.indexOf("://");
-    String rest = scheme < 0 ? part : part.substring(scheme + 3);
+    int schemeEnd = part.indexOf("://");
+    String rest = schemeEnd < 0 ? part : part.substring(schemeEnd + "://".length());
     rest = rest.substring(rest.lastIndexOf('@') + 1);
+    // An IPv6 address is written in brackets: [::1]:6379.
     if (rest.startsWith("[")) {
       return rest.substring(1, Math.max(1, rest.indexOf(']')));
     }
     int end = rest.length();
     for (int i = 0; i < rest.length(); i++) {
+      // The colon in a placeholder such as ${HOST:db} does not start the port.
       if (rest.startsWith("${", i)) {
         i = Math.max(i, rest.indexOf('}', i));
       } else if (":/?#;".indexOf(rest.charAt(i)) >= 0) {
@@ -139,7 +156,8 @@ record ConnectionString(
     return rest.substring(0, end);
   }
 
-  private static boolean isName(String text) {
+  private static boolean isLiteral(String text) {
+    // These characters are left from placeholders: ${HOST}, @host@, <your host>.
     return text.indexOf('$') < 0
         && text.indexOf('{') < 0
         && text.indexOf('@') < 0

@@ -30,15 +30,17 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class DataSourcesDetector implements Detector {
+
   /**
-   * A Spring key for hosts.
+   * A Spring key whose value lists the hosts of a store.
    *
-   * @param databases the keys of the database name
+   * @param databases the keys that hold the name of the database
+   * @param dependency matches the client libraries that read the key
    */
   private record HostKey(
       String key, String technology, List<String> databases, Pattern dependency) {}
 
-  private static final List<HostKey> HOSTS =
+  private static final List<HostKey> HOST_KEYS =
       List.of(
           key("spring.data.mongodb.host", "mongodb", "mongo", "spring.data.mongodb.database"),
           key("spring.mongodb.host", "mongodb", "mongo", "spring.mongodb.database"),
@@ -68,10 +70,11 @@ public final class DataSourcesDetector implements Detector {
           key("spring.data.solr.host", "solr", "solr"),
           key("spring.influx.url", "influxdb", "influx"));
 
+  /** Captures MongoDB's write concern in a URL, as in {@code ?w=majority}. */
   private static final Pattern WRITE_CONCERN = Pattern.compile("[?&]w=(0|1|majority)(?:&|$)");
 
   /** The types that keep data. */
-  private static final Set<ComponentType> STORES =
+  private static final Set<ComponentType> STORE_TYPES =
       Set.of(
           ComponentType.DATABASE,
           ComponentType.CACHE,
@@ -95,40 +98,40 @@ public final class DataSourcesDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
-      EvidenceSink.Scoped out = profile.sink(id(), sink);
+      EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
       for (Property property : profile.settings()) {
-        connectionString(profile, property, catalog, out);
+        reportConnectionString(profile, property, catalog, profileSink);
       }
-      for (HostKey key : HOSTS) {
-        hosts(profile, key, catalog, out);
+      for (HostKey key : HOST_KEYS) {
+        reportHosts(profile, key, catalog, profileSink);
       }
     }
   }
 
-  private static void connectionString(
+  private static void reportConnectionString(
       ApplicationProfile profile,
       Property property,
       TechnologyLookup catalog,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped profileSink) {
     ConfigNode value = property.value();
     Optional<Technology> technology =
         catalog
             .byUrlScheme(value.written())
-            .filter(found -> STORES.contains(found.type()))
-            .filter(found -> isUsed(profile, property));
+            .filter(candidate -> STORE_TYPES.contains(candidate.type()))
+            .filter(unused -> isUsed(profile, property));
     technology.ifPresent(
-        found -> {
+        store -> {
           ConnectionString address = ConnectionString.ofUrl(value.written());
           profile.connectTo(
-              out,
+              profileSink,
               catalog,
-              found.id(),
+              store.id(),
               address,
               ConnectionKind.DATA,
               value.place(),
               withFailover(
-                  properties(address.database(), found, value),
-                  found,
+                  properties(address.database(), store, value),
+                  store,
                   property.key(),
                   value,
                   profile));
@@ -137,8 +140,9 @@ public final class DataSourcesDetector implements Detector {
 
   /** A common setting from a config server counts only for applications that have the driver. */
   private static boolean isUsed(ApplicationProfile profile, Property property) {
-    Pattern store = Pattern.compile(".*(jdbc|jpa|data|sql|mongo|redis|neo4j|r2dbc|driver).*");
-    return profile.uses(property.value().place(), store);
+    Pattern storeDependency =
+        Pattern.compile(".*(jdbc|jpa|data|sql|mongo|redis|neo4j|r2dbc|driver).*");
+    return profile.uses(property.value().place(), storeDependency);
   }
 
   /** The database and the write concern: {@code mongodb://…?w=majority}. */
@@ -164,32 +168,36 @@ public final class DataSourcesDetector implements Detector {
         : new ObservedValue<?>[] {ObservedValue.stated(Attributes.DATABASE, name, at)};
   }
 
-  private static void hosts(
-      ApplicationProfile profile, HostKey key, TechnologyLookup catalog, EvidenceSink.Scoped out) {
+  private static void reportHosts(
+      ApplicationProfile profile,
+      HostKey key,
+      TechnologyLookup catalog,
+      EvidenceSink.Scoped profileSink) {
     List<ConfigNode> hosts = new ArrayList<>(profile.list(key.key()));
     hosts.removeIf(host -> !profile.uses(host.place(), key.dependency()));
     if (hosts.isEmpty()) {
       return;
     }
-    ObservedValue<?>[] database = new ObservedValue<?>[0];
-    for (String name : key.databases()) {
-      Optional<ConfigNode> found = profile.configuration().get(name).filter(ConfigNode::isScalar);
-      if (found.isPresent()) {
-        database = database(found.get().written(), found.get().place());
+    ObservedValue<?>[] databaseProperty = new ObservedValue<?>[0];
+    for (String databaseKey : key.databases()) {
+      Optional<ConfigNode> databaseName =
+          profile.configuration().get(databaseKey).filter(ConfigNode::isScalar);
+      if (databaseName.isPresent()) {
+        databaseProperty = database(databaseName.get().written(), databaseName.get().place());
       }
     }
     Optional<Technology> store = catalog.byId(key.technology());
     for (ConfigNode host : hosts) {
       profile.connectTo(
-          out,
+          profileSink,
           catalog,
           key.technology(),
           profile.hosts(key.key(), host.written()),
           ConnectionKind.DATA,
           host.place(),
           store.isEmpty()
-              ? database
-              : withFailover(database, store.get(), key.key(), host, profile));
+              ? databaseProperty
+              : withFailover(databaseProperty, store.get(), key.key(), host, profile));
     }
   }
 
@@ -200,16 +208,18 @@ public final class DataSourcesDetector implements Detector {
       String key,
       ConfigNode address,
       ApplicationProfile profile) {
-    List<RawSetting> all =
+    List<RawSetting> allSettings =
         profile.settings().stream()
-            .map(property -> written(property.key(), property.value()))
+            .map(property -> toRawSetting(property.key(), property.value()))
             .toList();
-    Optional<ObservedValue<Boolean>> follows =
-        ClientFailover.of(store, written(key, address), all, ClientFailover.Endpoint.UNKNOWN);
-    return Stream.concat(Stream.of(properties), follows.stream()).toArray(ObservedValue<?>[]::new);
+    Optional<ObservedValue<Boolean>> followsPrimary =
+        ClientFailover.of(
+            store, toRawSetting(key, address), allSettings, ClientFailover.Endpoint.UNKNOWN);
+    return Stream.concat(Stream.of(properties), followsPrimary.stream())
+        .toArray(ObservedValue<?>[]::new);
   }
 
-  private static RawSetting written(String key, ConfigNode value) {
+  private static RawSetting toRawSetting(String key, ConfigNode value) {
     return new RawSetting(key, value.written(), value.place());
   }
 }

@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 /** Connects applications to their service registry. */
 @AutoService(Detector.class)
 public final class DiscoveryDetector implements Detector {
+
+  /** Matches any dependency that can talk to Eureka; the Netflix sidecar includes a client. */
   private static final Pattern EUREKA = Pattern.compile(".*(eureka|netflix-sidecar).*");
+
   private static final Pattern EUREKA_CLIENT = Pattern.compile(".*:.*eureka(-client)?");
   private static final Pattern EUREKA_SERVER = Pattern.compile(".*eureka-server");
 
@@ -26,13 +29,15 @@ public final class DiscoveryDetector implements Detector {
           "EnableEurekaClient", "EnableDiscoveryClient", "EnableSidecar", "SpringCloudApplication");
 
   /**
-   * A registry whose address is under one key.
+   * A service registry other than Eureka.
    *
-   * @param off the key that turns it off
+   * @param keys the keys that may hold its address
+   * @param enabledKey the key that turns it off if it is false
    */
-  private record Registry(String technology, Pattern dependency, List<String> keys, String off) {}
+  private record Registry(
+      String technology, Pattern dependency, List<String> keys, String enabledKey) {}
 
-  private static final List<Registry> OTHERS =
+  private static final List<Registry> OTHER_REGISTRIES =
       List.of(
           new Registry(
               "consul",
@@ -59,21 +64,21 @@ public final class DiscoveryDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
-      EvidenceSink.Scoped out = profile.sink(id(), sink);
-      eureka(profile, catalog, out);
-      for (Registry registry : OTHERS) {
-        other(profile, registry, catalog, out);
+      EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
+      connectToEureka(profile, catalog, profileSink);
+      for (Registry registry : OTHER_REGISTRIES) {
+        connectToRegistry(profile, registry, catalog, profileSink);
       }
     }
   }
 
-  private static void other(
+  private static void connectToRegistry(
       ApplicationProfile profile,
       Registry registry,
       TechnologyLookup catalog,
       EvidenceSink.Scoped sink) {
     Optional<Dependency> client = profile.module().dependency(registry.dependency());
-    if (client.isEmpty() || isOff(profile, registry.off())) {
+    if (client.isEmpty() || isOff(profile, registry.enabledKey())) {
       return;
     }
     Optional<Property> address = profile.setting(registry.keys());
@@ -86,9 +91,9 @@ public final class DiscoveryDetector implements Detector {
                 ConnectionString.ofHosts(property.value().written()),
                 ConnectionKind.DISCOVERY,
                 property.value().place()));
-    boolean addressed =
+    boolean hasAddress =
         registry.keys().stream().anyMatch(key -> profile.configuration().get(key).isPresent());
-    if (!addressed && profile.base().isEmpty()) {
+    if (!hasAddress && profile.base().isEmpty()) {
       // The address is the default, or comes from the deployment.
       sink.inferred(
           new ConnectionSeen(
@@ -101,8 +106,9 @@ public final class DiscoveryDetector implements Detector {
     }
   }
 
-  private static void eureka(
+  private static void connectToEureka(
       ApplicationProfile profile, TechnologyLookup catalog, EvidenceSink.Scoped sink) {
+    // A client that neither registers nor fetches never contacts the registry.
     if (isOff(profile, "eureka.client.enabled")
         || (isOff(profile, "eureka.client.register-with-eureka")
             && isOff(profile, "eureka.client.fetch-registry"))) {
@@ -111,6 +117,7 @@ public final class DiscoveryDetector implements Detector {
     List<Property> zones = profile.below("eureka.client.service-url.");
     boolean isServer = profile.module().dependsOn(EUREKA_SERVER);
     for (Property zone : zones) {
+      // A config server may give this setting to applications that have no Eureka client.
       if (profile.module().dependsOn(EUREKA) || isAnnotated(profile)) {
         profile.connectTo(
             sink,
@@ -122,8 +129,9 @@ public final class DiscoveryDetector implements Detector {
             zone.value().place());
       }
     }
-    boolean addressed = !profile.configuration().below("eureka.client.service-url.").isEmpty();
-    if (!addressed && !isServer && profile.base().isEmpty()) {
+    boolean hasAddress = !profile.configuration().below("eureka.client.service-url.").isEmpty();
+    // The client library then uses its default address, or gets one from the deployment.
+    if (!hasAddress && !isServer && profile.base().isEmpty()) {
       profile
           .module()
           .dependency(EUREKA_CLIENT)
@@ -140,11 +148,15 @@ public final class DiscoveryDetector implements Detector {
     }
   }
 
-  /** Most annotations fit any registry; the client library then decides. */
+  /**
+   * Whether an annotation enables discovery, and no library of another registry is present. Most of
+   * these annotations fit any registry.
+   */
   private static boolean isAnnotated(ApplicationProfile profile) {
     return profile.module().annotations().stream()
             .anyMatch(annotation -> CLIENT_ANNOTATIONS.contains(annotation.name()))
-        && OTHERS.stream().noneMatch(other -> profile.module().dependsOn(other.dependency()));
+        && OTHER_REGISTRIES.stream()
+            .noneMatch(registry -> profile.module().dependsOn(registry.dependency()));
   }
 
   private static boolean isOff(ApplicationProfile profile, String key) {

@@ -21,17 +21,29 @@ import java.util.regex.Pattern;
 /** Finds the Spring applications that start with an empty database. */
 @AutoService(Detector.class)
 public final class ErasedDataDetector implements Detector {
+
+  /** The keys that may hold the URL of the relational database. */
   static final List<String> URLS =
       List.of("spring.datasource.url", "spring.datasource.hikari.jdbc-url", "spring.r2dbc.url");
-  private static final List<String> SCHEMA_ACTIONS =
+
+  private static final List<String> SCHEMA_ACTION_KEYS =
       List.of("spring.jpa.properties.hibernate.hbm2ddl.auto", "spring.jpa.hibernate.ddl-auto");
-  private static final Set<String> DROPPING = Set.of("create", "create-drop");
-  private static final Pattern IN_MEMORY =
+  private static final Set<String> DROPPING_ACTIONS = Set.of("create", "create-drop");
+
+  /** Matches the URL of an in-memory database, such as {@code jdbc:h2:mem:test}. */
+  private static final Pattern IN_MEMORY_URL =
       Pattern.compile("(jdbc|r2dbc):(h2:mem|hsqldb:mem|derby:memory|sqlite::memory):.*");
+
   private static final Pattern JPA = Pattern.compile(".*:spring-boot-starter-data-jpa");
+
+  /** Matches the starters that configure a relational database. */
   static final Pattern RELATIONAL =
       Pattern.compile(".*:spring-boot-starter-(data-(jpa|jdbc|r2dbc)|jdbc|jooq)");
+
+  /** Matches the dependencies of embedded databases. */
   static final Pattern EMBEDDED = Pattern.compile(".*:(h2|hsqldb|r2dbc-h2)");
+
+  /** Matches the drivers of databases that run as a server. */
   private static final Pattern OTHER_DATABASE =
       Pattern.compile("(?i).*(mysql|mariadb|postgres|mssql|sqlserver|ojdbc|db2|mongo|cassandra).*");
 
@@ -43,11 +55,12 @@ public final class ErasedDataDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     List<ApplicationProfile> profiles = ApplicationProfiles.of(repository);
-    Set<String> erasing = new HashSet<>();
+    Set<String> erasingModules = new HashSet<>();
     profiles.stream()
         .filter(it -> erasure(it, repository).isPresent())
-        .forEach(it -> erasing.add(it.module().id()));
+        .forEach(it -> erasingModules.add(it.module().id()));
     for (ApplicationProfile profile : profiles) {
+      // A configuration that the application is not started with erases nothing.
       if (ActiveProfile.isPassedOver(profile, repository)
           && erasure(profile, repository).isPresent()) {
         continue;
@@ -60,19 +73,20 @@ public final class ErasedDataDetector implements Detector {
               () ->
                   module
                       .dependency(RELATIONAL)
-                      .filter(unused -> erasing.contains(module.id()))
-                      .map(it -> seen(DataAtStart.KEPT, it.at())))
+                      .filter(unused -> erasingModules.contains(module.id()))
+                      .map(dependency -> inferredValue(DataAtStart.KEPT, dependency.at())))
           .ifPresent(
-              it ->
+              observed ->
                   profile
                       .sink(id(), sink)
-                      .inferred(new Claim.AttributeSeen(module.id(), it), it.at()));
+                      .inferred(new Claim.AttributeSeen(module.id(), observed), observed.at()));
     }
   }
 
   private static Optional<ObservedValue<DataAtStart>> erasure(
       ApplicationProfile profile, ParsedRepository repository) {
     Module module = profile.module();
+    // Settings from a config server outside the repository could override everything below.
     if (!module.dependsOn(RELATIONAL) || !profile.hasAllSettings(repository)) {
       return Optional.empty();
     }
@@ -82,15 +96,18 @@ public final class ErasedDataDetector implements Detector {
         && module.dependsOn(EMBEDDED)
         && !module.dependsOn(OTHER_DATABASE)) {
       // Without an address, Spring Boot starts the embedded database that it finds.
-      return module.dependency(EMBEDDED).map(it -> seen(DataAtStart.IN_MEMORY, it.at()));
+      return module.dependency(EMBEDDED).map(it -> inferredValue(DataAtStart.IN_MEMORY, it.at()));
     }
-    return url.filter(it -> IN_MEMORY.matcher(it.text().orElse("")).matches())
-        .map(it -> seen(DataAtStart.IN_MEMORY, it.place()))
+    return url.filter(it -> IN_MEMORY_URL.matcher(it.text().orElse("")).matches())
+        .map(it -> inferredValue(DataAtStart.IN_MEMORY, it.place()))
         .or(
             () ->
-                first(profile, SCHEMA_ACTIONS)
-                    .filter(it -> module.dependsOn(JPA) && DROPPING.contains(it.text().orElse("")))
-                    .map(it -> seen(DataAtStart.TABLES_DROPPED, it.place())));
+                first(profile, SCHEMA_ACTION_KEYS)
+                    .filter(
+                        action ->
+                            module.dependsOn(JPA)
+                                && DROPPING_ACTIONS.contains(action.text().orElse("")))
+                    .map(action -> inferredValue(DataAtStart.TABLES_DROPPED, action.place())));
   }
 
   static boolean hasAddress(ApplicationProfile profile) {
@@ -102,7 +119,7 @@ public final class ErasedDataDetector implements Detector {
     return keys.stream().flatMap(key -> profile.configuration().get(key).stream()).findFirst();
   }
 
-  private static ObservedValue<DataAtStart> seen(DataAtStart value, SourceLocation at) {
+  private static ObservedValue<DataAtStart> inferredValue(DataAtStart value, SourceLocation at) {
     return ObservedValue.inferred(Attributes.DATA_AT_START, value, at);
   }
 }

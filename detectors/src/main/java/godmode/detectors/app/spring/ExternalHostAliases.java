@@ -8,7 +8,10 @@ import godmode.core.evidence.ExistenceEvidenceKind;
 import godmode.core.fact.SourceLocation;
 import java.util.Optional;
 
-/** Names external hosts after their role too, as people and published models do. */
+/**
+ * Gives external hosts a second name after their role, such as {@code mail-server}, as people and
+ * published architecture models do.
+ */
 final class ExternalHostAliases {
   private ExternalHostAliases() {}
 
@@ -25,6 +28,7 @@ final class ExternalHostAliases {
   /** A repository of configuration: {@code github-repository}. */
   static void configRepository(
       EvidenceSink.Scoped sink, String name, String host, SourceLocation at) {
+    // Takes the first label of the host: www.github.com becomes github.
     String forge = host.replaceFirst("^www\\.", "").replaceFirst("\\..*$", "");
     report(sink, name, ComponentType.CONFIG_REPOSITORY, forge + "-repository", at);
   }

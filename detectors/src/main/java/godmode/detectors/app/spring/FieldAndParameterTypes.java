@@ -15,20 +15,27 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The types of the fields and parameters in each module. */
+/**
+ * Collects the types of the fields and parameters in each module, to tell whether any code uses a
+ * declarative HTTP client.
+ */
 final class FieldAndParameterTypes {
-  private static final Pattern NO_NAME = Pattern.compile("\\W+");
+
+  /** Splits a type such as {@code List<OrdersClient>} into its names. */
+  private static final Pattern NON_IDENTIFIER = Pattern.compile("\\W+");
 
   private final Modules modules;
-  private final Map<String, Set<String>> byFolder = new HashMap<>();
+  private final Map<String, Set<String>> typeNamesByFolder = new HashMap<>();
 
   private FieldAndParameterTypes(ParsedRepository repository) {
     modules = Modules.of(repository);
     for (JavaSource source : repository.of(JavaSource.class)) {
-      Set<String> names = byFolder.computeIfAbsent(source.folder(), unused -> new HashSet<>());
+      Set<String> typeNames =
+          typeNamesByFolder.computeIfAbsent(source.folder(), unused -> new HashSet<>());
       source.declared().stream()
           .flatMap(FieldAndParameterTypes::variables)
-          .forEach(variable -> names.addAll(List.of(NO_NAME.split(variable.type(), -1))));
+          .forEach(
+              variable -> typeNames.addAll(List.of(NON_IDENTIFIER.split(variable.type(), -1))));
     }
   }
 
@@ -47,16 +54,16 @@ final class FieldAndParameterTypes {
    * Kotlin declarations are not read, so Kotlin clients always count as used.
    */
   boolean hold(AnnotationUse client, JavaSource source, Module module) {
-    Set<String> names = new HashSet<>();
+    Set<String> clientTypeNames = new HashSet<>();
     for (JavaType type : source.declared()) {
       if (type.annotations().contains(client)) {
-        names.add(type.name());
-        names.addAll(type.supertypes());
+        clientTypeNames.add(type.name());
+        clientTypeNames.addAll(type.supertypes());
       }
     }
-    return names.isEmpty()
+    return clientTypeNames.isEmpty()
         || Stream.concat(Stream.of(module), modules.librariesOf(module).stream())
-            .map(one -> byFolder.getOrDefault(one.folder(), Set.of()))
-            .anyMatch(held -> !Collections.disjoint(held, names));
+            .map(candidate -> typeNamesByFolder.getOrDefault(candidate.folder(), Set.of()))
+            .anyMatch(variableTypes -> !Collections.disjoint(variableTypes, clientTypeNames));
   }
 }

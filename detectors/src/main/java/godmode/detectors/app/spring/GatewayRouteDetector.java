@@ -36,31 +36,45 @@ import java.util.stream.Stream;
 public final class GatewayRouteDetector implements Detector {
   private static final Pattern ZUUL_DEPENDENCY = Pattern.compile(".*zuul.*");
   private static final Pattern GATEWAY_DEPENDENCY = Pattern.compile(".*gateway.*");
+
+  /**
+   * Matches {@code zuul.routes.orders.url}. Group 1 is the id of the route, and group 2 the
+   * property, which the short form omits.
+   */
   private static final Pattern ZUUL_ROUTE =
       Pattern.compile("zuul\\.routes\\.(.+?)(?:\\.(path|url|service-?[iI]d|location))?");
+
+  /**
+   * Matches the properties of a route that name no path or target, such as {@code strip-prefix}.
+   */
   private static final Pattern ZUUL_OPTION =
       Pattern.compile(
           ".*\\.(strip-?[pP]refix|sensitive-?[hH]eaders(\\[\\d+])?|retryable|custom-?[sS]ensitive-?[hH]eaders|id)");
+
+  /** Matches the key of a route's target, such as {@code spring.cloud.gateway.routes[0].uri}. */
   static final Pattern GATEWAY_URI =
       Pattern.compile(
           "spring\\.cloud\\.gateway\\.(?:server\\.(?:webflux|webmvc)\\.|mvc\\.)?routes\\[\\d+]\\.uri");
 
-  private static final Pattern ZUUL = Pattern.compile("EnableZuul(Proxy|Server)");
+  private static final Pattern ZUUL_ANNOTATION = Pattern.compile("EnableZuul(Proxy|Server)");
   private static final Pattern GATEWAY_LIBRARY =
       Pattern.compile(".*:spring-cloud-(starter-)?gateway.*");
-  private static final List<String> LOCATORS =
+
+  /** The keys that make Spring Cloud Gateway create a route for each registered service. */
+  private static final List<String> LOCATOR_KEYS =
       List.of(
           "spring.cloud.gateway.discovery.locator.enabled",
           "spring.cloud.gateway.server.webflux.discovery.locator.enabled");
+
   private static final Pattern REGISTRY_CLIENT =
       Pattern.compile(
           ".*(eureka|eureka-client|consul-discovery|consul-all|zookeeper-discovery|nacos-discovery)");
-  private static final Pattern INFRASTRUCTURE =
+  private static final Pattern INFRASTRUCTURE_ANNOTATION =
       Pattern.compile(
           "Enable(ConfigServer|EurekaServer|AdminServer|Turbine|TurbineStream|HystrixDashboard"
               + "|ZipkinServer|ZipkinStreamServer)");
 
-  private static final Pattern CLIENT =
+  private static final Pattern HTTP_CLIENT_NAME =
       Pattern.compile("(Web|Rest|Feign)Client(\\.Builder)?|RestTemplate");
 
   @Override
@@ -74,7 +88,7 @@ public final class GatewayRouteDetector implements Detector {
     ModuleAndServiceHosts hosts = ModuleAndServiceHosts.of(repository, profiles);
     for (ApplicationProfile profile : profiles) {
       Gateway gateway = new Gateway(profile, hosts, profile.sink(id(), sink));
-      gateway.zuul();
+      gateway.reportZuulRoutes();
       for (Property property : profile.settings()) {
         if (GATEWAY_URI.matcher(property.key()).matches()
             && profile.uses(property.value().place(), GATEWAY_DEPENDENCY)) {
@@ -83,7 +97,7 @@ public final class GatewayRouteDetector implements Detector {
         }
       }
     }
-    registered(profiles, repository, sink);
+    reportImplicitRoutes(profiles, repository, sink);
     for (ApplicationProfile profile : profiles) {
       if (isGateway(profile.module())) {
         ModuleSources.of(repository).of(profile.module()).stream()
@@ -100,54 +114,61 @@ public final class GatewayRouteDetector implements Detector {
   private static boolean hasHttpClient(JavaSource source) {
     return Stream.concat(
             source.types().stream(), source.annotations().stream().map(AnnotationUse::name))
-        .anyMatch(CLIENT.asMatchPredicate());
+        .anyMatch(HTTP_CLIENT_NAME.asMatchPredicate());
   }
 
-  /** The address that its filters call is often set elsewhere. */
+  /**
+   * Reports that a gateway with an HTTP client may depend on the sign-in service, to check tokens.
+   * The address that its filters call is often set outside the repository.
+   */
   private void mayAskForSignIn(
       ApplicationProfile gateway,
-      List<ApplicationProfile> all,
+      List<ApplicationProfile> profiles,
       SourceLocation at,
       EvidenceSink sink) {
-    String id = gateway.module().id();
-    all.stream()
-        .map(it -> it.module().id())
+    String gatewayId = gateway.module().id();
+    profiles.stream()
+        .map(profile -> profile.module().id())
         .distinct()
-        .filter(it -> !it.equals(id) && ServiceName.of(it).signsUsersIn())
+        .filter(
+            serviceId -> !serviceId.equals(gatewayId) && ServiceName.of(serviceId).signsUsersIn())
         .map(
-            it ->
+            serviceId ->
                 Wiring.Need.of(
-                    id,
-                    it,
+                    gatewayId,
+                    serviceId,
                     EdgeType.UNKNOWN,
-                    id + " has an HTTP client, with which it may check tokens"))
+                    gatewayId + " has an HTTP client, with which it may check tokens"))
         .forEach(need -> gateway.sink(id(), sink).inferred(new WiringSeen(need), at));
   }
 
-  private void registered(
-      List<ApplicationProfile> all, ParsedRepository repository, EvidenceSink sink) {
+  /** Connects a gateway without explicit routes to every registered service. */
+  private void reportImplicitRoutes(
+      List<ApplicationProfile> profiles, ParsedRepository repository, EvidenceSink sink) {
     ModuleSources sources = ModuleSources.of(repository);
-    List<ApplicationProfile> running = all.stream().filter(one -> one.base().isEmpty()).toList();
+    List<ApplicationProfile> deployedProfiles =
+        profiles.stream().filter(profile -> profile.base().isEmpty()).toList();
     List<Module> gateways =
-        running.stream()
-            .filter(one -> isGateway(one.module()))
+        deployedProfiles.stream()
+            .filter(profile -> isGateway(profile.module()))
             .map(ApplicationProfile::module)
             .distinct()
             .toList();
+    // With several gateways, it is unknown which one serves which services.
     if (gateways.size() != 1) {
       return;
     }
-    for (ApplicationProfile gateway : running) {
-      boolean counts =
+    for (ApplicationProfile gateway : deployedProfiles) {
+      boolean isFullyKnownGateway =
           gateway.module().equals(gateways.get(0)) && gateway.hasAllSettings(repository);
-      if (!counts || hasRoutes(gateway, sources)) {
+      if (!isFullyKnownGateway || hasRoutes(gateway, sources)) {
         continue;
       }
       routesToAll(gateway)
           .ifPresent(
               at ->
-                  running.stream()
-                      .filter(one -> one.environment().equals(gateway.environment()))
+                  deployedProfiles.stream()
+                      .filter(profile -> profile.environment().equals(gateway.environment()))
                       .map(ApplicationProfile::module)
                       .distinct()
                       .filter(module -> !module.equals(gateway.module()))
@@ -168,7 +189,7 @@ public final class GatewayRouteDetector implements Detector {
   }
 
   private static boolean isGateway(Module module) {
-    return annotation(module, ZUUL).isPresent() || module.dependsOn(GATEWAY_LIBRARY);
+    return annotation(module, ZUUL_ANNOTATION).isPresent() || module.dependsOn(GATEWAY_LIBRARY);
   }
 
   /** The evidence that a gateway forwards to every registered service. */
@@ -176,14 +197,15 @@ public final class GatewayRouteDetector implements Detector {
     if (!isRegistered(gateway.module())) {
       return Optional.empty();
     }
-    Optional<ApplicationAnnotation> zuul = annotation(gateway.module(), ZUUL);
+    Optional<ApplicationAnnotation> zuul = annotation(gateway.module(), ZUUL_ANNOTATION);
     if (zuul.isPresent()) {
-      boolean closed =
+      // Zuul routes to all registered services, unless a wildcard excludes them.
+      boolean ignoresServices =
           gateway.configuration().list("zuul.ignored-services").stream()
               .anyMatch(pattern -> pattern.written().contains("*"));
-      return closed ? Optional.empty() : zuul.map(ApplicationAnnotation::at);
+      return ignoresServices ? Optional.empty() : zuul.map(ApplicationAnnotation::at);
     }
-    return LOCATORS.stream()
+    return LOCATOR_KEYS.stream()
         .flatMap(key -> gateway.configuration().property(key).stream())
         .filter(property -> property.value().written().strip().equals("true"))
         .map(property -> property.value().place())
@@ -200,7 +222,8 @@ public final class GatewayRouteDetector implements Detector {
 
   /** Whether an application registers itself and is not infrastructure. */
   private static boolean isRegistered(Module module) {
-    return module.dependsOn(REGISTRY_CLIENT) && annotation(module, INFRASTRUCTURE).isEmpty();
+    return module.dependsOn(REGISTRY_CLIENT)
+        && annotation(module, INFRASTRUCTURE_ANNOTATION).isEmpty();
   }
 
   private static Optional<ApplicationAnnotation> annotation(Module module, Pattern name) {
@@ -217,7 +240,7 @@ public final class GatewayRouteDetector implements Detector {
      * A route of Zuul goes to its {@code url} or {@code serviceId}; without both, its id is the
      * name of the service.
      */
-    private void zuul() {
+    private void reportZuulRoutes() {
       record Route(Optional<ConfigNode> path, Optional<ConfigNode> target) {}
       Map<String, Route> routes = new LinkedHashMap<>();
       for (Property property : profile.below("zuul.routes.")) {
@@ -227,15 +250,16 @@ public final class GatewayRouteDetector implements Detector {
             || ZUUL_OPTION.matcher(property.key()).matches()) {
           continue;
         }
-        Route known =
+        Route routeSoFar =
             routes.getOrDefault(matcher.group(1), new Route(Optional.empty(), Optional.empty()));
-        String part = Optional.ofNullable(matcher.group(2)).orElse("path");
+        // The short form, zuul.routes.orders=/orders/**, gives the path.
+        String propertyName = Optional.ofNullable(matcher.group(2)).orElse("path");
         Optional<ConfigNode> value = Optional.of(property.value());
         routes.put(
             matcher.group(1),
-            part.equals("path")
-                ? new Route(value, known.target())
-                : new Route(known.path(), value));
+            propertyName.equals("path")
+                ? new Route(value, routeSoFar.target())
+                : new Route(routeSoFar.path(), value));
       }
       routes.forEach(
           (id, route) ->
@@ -257,6 +281,7 @@ public final class GatewayRouteDetector implements Detector {
       return profile.configuration().list(predicates).stream()
           .map(ConfigNode::written)
           .filter(predicate -> predicate.startsWith("Path="))
+          // A predicate may list several paths: Path=/a/**,/b/**.
           .map(predicate -> predicate.substring("Path=".length()).replaceFirst(",.*", "").strip())
           .findFirst()
           .orElse("");
@@ -264,7 +289,7 @@ public final class GatewayRouteDetector implements Detector {
 
     /** Reports a route as a connection and, if its path is known, as an entry. */
     private void route(String path, String target, SourceLocation at) {
-      EvidenceSink both =
+      EvidenceSink connectionAndEntrySink =
           evidence -> {
             sink.sink().accept(evidence);
             if (path.startsWith("/") && evidence.claim() instanceof ConnectionSeen connection) {
@@ -277,25 +302,27 @@ public final class GatewayRouteDetector implements Detector {
               sink.stated(new WiringSeen(entry), at);
             }
           };
-      connect(target, at, both.of(sink.detector(), sink.source()));
+      connect(target, at, connectionAndEntrySink.of(sink.detector(), sink.source()));
     }
 
-    private void connect(String target, SourceLocation at, EvidenceSink.Scoped out) {
+    private void connect(String target, SourceLocation at, EvidenceSink.Scoped routeSink) {
       String text = target.strip();
+      // The targets forward:/fallback and no://op are handled by the gateway itself.
       if (text.startsWith("forward:") || text.startsWith("no:")) {
         return;
       }
-      Optional<String> besides = hosts.onLocalPort(text, profile);
-      if (besides.isPresent()) {
-        out.stated(
+      Optional<String> localModule = hosts.onLocalPort(text, profile);
+      if (localModule.isPresent()) {
+        routeSink.stated(
             new ConnectionSeen(
-                profile.module().id(), besides.get(), ConnectionKind.ROUTE, "http", List.of()),
+                profile.module().id(), localModule.get(), ConnectionKind.ROUTE, "http", List.of()),
             at);
         return;
       }
+      // A load-balanced WebSocket has two schemes: lb:ws://chat.
       String address = text.startsWith("lb:ws") ? text.substring("lb:".length()) : text;
       profile.connect(
-          out,
+          routeSink,
           address.contains("//")
               ? ConnectionString.ofUrl(address)
               : ConnectionString.ofHosts(address),

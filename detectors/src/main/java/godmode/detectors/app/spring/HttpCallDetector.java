@@ -31,14 +31,17 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class HttpCallDetector implements Detector {
-  private static final NamePattern CLIENT =
+  private static final NamePattern CLIENT_TYPE =
       NamePattern.of(
           ".*(RestTemplate|RestOperations|RestTemplateBuilder)|WebClient|RestClient|HttpClient"
               + "|HttpRequest|Http(Get|Post|Put|Delete|Patch|Head)|Request|ClientBuilder|Client"
               + "|WebTarget|Retrofit|Unirest|Feign|URL|HttpSyncGraphQlClient|WebServiceTemplate");
 
-  /** Custom wrappers of HTTP clients, and their methods. */
-  private static final Pattern HELPER =
+  /**
+   * Matches calls of custom wrappers of HTTP clients, such as {@code HttpUtils.get} or {@code
+   * api.doPost}.
+   */
+  private static final Pattern HELPER_CALL =
       Pattern.compile(
           "(?i)\\w*(http|rest|request)\\w*(utils?|helper|tools?)\\.\\w+"
               + "|\\w*\\.(\\w*(request|exchange|invoke|fetch)\\w*|(do|send)(get|post)\\w*)");
@@ -49,24 +52,30 @@ public final class HttpCallDetector implements Detector {
           "(?i).*(origin|cors|redirect|license|contact|terms|issuer|swagger|openapi|logger|log|info"
               + "|println|namespace|servers?|forward|description|documentation|put|header).*");
 
-  private static final NamePattern TOKENS =
+  /**
+   * Matches methods that are given the address of an identity provider, such as {@code jwkSetUri}.
+   */
+  private static final NamePattern TOKEN_METHOD =
       NamePattern.of("(?i).*(token|userinfo|jwk|authorizationuri|introspect).*");
 
   /** Methods that set the target of a route in gateway code. */
   private static final Set<String> ROUTE_METHODS = Set.of("uri", "http", "https", "lb");
 
   /** Declarative clients, which have the name or address of a service. */
-  private static final Set<String> NAMED = Set.of("FeignClient", "ReactiveFeignClient");
+  private static final Set<String> NAMED_CLIENT_ANNOTATIONS =
+      Set.of("FeignClient", "ReactiveFeignClient");
 
-  /** A setting whose key names a host or service. */
-  private static final Pattern HOST =
+  /**
+   * Matches a placeholder whose key names a host or service, such as {@code ${orders.host:orders}}.
+   */
+  private static final Pattern HOST_PLACEHOLDER =
       Pattern.compile("(?i)\\$\\{[^:}]*(host|hostname|server|service|service-?id)(:[^}]*)?}");
 
   private static final Pattern MICRONAUT = Pattern.compile("io\\.micronaut.*");
 
   private static final Pattern GATEWAY = Pattern.compile(".*:spring-cloud-(starter-)?gateway.*");
 
-  /** Annotations of clients, with the attributes that hold the address. */
+  /** Annotations of declarative clients that have a URL instead of a service name. */
   private static final Set<String> CLIENT_ANNOTATIONS =
       Set.of("HttpExchange", "RegisterRestClient");
 
@@ -80,27 +89,29 @@ public final class HttpCallDetector implements Detector {
     List<ApplicationProfile> profiles = ApplicationProfiles.of(repository);
     ModuleAndServiceHosts hosts = ModuleAndServiceHosts.of(repository, profiles);
     ModuleSources sources = ModuleSources.of(repository);
-    FieldAndParameterTypes held = FieldAndParameterTypes.of(repository);
-    Map<String, UnusedAddressConstants> byModule = new HashMap<>();
+    FieldAndParameterTypes variableTypes = FieldAndParameterTypes.of(repository);
+    Map<String, UnusedAddressConstants> constantsByFolder = new HashMap<>();
     for (ApplicationProfile profile : profiles) {
-      Caller caller = new Caller(profile, hosts, held, profile.sink(id(), sink));
+      Caller caller = new Caller(profile, hosts, variableTypes, profile.sink(id(), sink));
       for (JavaSource source : sources.reachedBy(profile.module(), caller::hasNamed)) {
         source.annotations().stream()
             .filter(caller::isNamed)
-            .forEach(use -> caller.named(use, source));
+            .forEach(use -> caller.reportNamedClient(use, source));
       }
-      Caller possible = new Caller(profile, hosts, held, caller.sink().possible());
+      Caller possibleCaller = new Caller(profile, hosts, variableTypes, caller.sink().possible());
       UnusedAddressConstants constants =
-          byModule.computeIfAbsent(profile.module().folder(), at -> constants(at, repository));
+          constantsByFolder.computeIfAbsent(
+              profile.module().folder(), folder -> constants(folder, repository));
       for (JavaSource source : sources.of(profile.module())) {
         source.annotations().stream()
             .filter(use -> CLIENT_ANNOTATIONS.contains(use.name()))
-            .forEach(use -> caller.addressed(use, source));
+            .forEach(use -> caller.reportAddressedClient(use, source));
         source.annotated("Value").stream()
             .flatMap(use -> use.first("value").stream())
-            .forEach(caller::injected);
+            .forEach(caller::reportInjectedName);
         source.invocations().forEach(caller::invocation);
         for (StringValue text : source.texts()) {
+          // An internal address in a constant that no code uses is only a possible connection.
           boolean isUnused =
               caller.isInternal(text)
                   && repository
@@ -108,7 +119,7 @@ public final class HttpCallDetector implements Detector {
                       .file(source.path())
                       .filter(file -> constants.isUnused(file, text.at()))
                       .isPresent();
-          (isUnused ? possible : caller).address(text, Sign.NAME, ConnectionKind.CALL);
+          (isUnused ? possibleCaller : caller).address(text, Sign.NAME, ConnectionKind.CALL);
         }
       }
     }
@@ -121,7 +132,7 @@ public final class HttpCallDetector implements Detector {
             .toList());
   }
 
-  /** How strongly the position of an address suggests a call. */
+  /** How strongly the position of an address in the code suggests a call. */
   private enum Sign {
     /** The code only mentions it. */
     NAME,
@@ -145,13 +156,14 @@ public final class HttpCallDetector implements Detector {
   private record Caller(
       ApplicationProfile profile,
       ModuleAndServiceHosts hosts,
-      FieldAndParameterTypes held,
+      FieldAndParameterTypes variableTypes,
       EvidenceSink.Scoped sink) {
     void invocation(Invocation call) {
-      boolean isClient = CLIENT.matches(call.receiver());
-      boolean shown =
+      boolean isClient = CLIENT_TYPE.matches(call.receiver());
+      // On a real client, methods such as put do send a request.
+      boolean isOnlyMentioned =
           NOT_CALLED.matches(call.receiver()) || (!isClient && NOT_CALLED.matches(call.method()));
-      if (shown) {
+      if (isOnlyMentioned) {
         return;
       }
       boolean isRoute = !isClient && ROUTE_METHODS.contains(call.method());
@@ -160,16 +172,16 @@ public final class HttpCallDetector implements Detector {
         return;
       }
       ConnectionKind kind =
-          TOKENS.matches(call.method()) ? ConnectionKind.AUTH : ConnectionKind.CALL;
-      boolean helps = HELPER.matcher(call.receiver() + "." + call.method()).matches();
-      Sign sign = isClient ? Sign.CALL : helps ? Sign.REQUEST : Sign.NAME;
+          TOKEN_METHOD.matches(call.method()) ? ConnectionKind.AUTH : ConnectionKind.CALL;
+      boolean isHelperCall = HELPER_CALL.matcher(call.receiver() + "." + call.method()).matches();
+      Sign sign = isClient ? Sign.CALL : isHelperCall ? Sign.REQUEST : Sign.NAME;
       call.arguments().forEach(text -> address(text, sign, kind));
     }
 
     /** Reports the target of a route that is defined in code. */
-    private void route(StringValue target, boolean isName) {
+    private void route(StringValue target, boolean isServiceName) {
       String text = resolved(target);
-      if (isName && isUsable(text) && differs(target)) {
+      if (isServiceName && isUsable(text) && differsFromBase(target)) {
         call("lb://" + text, Sign.CALL, ConnectionKind.ROUTE, target);
       } else {
         address(target, Sign.CALL, ConnectionKind.ROUTE);
@@ -182,41 +194,49 @@ public final class HttpCallDetector implements Detector {
 
     /** Micronaut's annotation is just {@code @Client}, a name that other libraries use too. */
     boolean isNamed(AnnotationUse use) {
-      return NAMED.contains(use.name())
+      return NAMED_CLIENT_ANNOTATIONS.contains(use.name())
           || (use.name().equals("Client") && profile.module().dependsOn(MICRONAUT));
     }
 
-    /** A client's URL takes precedence over its service name. */
-    void named(AnnotationUse client, JavaSource source) {
+    /**
+     * Reports a client that has a service name. Its URL, if it has one, takes precedence over the
+     * name.
+     */
+    void reportNamedClient(AnnotationUse client, JavaSource source) {
       Sign sign = sign(client, source);
       List<StringValue> urls = new ArrayList<>(client.first("url"));
       urls.addAll(ClientAddressLookup.addresses(client, profile.configuration()));
       for (StringValue url : urls) {
         String text = resolved(url);
         String address = text.contains("://") || text.isBlank() ? text : "http://" + text;
-        if (isUsable(address) && differs(url)) {
+        if (isUsable(address) && differsFromBase(url)) {
           call(address, sign, ConnectionKind.CALL, url);
           return;
         }
       }
       for (StringValue name : client.first("name", "value", "serviceId", "id")) {
+        // Feign also accepts a scheme and a path around the name: http://orders/api.
         String text = resolved(name).replaceFirst("^https?://", "").replaceFirst("/.*$", "");
-        if (!text.isBlank() && isUsable(text) && differs(name) && mayBeLookedUp(urls, text)) {
+        if (!text.isBlank()
+            && isUsable(text)
+            && differsFromBase(name)
+            && mayBeLookedUp(urls, text)) {
           call("http://" + text, sign, ConnectionKind.CALL, name);
         }
       }
     }
 
     private Sign sign(AnnotationUse client, JavaSource source) {
-      return held.hold(client, source, profile.module()) ? Sign.CALL : Sign.CLIENT;
+      return variableTypes.hold(client, source, profile.module()) ? Sign.CALL : Sign.CLIENT;
     }
 
+    /** Whether the name is the target: no URL overrides it, or it is a known service anyway. */
     private boolean mayBeLookedUp(List<StringValue> urls, String name) {
       return urls.stream().allMatch(url -> resolved(url).isBlank()) || hosts.isKnown(name);
     }
 
     /** Reports a declarative client that has a URL. */
-    void addressed(AnnotationUse client, JavaSource source) {
+    void reportAddressedClient(AnnotationUse client, JavaSource source) {
       Sign sign = sign(client, source);
       List<StringValue> texts = new ArrayList<>(client.first("url", "baseUri", "value"));
       texts.addAll(ClientAddressLookup.addresses(client, profile.configuration()));
@@ -224,10 +244,12 @@ public final class HttpCallDetector implements Detector {
     }
 
     /** Reports a bare service name that is injected into the code. */
-    void injected(StringValue text) {
+    void reportInjectedName(StringValue text) {
       String name = resolved(text);
-      boolean isOther = hosts.isKnown(name) && !hosts.isSelf(name, profile);
-      if (isOther && HOST.matcher(text.text()).matches() && differs(text)) {
+      boolean isOtherService = hosts.isKnown(name) && !hosts.isSelf(name, profile);
+      if (isOtherService
+          && HOST_PLACEHOLDER.matcher(text.text()).matches()
+          && differsFromBase(text)) {
         connect(name, Sign.NAME, ConnectionKind.CALL, text);
       }
     }
@@ -240,25 +262,26 @@ public final class HttpCallDetector implements Detector {
     void address(StringValue text, Sign sign, ConnectionKind kind) {
       String url = ClientAddressLookup.lookedUp(resolved(text), profile.configuration());
       boolean isAddress = url.matches("(?s)(https?|lb|wss?)://.+");
-      if (isAddress && differs(text)) {
+      if (isAddress && differsFromBase(text)) {
         call(url, sign, kind, text);
       }
     }
 
-    private void call(String url, Sign sign, ConnectionKind kind, StringValue from) {
-      SourceLocation at = from.at();
-      Optional<String> besides = hosts.onLocalPort(url, profile);
-      besides.ifPresent(module -> connect(module, sign, kind, from));
+    private void call(String url, Sign sign, ConnectionKind kind, StringValue literal) {
+      SourceLocation at = literal.at();
+      Optional<String> localModule = hosts.onLocalPort(url, profile);
+      localModule.ifPresent(module -> connect(module, sign, kind, literal));
       for (String host : ConnectionString.ofUrl(url).hosts()) {
-        if (besides.isPresent()
+        if (localModule.isPresent()
             || ConnectionString.isLoopback(host)
             || hosts.isSelf(host, profile)) {
           continue;
         }
         if (hosts.isKnown(host)) {
-          connect(host, sign, kind, from);
+          connect(host, sign, kind, literal);
         } else if (sign.isClient() && !isExample(host)) {
-          connect(host, sign, kind, from);
+          connect(host, sign, kind, literal);
+          // A name with a dot that is no IP address is taken for a site on the internet.
           if (host.contains(".") && !host.matches("[\\d.]+")) {
             ExternalHostAliases.website(sink, host, at);
           }
@@ -267,17 +290,17 @@ public final class HttpCallDetector implements Detector {
     }
 
     /** The evidence is the code, and the settings that supply the address. */
-    private void connect(String target, Sign sign, ConnectionKind kind, StringValue from) {
+    private void connect(String target, Sign sign, ConnectionKind kind, StringValue literal) {
       String caller = profile.module().id();
-      ConnectionSeen seen =
+      ConnectionSeen connection =
           sign.isCalled() && kind == ConnectionKind.CALL
-              ? ConnectionSeen.call(caller, target, "http", from.at())
+              ? ConnectionSeen.call(caller, target, "http", literal.at())
               : new ConnectionSeen(caller, target, kind, "http", List.of());
-      sink.stated(seen, from.at());
+      sink.stated(connection, literal.at());
       profile
           .configuration()
-          .namedIn(from.text())
-          .forEach(property -> sink.stated(seen, property.keyPlace()));
+          .namedIn(literal.text())
+          .forEach(property -> sink.stated(connection, property.keyPlace()));
     }
 
     private String resolved(StringValue text) {
@@ -285,7 +308,7 @@ public final class HttpCallDetector implements Detector {
     }
 
     /** Whether the value in this environment differs from the default. */
-    private boolean differs(StringValue text) {
+    private boolean differsFromBase(StringValue text) {
       return profile
           .base()
           .map(base -> !base.replaced(text.text()).strip().equals(resolved(text)))
@@ -296,6 +319,9 @@ public final class HttpCallDetector implements Detector {
       return !text.isBlank() && !text.contains("${") && !text.startsWith(StringValue.UNKNOWN);
     }
 
+    /**
+     * Whether the host is a documentation example or part of an XML namespace, which nobody calls.
+     */
     private static boolean isExample(String host) {
       return host.matches("(.*\\.)?example\\.(com|org|net)|(.*\\.)?w3\\.org|schemas\\..*");
     }

@@ -19,10 +19,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds what the libraries of an application need, as listed in {@code library-needs.yaml}. */
+/**
+ * Finds what the libraries of an application need, as listed in {@code library-needs.yaml}. Each
+ * entry of that file is a "use": a library, the settings that turn it on or off, and the technology
+ * that it then needs.
+ */
 @AutoService(Detector.class)
 public final class LibraryNeedsDetector implements Detector {
-  private static final long SIZE_MAX = 300_000;
+
+  /** Larger source files are not searched, to bound the time of a review. */
+  private static final long MAX_FILE_BYTES = 300_000;
 
   @Override
   public String id() {
@@ -52,18 +58,25 @@ public final class LibraryNeedsDetector implements Detector {
         : matching(use, "setting", profile.settings()).map(property -> property.value().place());
   }
 
+  /**
+   * The first setting whose {@code key=value} matches the use's pattern under {@code patternKey}.
+   */
   private static Optional<Property> matching(
-      LibraryNames use, String list, List<Property> settings) {
+      LibraryNames use, String patternKey, List<Property> settings) {
     return settings.stream()
         .filter(
             property ->
-                !use.any(list).isEmpty()
-                    && use.pattern(list)
+                !use.any(patternKey).isEmpty()
+                    && use.pattern(patternKey)
                         .matcher(property.key() + "=" + property.value().written())
                         .matches())
         .findFirst();
   }
 
+  /**
+   * Whether the module also uses the technology in another way, so that the entry's kind of need
+   * would be wrong.
+   */
   private static boolean hasOtherUse(LibraryNames use, Module module, ParsedRepository repository) {
     if (use.any("unless-code").isEmpty()) {
       return false;
@@ -71,13 +84,16 @@ public final class LibraryNeedsDetector implements Detector {
     Modules modules = Modules.of(repository);
     List<String> folders =
         Stream.concat(Stream.of(module), modules.librariesOf(module).stream())
-            .map(one -> (one.folder().isEmpty() ? "" : one.folder() + "/") + "src/main/")
+            .map(
+                candidate ->
+                    (candidate.folder().isEmpty() ? "" : candidate.folder() + "/") + "src/main/")
             .toList();
     return module.dependsOn(use.pattern("unless-library"))
         || repository.files().ending("java", "kt").stream()
             .filter(
                 file ->
-                    file.size() <= SIZE_MAX && folders.stream().anyMatch(file.path()::startsWith))
+                    file.size() <= MAX_FILE_BYTES
+                        && folders.stream().anyMatch(file.path()::startsWith))
             .anyMatch(file -> use.pattern("unless-code").matcher(file.text().orElse("")).find());
   }
 

@@ -22,13 +22,19 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class LocalKafkaAddressDetector implements Detector {
-  private static final Pattern SETTING =
+
+  /** Matches a line such as {@code bootstrap-servers: kafka:9092}. Group 1 is the value. */
+  private static final Pattern BOOTSTRAP_SERVERS =
       Pattern.compile("(?im)^[ \\t]*[\\w.-]*bootstrap[-._]?servers[ \\t]*[:=][ \\t]*(.*)$");
 
-  private static final Pattern LOCAL =
+  /** Matches {@code localhost:9092}, with or without quotes. */
+  private static final Pattern LOCAL_ADDRESS =
       Pattern.compile("[\"']?(localhost|127\\.0\\.0\\.1):\\d+[\"']?\\s*");
 
-  /** What may replace the address, or make it work. */
+  /**
+   * Matches what may replace the address, such as {@code SPRING_KAFKA_…}, or make it work, such as
+   * host networking.
+   */
   private static final Pattern OVERRIDE =
       Pattern.compile(
           "(?i)spring[._](kafka|cloud[._]stream|application_json)|network_mode|hostNetwork");
@@ -40,24 +46,26 @@ public final class LocalKafkaAddressDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    List<SourceLocation> local = new ArrayList<>();
-    List<SourceFile> others = new ArrayList<>();
+    List<SourceLocation> localAddresses = new ArrayList<>();
+    List<SourceFile> otherFiles = new ArrayList<>();
     for (SourceFile file : repository.files().ending("yml", "yaml", "properties", "env")) {
       if (!file.path().contains("src/main/resources/")) {
-        others.add(file);
+        otherFiles.add(file);
         continue;
       }
       String text = file.text().orElse("");
-      for (MatchResult setting : SETTING.matcher(text).results().toList()) {
-        if (!LOCAL.matcher(setting.group(1)).matches()) {
+      for (MatchResult setting : BOOTSTRAP_SERVERS.matcher(text).results().toList()) {
+        // One other address, or a placeholder, shows that the address can be configured.
+        if (!LOCAL_ADDRESS.matcher(setting.group(1)).matches()) {
           return;
         }
         int line = (int) text.substring(0, setting.start(1)).lines().count();
-        local.add(new SourceLocation(file.path(), line, 1));
+        localAddresses.add(new SourceLocation(file.path(), line, 1));
       }
     }
-    if (!local.isEmpty() && others.stream().noneMatch(LocalKafkaAddressDetector::mayOverride)) {
-      SourceLocation at = local.get(0);
+    if (!localAddresses.isEmpty()
+        && otherFiles.stream().noneMatch(LocalKafkaAddressDetector::mayOverride)) {
+      SourceLocation at = localAddresses.get(0);
       sink.of(id(), new Evidence.Source(at.file(), SourceFileKind.APPLICATION, Environment.DEFAULT))
           .stated(new Claim.Omitted(Omission.Kind.KAFKA_ADDRESS, "localhost"), at);
     }
@@ -67,7 +75,7 @@ public final class LocalKafkaAddressDetector implements Detector {
     String text = file.text().orElse("");
     return !file.path().contains("src/test/")
         && (OVERRIDE.matcher(text).find()
-            || SETTING.matcher(text).results().anyMatch(it -> isOfSpring(it.group())));
+            || BOOTSTRAP_SERVERS.matcher(text).results().anyMatch(it -> isOfSpring(it.group())));
   }
 
   /** The variables of tools such as Kafka Connect have a prefix of their own. */
