@@ -26,11 +26,18 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class LogShippingDetector implements Detector {
-  private static final Pattern LOGBACK = Pattern.compile("(logback|log4j2)[-\\w]*\\.xml");
-  private static final Pattern BEAT = Pattern.compile("filebeat.*\\.ya?ml");
-  private static final Pattern TEST = Pattern.compile("(.*/)?src/test/.*");
 
-  /** The properties of a Logback file, including those bound to Spring settings. */
+  /** Matches a Logback or Log4j 2 configuration, such as {@code logback-spring.xml}. */
+  private static final Pattern APPENDER_FILE = Pattern.compile("(logback|log4j2)[-\\w]*\\.xml");
+
+  private static final Pattern FILEBEAT_FILE = Pattern.compile("filebeat.*\\.ya?ml");
+  private static final Pattern TEST_PATH = Pattern.compile("(.*/)?src/test/.*");
+
+  /**
+   * Matches a property of a Logback file, such as {@code <springProperty name="host"
+   * source="logstash.host">}. Group 1 is its name, group 2 tells a Spring setting ({@code source})
+   * from a literal ({@code value}), and group 3 is that setting or literal.
+   */
   private static final Pattern PROPERTY =
       Pattern.compile(
           "<(?:springProperty|property)\\b[^>]*?\\bname\\s*=\\s*\"([^\"]+)\"[^>]*?"
@@ -48,32 +55,40 @@ public final class LogShippingDetector implements Detector {
         repository.files().ending("xml", "yaml", "yml").stream()
             .filter(
                 file ->
-                    LOGBACK.matcher(file.name()).matches() || BEAT.matcher(file.name()).matches())
-            .filter(file -> !TEST.matcher(file.path()).matches())
+                    APPENDER_FILE.matcher(file.name()).matches()
+                        || FILEBEAT_FILE.matcher(file.name()).matches())
+            .filter(file -> !TEST_PATH.matcher(file.path()).matches())
             .toList();
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
+      // A profile with a base only overlays the default one, which has the same logging files.
       if (profile.base().isPresent()) {
         continue;
       }
-      EvidenceSink.Scoped out = profile.sink(id(), sink);
-      List<Module> parts = new ArrayList<>(modules.librariesOf(profile.module()));
-      parts.add(0, profile.module());
+      EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
+      List<Module> moduleAndLibraries = new ArrayList<>(modules.librariesOf(profile.module()));
+      moduleAndLibraries.add(0, profile.module());
       List<String> folders =
-          parts.stream()
+          moduleAndLibraries.stream()
+              // The root folder contains every other module, so only its own sources count.
               .map(part -> part.folder().isEmpty() ? "src/" : part.folder() + "/")
               .toList();
       for (SourceFile file : files) {
         if (folders.stream().noneMatch(file.path()::startsWith)) {
           continue;
         }
-        if (LOGBACK.matcher(file.name()).matches()) {
+        if (APPENDER_FILE.matcher(file.name()).matches()) {
           Map<String, String> properties = properties(file);
           for (Endpoint endpoint : LogbackConfiguration.read(file)) {
-            send(profile, catalog, out, endpoint, resolved(endpoint, properties, profile));
+            reportDestination(
+                profile,
+                catalog,
+                profileSink,
+                endpoint,
+                resolvedAddress(endpoint, properties, profile));
           }
         } else {
           for (Endpoint endpoint : MonitoringYamlConfiguration.ofBeat(file)) {
-            send(profile, catalog, out, endpoint, endpoint.address());
+            reportDestination(profile, catalog, profileSink, endpoint, endpoint.address());
           }
         }
       }
@@ -81,17 +96,21 @@ public final class LogShippingDetector implements Detector {
   }
 
   private static Map<String, String> properties(SourceFile file) {
-    TreeMap<String, String> found = new TreeMap<>();
+    TreeMap<String, String> valuesByName = new TreeMap<>();
     Matcher matcher = PROPERTY.matcher(file.text().orElse(""));
     while (matcher.find()) {
       String value = matcher.group(3);
-      found.put(matcher.group(1), matcher.group(2).equals("source") ? "${" + value + "}" : value);
+      valuesByName.put(
+          matcher.group(1), matcher.group(2).equals("source") ? "${" + value + "}" : value);
     }
-    return found;
+    return valuesByName;
   }
 
-  /** Logback writes a default after {@code :-}, Spring after a colon. */
-  private static String resolved(
+  /**
+   * Fills the file's properties and Spring's settings into an address such as <code>
+   * ${host:-localhost}</code>. Logback writes a default after {@code :-}, and Spring after a colon.
+   */
+  private static String resolvedAddress(
       Endpoint endpoint, Map<String, String> properties, ApplicationProfile profile) {
     String address = endpoint.address();
     for (var property : properties.entrySet()) {
@@ -103,7 +122,7 @@ public final class LogShippingDetector implements Detector {
     return profile.configuration().replaced(address.replace(":-", ":"));
   }
 
-  private static void send(
+  private static void reportDestination(
       ApplicationProfile profile,
       TechnologyLookup catalog,
       EvidenceSink.Scoped sink,

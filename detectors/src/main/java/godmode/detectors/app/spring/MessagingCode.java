@@ -21,13 +21,15 @@ import java.util.regex.Pattern;
  * @param declaresBindings whether the code declares its bindings, so that no others exist
  */
 record MessagingCode(Map<ConnectionKind, SourceLocation> directions, boolean declaresBindings) {
-  private static final Map<String, Set<String>> LISTENERS =
+  private static final Map<String, Set<String>> LISTENER_ANNOTATIONS =
       Map.of(
           "kafka", Set.of("KafkaListener", "KafkaListeners"),
           "rabbitmq", Set.of("RabbitListener", "RabbitListeners"),
           "activemq", Set.of("JmsListener", "JmsListeners"),
           "pulsar", Set.of("PulsarListener", "ReactivePulsarListener"));
-  private static final Map<String, Pattern> TEMPLATES =
+
+  /** The names of the classes through which code sends and receives, by broker. */
+  private static final Map<String, Pattern> TEMPLATE_TYPES =
       Map.of(
           "kafka", Pattern.compile(".*KafkaTemplate|KafkaOperations|KafkaSender"),
           "rabbitmq", Pattern.compile(".*RabbitTemplate|AmqpTemplate|RabbitOperations"),
@@ -35,7 +37,7 @@ record MessagingCode(Map<ConnectionKind, SourceLocation> directions, boolean dec
           "pulsar", Pattern.compile("(Reactive)?PulsarTemplate"));
 
   /** Micronaut's producer interfaces, whose methods publish their arguments. */
-  private static final Map<String, String> CLIENTS =
+  private static final Map<String, String> PRODUCER_ANNOTATIONS =
       Map.of("kafka", "KafkaClient", "rabbitmq", "RabbitClient", "activemq", "JMSProducer");
 
   private static final NamePattern SENDING = NamePattern.of("send.*|convert(And)?Send.*");
@@ -44,54 +46,59 @@ record MessagingCode(Map<ConnectionKind, SourceLocation> directions, boolean dec
   /**
    * Scans sources for one broker.
    *
-   * @param bound whether Spring Cloud Stream uses this broker here
+   * @param usesCloudStream whether Spring Cloud Stream uses this broker here
    */
-  static MessagingCode of(Collection<JavaSource> sources, String broker, boolean bound) {
-    TreeMap<ConnectionKind, SourceLocation> found = new TreeMap<>();
-    boolean declares = false;
+  static MessagingCode of(Collection<JavaSource> sources, String broker, boolean usesCloudStream) {
+    TreeMap<ConnectionKind, SourceLocation> directions = new TreeMap<>();
+    boolean declaresBindings = false;
     for (JavaSource source : sources) {
       for (AnnotationUse use : source.annotations()) {
-        if (LISTENERS.getOrDefault(broker, Set.of()).contains(use.name())) {
-          found.putIfAbsent(ConnectionKind.CONSUME, use.at());
+        if (LISTENER_ANNOTATIONS.getOrDefault(broker, Set.of()).contains(use.name())) {
+          directions.putIfAbsent(ConnectionKind.CONSUME, use.at());
         }
-        if (use.name().equals(CLIENTS.get(broker))) {
-          found.putIfAbsent(ConnectionKind.PUBLISH, use.at());
+        if (use.name().equals(PRODUCER_ANNOTATIONS.get(broker))) {
+          directions.putIfAbsent(ConnectionKind.PUBLISH, use.at());
         }
-        if (bound) {
-          declares |= use.name().equals("EnableBinding");
-          binding(use, found);
+        if (usesCloudStream) {
+          declaresBindings |= use.name().equals("EnableBinding");
+          addBindingDirections(use, directions);
         }
       }
       for (Invocation call : source.invocations()) {
-        boolean template = TEMPLATES.containsKey(broker) && isTemplate(call.receiver(), broker);
+        boolean isTemplateCall =
+            TEMPLATE_TYPES.containsKey(broker) && isTemplate(call.receiver(), broker);
         boolean sends = SENDING.matches(call.method());
-        if ((template && sends) || (bound && sends && call.receiver().equals("StreamBridge"))) {
-          found.putIfAbsent(ConnectionKind.PUBLISH, call.at());
-        } else if (template && RECEIVING.matches(call.method())) {
-          found.putIfAbsent(ConnectionKind.CONSUME, call.at());
+        if ((isTemplateCall && sends)
+            || (usesCloudStream && sends && call.receiver().equals("StreamBridge"))) {
+          directions.putIfAbsent(ConnectionKind.PUBLISH, call.at());
+        } else if (isTemplateCall && RECEIVING.matches(call.method())) {
+          directions.putIfAbsent(ConnectionKind.CONSUME, call.at());
         }
       }
     }
-    return new MessagingCode(found, declares);
+    return new MessagingCode(directions, declaresBindings);
   }
 
   private static boolean isTemplate(String type, String broker) {
-    Pattern pattern = TEMPLATES.get(broker);
+    Pattern pattern = TEMPLATE_TYPES.get(broker);
     return pattern != null && pattern.matcher(type).matches();
   }
 
-  private static void binding(AnnotationUse use, Map<ConnectionKind, SourceLocation> found) {
+  private static void addBindingDirections(
+      AnnotationUse use, Map<ConnectionKind, SourceLocation> directions) {
     switch (use.name()) {
-      case "StreamListener", "Input" -> found.putIfAbsent(ConnectionKind.CONSUME, use.at());
-      case "Output" -> found.putIfAbsent(ConnectionKind.PUBLISH, use.at());
+      case "StreamListener", "Input" -> directions.putIfAbsent(ConnectionKind.CONSUME, use.at());
+      case "Output" -> directions.putIfAbsent(ConnectionKind.PUBLISH, use.at());
       case "EnableBinding" -> {
         for (StringValue type : use.all()) {
-          boolean both = type.text().equals("Processor");
-          if (both || type.text().equals("Sink")) {
-            found.putIfAbsent(ConnectionKind.CONSUME, use.at());
+          // Of Spring Cloud Stream's interfaces, Sink has an input, Source an output, and Processor
+          // both.
+          boolean isProcessor = type.text().equals("Processor");
+          if (isProcessor || type.text().equals("Sink")) {
+            directions.putIfAbsent(ConnectionKind.CONSUME, use.at());
           }
-          if (both || type.text().equals("Source")) {
-            found.putIfAbsent(ConnectionKind.PUBLISH, use.at());
+          if (isProcessor || type.text().equals("Source")) {
+            directions.putIfAbsent(ConnectionKind.PUBLISH, use.at());
           }
         }
       }

@@ -36,9 +36,12 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class MessagingDetector implements Detector {
+
   /**
    * Spring's settings for a broker.
    *
+   * @param dependency matches the libraries that are clients of it
+   * @param stream matches its binders for Spring Cloud Stream and Spring Cloud Bus
    * @param addresses the keys of its address
    * @param consuming key prefixes that only consumers set; listener options do not count, because
    *     publishers copy them too
@@ -76,6 +79,7 @@ public final class MessagingDetector implements Detector {
           new Broker(
               "activemq",
               Pattern.compile(".*(activemq|artemis|jms).*"),
+              // Spring Cloud Stream has no binder for it, and no dependency has this name.
               Pattern.compile("none"),
               List.of(
                   "spring.activemq.broker-url", "spring.artemis.broker-url", "spring.artemis.host"),
@@ -90,7 +94,7 @@ public final class MessagingDetector implements Detector {
               List.of("spring.pulsar.producer.")));
 
   /** The libraries by which Spring Cloud itself uses a broker, by direction. */
-  private static final Map<ConnectionKind, Pattern> OWN_TRAFFIC =
+  private static final Map<ConnectionKind, Pattern> CLOUD_TRAFFIC_LIBRARIES =
       new TreeMap<>(
           Map.of(
               ConnectionKind.CONFIG,
@@ -103,23 +107,33 @@ public final class MessagingDetector implements Detector {
               Pattern.compile(".*:(spring-cloud-sleuth-zipkin-stream|zipkin-.*collector-.*)")));
 
   /** Each of those libraries has one of these words in its name. */
-  private static final List<String> PARTS = List.of(":spring-cloud-", ":zipkin-");
+  private static final List<String> CLOUD_LIBRARY_MARKERS = List.of(":spring-cloud-", ":zipkin-");
 
   /** Clients that applications use; the stream binder is also what Hystrix and Turbine need. */
-  private static final Pattern CLIENT =
+  private static final Pattern APPLICATION_CLIENT =
       Pattern.compile(
           ".*:(spring-boot-starter-(amqp|kafka|activemq|artemis|pulsar)|spring-(rabbit|kafka|jms|"
               + "pulsar|amqp|integration-.*)|amqp-client|kafka-.*|activemq-.*|artemis-.*|"
               + "reactor-(kafka|rabbitmq)|spring-cloud-function-.*)");
 
+  /** Matches a key such as {@code app.kafka.bootstrap-servers}. */
   private static final Pattern BOOTSTRAP = Pattern.compile(".*[.-]bootstrap-?servers?");
 
+  /**
+   * Matches a setting of an input binding, such as {@code
+   * spring.cloud.stream.bindings.orders-in-0.destination}.
+   */
   private static final Pattern INPUT =
       Pattern.compile("spring\\.cloud\\.stream\\.bindings\\.(input|.*-in-\\d+)\\..*");
+
+  /**
+   * Matches a setting of an output binding, such as {@code
+   * spring.cloud.stream.bindings.orders-out-0.destination}.
+   */
   private static final Pattern OUTPUT =
       Pattern.compile("spring\\.cloud\\.stream\\.bindings\\.(output|.*-out-\\d+)\\..*");
 
-  private static final List<String> ACKS =
+  private static final List<String> ACKS_KEYS =
       List.of(
           "spring.kafka.producer.acks",
           "spring.kafka.producer.properties.acks",
@@ -137,12 +151,12 @@ public final class MessagingDetector implements Detector {
     ModuleSources sources = ModuleSources.of(repository);
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
       for (Broker broker : BROKERS) {
-        broker(profile, broker, sources, catalog, profile.sink(id(), sink));
+        detectBroker(profile, broker, sources, catalog, profile.sink(id(), sink));
       }
     }
   }
 
-  private static void broker(
+  private static void detectBroker(
       ApplicationProfile profile,
       Broker broker,
       ModuleSources sources,
@@ -154,19 +168,22 @@ public final class MessagingDetector implements Detector {
         addresses.addAll(profile.list(key));
       }
     }
-    boolean isOneList = !addresses.isEmpty();
-    if (!isOneList) {
-      addresses.addAll(ownKeys(profile, broker));
+    // The addresses of one standard setting are members of one cluster; custom keys may name
+    // several.
+    boolean isOneCluster = !addresses.isEmpty();
+    if (!isOneCluster) {
+      addresses.addAll(customAddresses(profile, broker));
     }
-    addresses.removeIf(at -> !profile.uses(at.place(), broker.dependency()));
+    // Shared settings may name a broker for which this module has no client.
+    addresses.removeIf(address -> !profile.uses(address.place(), broker.dependency()));
     Map<ConnectionKind, SourceLocation> directions = directions(profile, broker, sources);
     if (addresses.isEmpty()) {
-      boolean addressed =
+      boolean hasInheritedAddress =
           broker.addresses().stream().anyMatch(key -> !profile.configuration().list(key).isEmpty());
-      if (!addressed) {
+      if (!hasInheritedAddress) {
         // The address is the client's default, or comes from the deployment.
         directions.forEach(
-            (kind, at) ->
+            (kind, location) ->
                 sink.stated(
                     new ConnectionSeen(
                         profile.module().id(),
@@ -174,14 +191,14 @@ public final class MessagingDetector implements Detector {
                         kind,
                         broker.technology(),
                         List.of()),
-                    at));
+                    location));
         if (directions.isEmpty() && profile.base().isEmpty()) {
-          ownTraffic(profile, broker, sink);
+          reportCloudTraffic(profile, broker, sink);
         }
       }
       return;
     }
-    if (isOneList) {
+    if (isOneCluster) {
       List<String> hosts =
           addresses.stream().flatMap(it -> address(profile, broker, it).hosts().stream()).toList();
       profile.oneCluster(sink, hosts, addresses.get(0).place());
@@ -191,7 +208,7 @@ public final class MessagingDetector implements Detector {
           ApplicationProfile.withDefaultPort(
               address(profile, broker, address), catalog, broker.technology());
       if (directions.isEmpty()) {
-        for (ConnectionKind kind : likely(profile, broker)) {
+        for (ConnectionKind kind : likelyDirections(profile, broker)) {
           profile.inferred(sink, catalog, broker.technology(), hosts, kind, address.place());
         }
       }
@@ -199,25 +216,25 @@ public final class MessagingDetector implements Detector {
         profile.runningAt(sink, catalog, broker.technology(), hosts, address.place());
       }
       directions.forEach(
-          (kind, at) ->
+          (kind, location) ->
               profile.connectOrSearch(
                   sink,
                   broker.technology(),
                   hosts,
                   kind,
-                  at,
+                  location,
                   kind == ConnectionKind.PUBLISH && broker.technology().equals("kafka")
-                      ? acknowledged(profile)
+                      ? acknowledgmentSetting(profile)
                       : new ObservedValue<?>[0]));
     }
   }
 
   /** The producer's {@code acks}, if it is set. */
-  private static ObservedValue<?>[] acknowledged(ApplicationProfile profile) {
-    for (String key : ACKS) {
+  private static ObservedValue<?>[] acknowledgmentSetting(ApplicationProfile profile) {
+    for (String key : ACKS_KEYS) {
       Optional<ConfigNode> acks = profile.configuration().get(key).filter(ConfigNode::isScalar);
       if (acks.isPresent()) {
-        SourceLocation at = acks.get().place();
+        SourceLocation location = acks.get().place();
         WriteAcknowledgment acknowledgment =
             switch (acks.get().written().strip()) {
               case "0" -> WriteAcknowledgment.NONE;
@@ -228,7 +245,7 @@ public final class MessagingDetector implements Detector {
         return acknowledgment == null
             ? new ObservedValue<?>[0]
             : new ObservedValue<?>[] {
-              ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, acknowledgment, at)
+              ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, acknowledgment, location)
             };
       }
     }
@@ -236,7 +253,7 @@ public final class MessagingDetector implements Detector {
   }
 
   /** Custom keys that end in a client option, for applications that create their own clients. */
-  private static List<ConfigNode> ownKeys(ApplicationProfile profile, Broker broker) {
+  private static List<ConfigNode> customAddresses(ApplicationProfile profile, Broker broker) {
     if (!broker.technology().equals("kafka") || !profile.module().dependsOn(broker.dependency())) {
       return List.of();
     }
@@ -247,20 +264,21 @@ public final class MessagingDetector implements Detector {
   }
 
   /** Spring Cloud's own traffic needs no setting if the broker has its default address. */
-  private static void ownTraffic(
+  private static void reportCloudTraffic(
       ApplicationProfile profile, Broker broker, EvidenceSink.Scoped sink) {
-    List<Dependency> parts =
+    List<Dependency> cloudLibraries =
         profile.module().dependencies().stream()
-            .filter(found -> PARTS.stream().anyMatch(found.coordinate()::contains))
+            .filter(
+                library -> CLOUD_LIBRARY_MARKERS.stream().anyMatch(library.coordinate()::contains))
             .toList();
-    OWN_TRAFFIC.forEach(
-        (kind, dependency) ->
-            parts.stream()
-                .filter(found -> dependency.matcher(found.coordinate()).matches())
-                .filter(found -> isOver(found, broker, profile))
+    CLOUD_TRAFFIC_LIBRARIES.forEach(
+        (kind, libraryPattern) ->
+            cloudLibraries.stream()
+                .filter(library -> libraryPattern.matcher(library.coordinate()).matches())
+                .filter(library -> usesBroker(library, broker, profile))
                 .findFirst()
                 .ifPresent(
-                    found ->
+                    library ->
                         sink.inferred(
                             new ConnectionSeen(
                                 profile.module().id(),
@@ -268,82 +286,91 @@ public final class MessagingDetector implements Detector {
                                 kind,
                                 broker.technology(),
                                 List.of()),
-                            found.at())));
+                            library.at())));
   }
 
   /** Whether a Spring Cloud library uses this broker, judged by its name or else by the binder. */
-  private static boolean isOver(Dependency part, Broker broker, ApplicationProfile profile) {
-    boolean namesOne =
-        BROKERS.stream().anyMatch(one -> one.stream().matcher(part.coordinate()).matches());
-    return namesOne
-        ? broker.stream().matcher(part.coordinate()).matches()
+  private static boolean usesBroker(Dependency library, Broker broker, ApplicationProfile profile) {
+    boolean namesAnyBroker =
+        BROKERS.stream()
+            .anyMatch(candidate -> candidate.stream().matcher(library.coordinate()).matches());
+    return namesAnyBroker
+        ? broker.stream().matcher(library.coordinate()).matches()
         : profile.module().dependsOn(broker.stream());
   }
 
   /** The likely directions if the settings show none. */
-  private static List<ConnectionKind> likely(ApplicationProfile profile, Broker broker) {
-    Set<ConnectionKind> own = new TreeSet<>();
-    OWN_TRAFFIC.forEach(
-        (kind, part) -> {
-          if (profile.module().dependsOn(part)) {
-            own.add(kind);
+  private static List<ConnectionKind> likelyDirections(ApplicationProfile profile, Broker broker) {
+    Set<ConnectionKind> cloudDirections = new TreeSet<>();
+    CLOUD_TRAFFIC_LIBRARIES.forEach(
+        (kind, libraryPattern) -> {
+          if (profile.module().dependsOn(libraryPattern)) {
+            cloudDirections.add(kind);
           }
         });
-    Optional<String> sender =
+    Optional<String> traceBroker =
         profile
             .configuration()
             .text("spring.zipkin.sender.type")
-            .filter(type -> BROKERS.stream().anyMatch(one -> one.technology().startsWith(type)));
-    if (sender.filter(broker.technology()::startsWith).isPresent()) {
-      own.add(ConnectionKind.TRACE);
-    } else if (sender.isPresent() && own.isEmpty() && !profile.module().dependsOn(CLIENT)) {
+            // Sleuth abbreviates the name: "rabbit" means RabbitMQ.
+            .filter(
+                type ->
+                    BROKERS.stream()
+                        .anyMatch(candidate -> candidate.technology().startsWith(type)));
+    if (traceBroker.filter(broker.technology()::startsWith).isPresent()) {
+      cloudDirections.add(ConnectionKind.TRACE);
+    } else if (traceBroker.isPresent()
+        && cloudDirections.isEmpty()
+        && !profile.module().dependsOn(APPLICATION_CLIENT)) {
       return List.of(); // the library is there for traces, which go over another broker
     }
-    return own.isEmpty() || profile.module().dependsOn(CLIENT)
+    return cloudDirections.isEmpty() || profile.module().dependsOn(APPLICATION_CLIENT)
         ? List.of(ConnectionKind.PUBLISH)
-        : List.copyOf(own);
+        : List.copyOf(cloudDirections);
   }
 
   private static ConnectionString address(
-      ApplicationProfile profile, Broker broker, ConfigNode written) {
-    String text = written.written().replaceFirst("^failover:\\(?", "").replaceFirst("\\).*$", "");
-    String lastKey = broker.addresses().get(broker.addresses().size() - 1);
-    return text.contains("//") ? ConnectionString.ofUrl(text) : profile.hosts(lastKey, text);
+      ApplicationProfile profile, Broker broker, ConfigNode setting) {
+    // ActiveMQ wraps its addresses: failover:(tcp://a:61616,tcp://b:61616)?randomize=false
+    String text = setting.written().replaceFirst("^failover:\\(?", "").replaceFirst("\\).*$", "");
+    // The last key of a broker is the one for a plain host, where it has one.
+    String hostKey = broker.addresses().get(broker.addresses().size() - 1);
+    return text.contains("//") ? ConnectionString.ofUrl(text) : profile.hosts(hostKey, text);
   }
 
   /** Code takes precedence, because bindings that appear only in settings are often copied. */
   private static Map<ConnectionKind, SourceLocation> directions(
       ApplicationProfile profile, Broker broker, ModuleSources sources) {
     String id = broker.technology();
-    boolean bound = profile.module().dependsOn(broker.stream());
-    MessagingCode own = MessagingCode.of(sources.of(profile.module()), id, bound);
+    boolean usesCloudStream = profile.module().dependsOn(broker.stream());
+    MessagingCode moduleCode = MessagingCode.of(sources.of(profile.module()), id, usesCloudStream);
     MessagingCode code =
-        own.directions().isEmpty()
-            ? MessagingCode.of(sources.withLibraries(profile.module()), id, bound)
-            : own;
-    TreeMap<ConnectionKind, SourceLocation> found = new TreeMap<>(code.directions());
-    first(profile, broker, broker.consuming())
-        .ifPresent(at -> found.putIfAbsent(ConnectionKind.CONSUME, at));
-    first(profile, broker, broker.publishing())
-        .ifPresent(at -> found.putIfAbsent(ConnectionKind.PUBLISH, at));
-    if (bound && !code.declaresBindings()) {
+        moduleCode.directions().isEmpty()
+            ? MessagingCode.of(sources.withLibraries(profile.module()), id, usesCloudStream)
+            : moduleCode;
+    TreeMap<ConnectionKind, SourceLocation> directions = new TreeMap<>(code.directions());
+    firstSetting(profile, broker, broker.consuming())
+        .ifPresent(location -> directions.putIfAbsent(ConnectionKind.CONSUME, location));
+    firstSetting(profile, broker, broker.publishing())
+        .ifPresent(location -> directions.putIfAbsent(ConnectionKind.PUBLISH, location));
+    if (usesCloudStream && !code.declaresBindings()) {
       for (Property property : profile.configuration().settings()) {
         if (INPUT.matcher(property.key()).matches()) {
-          found.putIfAbsent(ConnectionKind.CONSUME, property.keyPlace());
+          directions.putIfAbsent(ConnectionKind.CONSUME, property.keyPlace());
         } else if (OUTPUT.matcher(property.key()).matches()) {
-          found.putIfAbsent(ConnectionKind.PUBLISH, property.keyPlace());
+          directions.putIfAbsent(ConnectionKind.PUBLISH, property.keyPlace());
         }
       }
     }
-    return found;
+    return directions;
   }
 
-  private static Optional<SourceLocation> first(
+  private static Optional<SourceLocation> firstSetting(
       ApplicationProfile profile, Broker broker, List<String> prefixes) {
     return prefixes.stream()
         .flatMap(prefix -> profile.configuration().below(prefix).stream())
         .map(Property::keyPlace)
-        .filter(at -> profile.uses(at, broker.dependency()))
+        .filter(location -> profile.uses(location, broker.dependency()))
         .min(Comparator.naturalOrder());
   }
 }

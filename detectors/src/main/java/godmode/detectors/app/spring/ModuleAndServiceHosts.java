@@ -15,8 +15,16 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The hosts of the repository's modules and deployed services. */
+/**
+ * Tells which hosts are modules or deployed services of the repository, and which of them listens
+ * on a local port.
+ */
 final class ModuleAndServiceHosts {
+
+  /**
+   * Matches {@code http://localhost:8081/api} or {@code localhost:8081}: group 1 is the host, and
+   * group 2 the port.
+   */
   private static final Pattern URL =
       Pattern.compile("(?:[a-z+]+://)?([\\w.-]+):(\\d{1,5})(?:/.*)?");
 
@@ -24,15 +32,17 @@ final class ModuleAndServiceHosts {
   private static final String DEFAULT_PORT = "8080";
 
   private final ModuleAndServiceNames names;
-  private final PublishedPorts published;
-  private final Supplier<ListeningPorts> others;
-  private final Map<String, Set<String>> byPort = new TreeMap<>();
+  private final PublishedPorts publishedPorts;
+  private final Supplier<ListeningPorts> listeningPorts;
+  private final Map<String, Set<String>> modulesByPort = new TreeMap<>();
 
   private ModuleAndServiceHosts(
-      ModuleAndServiceNames names, PublishedPorts published, Supplier<ListeningPorts> others) {
-    this.others = others;
+      ModuleAndServiceNames names,
+      PublishedPorts publishedPorts,
+      Supplier<ListeningPorts> listeningPorts) {
+    this.listeningPorts = listeningPorts;
     this.names = names;
-    this.published = published;
+    this.publishedPorts = publishedPorts;
   }
 
   static ModuleAndServiceHosts of(
@@ -45,7 +55,10 @@ final class ModuleAndServiceHosts {
             () -> ListeningPorts.of(repository));
     for (ApplicationProfile profile : profiles) {
       String port = profile.configuration().text("server.port").orElse(DEFAULT_PORT);
-      hosts.byPort.computeIfAbsent(port, unused -> new TreeSet<>()).add(profile.module().id());
+      hosts
+          .modulesByPort
+          .computeIfAbsent(port, unused -> new TreeSet<>())
+          .add(profile.module().id());
     }
     return hosts;
   }
@@ -69,15 +82,15 @@ final class ModuleAndServiceHosts {
     if (!matcher.matches() || !ConnectionString.isLoopback(matcher.group(1))) {
       return Optional.empty();
     }
-    Set<String> listening = new TreeSet<>(byPort.getOrDefault(matcher.group(2), Set.of()));
-    published
+    Set<String> owners = new TreeSet<>(modulesByPort.getOrDefault(matcher.group(2), Set.of()));
+    publishedPorts
         .owner(Integer.parseInt(matcher.group(2)), caller.module().folder(), caller.environment())
-        .ifPresent(listening::add);
-    if (listening.isEmpty()) {
-      listening.addAll(others.get().at(Integer.parseInt(matcher.group(2))));
+        .ifPresent(owners::add);
+    if (owners.isEmpty()) {
+      owners.addAll(listeningPorts.get().at(Integer.parseInt(matcher.group(2))));
     }
-    return listening.size() == 1
-        ? listening.stream().filter(owner -> !owner.equals(caller.module().id())).findFirst()
+    return owners.size() == 1
+        ? owners.stream().filter(owner -> !owner.equals(caller.module().id())).findFirst()
         : Optional.empty();
   }
 }

@@ -18,7 +18,7 @@ final class ModuleSources {
   private final Modules modules;
   private final ReachableLibraryTypes libraryTypes;
   private final TreeMap<String, List<JavaSource>> byFolder = new TreeMap<>();
-  private final Map<String, Set<String>> reached = new ConcurrentHashMap<>();
+  private final Map<String, Set<String>> reachedPathsByFolder = new ConcurrentHashMap<>();
 
   private ModuleSources(Modules modules, ReachableLibraryTypes libraryTypes) {
     this.modules = modules;
@@ -34,6 +34,7 @@ final class ModuleSources {
     ModuleSources sources =
         new ModuleSources(Modules.of(repository), ReachableLibraryTypes.of(repository));
     for (JavaSource source : repository.of(JavaSource.class)) {
+      // Only sources with a sign of a connection matter to the detectors that ask.
       if (!source.connects()) {
         continue;
       }
@@ -55,32 +56,33 @@ final class ModuleSources {
 
   /** The sources of a module, followed by those of its libraries. */
   List<JavaSource> withLibraries(Module module) {
-    List<JavaSource> found = new ArrayList<>(of(module));
-    modules.librariesOf(module).forEach(library -> found.addAll(of(library)));
-    return found;
+    List<JavaSource> sources = new ArrayList<>(of(module));
+    modules.librariesOf(module).forEach(library -> sources.addAll(of(library)));
+    return sources;
   }
 
   /**
    * The sources of a module, followed by the library sources that it reaches. Kotlin sources always
    * count.
    *
-   * @param wanted a filter; the search is skipped if no library source passes it
+   * @param isWanted a filter; the search is skipped if no library source passes it
    */
-  List<JavaSource> reachedBy(Module module, Predicate<JavaSource> wanted) {
-    List<JavaSource> found = new ArrayList<>(of(module).stream().filter(wanted).toList());
-    List<JavaSource> others =
+  List<JavaSource> reachedBy(Module module, Predicate<JavaSource> isWanted) {
+    List<JavaSource> sources = new ArrayList<>(of(module).stream().filter(isWanted).toList());
+    List<JavaSource> librarySources =
         modules.librariesOf(module).stream()
             .flatMap(library -> of(library).stream())
-            .filter(wanted)
+            .filter(isWanted)
             .toList();
-    if (!others.isEmpty()) {
-      Set<String> paths =
-          reached.computeIfAbsent(
+    if (!librarySources.isEmpty()) {
+      Set<String> reachedPaths =
+          reachedPathsByFolder.computeIfAbsent(
               module.folder(), unused -> libraryTypes.reached(module, modules.librariesOf(module)));
-      others.stream()
-          .filter(source -> !source.path().endsWith(".java") || paths.contains(source.path()))
-          .forEach(found::add);
+      librarySources.stream()
+          .filter(
+              source -> !source.path().endsWith(".java") || reachedPaths.contains(source.path()))
+          .forEach(sources::add);
     }
-    return found;
+    return sources;
   }
 }

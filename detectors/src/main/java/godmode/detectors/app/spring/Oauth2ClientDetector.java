@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class Oauth2ClientDetector implements Detector {
-  private static final Pattern SERVER = Pattern.compile("EnableAuthorizationServer");
-  private static final Pattern CLIENT = Pattern.compile("EnableOAuth2(Sso|Client)");
-  private static final List<String> ADDRESSES =
+  private static final Pattern SERVER_ANNOTATION = Pattern.compile("EnableAuthorizationServer");
+  private static final Pattern CLIENT_ANNOTATION = Pattern.compile("EnableOAuth2(Sso|Client)");
+  private static final List<String> OAUTH2_KEY_PREFIXES =
       List.of(
           "security.oauth2.client.",
           "security.oauth2.resource.",
@@ -39,25 +39,28 @@ public final class Oauth2ClientDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    List<ApplicationProfile> running =
-        ApplicationProfiles.of(repository).stream().filter(p -> p.base().isEmpty()).toList();
+    List<ApplicationProfile> baseProfiles =
+        ApplicationProfiles.of(repository).stream()
+            .filter(profile -> profile.base().isEmpty())
+            .toList();
     List<Module> servers =
-        running.stream()
+        baseProfiles.stream()
             .map(ApplicationProfile::module)
             .distinct()
-            .filter(module -> annotation(module, SERVER).isPresent())
+            .filter(module -> annotation(module, SERVER_ANNOTATION).isPresent())
             .toList();
+    // With several authorization servers, the files do not show which one a client uses.
     if (servers.size() != 1) {
       return;
     }
-    for (ApplicationProfile profile : running) {
-      boolean self = profile.module().equals(servers.get(0));
-      boolean addressed =
-          ADDRESSES.stream()
+    for (ApplicationProfile profile : baseProfiles) {
+      boolean isServer = profile.module().equals(servers.get(0));
+      boolean hasServerAddress =
+          OAUTH2_KEY_PREFIXES.stream()
               .flatMap(prefix -> profile.configuration().below(prefix).stream())
               .anyMatch(property -> property.key().toLowerCase(Locale.ROOT).endsWith("uri"));
-      if (!self && !addressed) {
-        annotation(profile.module(), CLIENT)
+      if (!isServer && !hasServerAddress) {
+        annotation(profile.module(), CLIENT_ANNOTATION)
             .ifPresent(
                 client ->
                     profile

@@ -14,19 +14,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** How many connections each instance opens to its database: as configured, or HikariCP's ten. */
+/**
+ * Finds how many connections each instance opens to its database: as configured, or HikariCP's ten.
+ */
 @AutoService(Detector.class)
 public final class PoolSizeDetector implements Detector {
-  private static final List<String> SIZES =
+  private static final List<String> POOL_SIZE_KEYS =
       List.of(
           "spring.datasource.hikari.maximum-pool-size",
           "spring.datasource.hikari.maximumPoolSize",
           "quarkus.datasource.jdbc.max-size");
 
-  private static final Pattern POOLED =
+  /**
+   * Matches the libraries that reach a database through a JDBC pool, such as {@code
+   * spring-boot-starter-data-jpa}.
+   */
+  private static final Pattern POOLED_LIBRARY =
       Pattern.compile(".*(jdbc|jpa|hikari|batis|hibernate|jooq|flyway|liquibase).*");
 
-  private static final int HIKARI = 10;
+  /** A larger number is no plausible size of a pool. */
+  private static final int MAX_POOL_SIZE = 10_000;
+
+  private static final int HIKARI_DEFAULT_SIZE = 10;
 
   @Override
   public String id() {
@@ -36,20 +45,21 @@ public final class PoolSizeDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
-      Optional<Property> written = profile.setting(SIZES);
+      Optional<Property> sizeSetting = profile.setting(POOL_SIZE_KEYS);
       Optional<ObservedValue<Integer>> size =
-          written.isPresent()
-              ? written
+          sizeSetting.isPresent()
+              ? sizeSetting
                   .map(Property::value)
-                  .filter(value -> value.number().filter(n -> n > 0 && n < 10_000).isPresent())
+                  .filter(
+                      value -> value.number().filter(n -> n > 0 && n < MAX_POOL_SIZE).isPresent())
                   .map(PoolSizeDetector::stated)
               : profile
                   .setting("spring.datasource.url")
-                  .filter(url -> profile.module().dependsOn(POOLED))
+                  .filter(url -> profile.module().dependsOn(POOLED_LIBRARY))
                   .map(
                       url ->
                           ObservedValue.inferred(
-                              Attributes.POOL_SIZE, HIKARI, url.value().place()));
+                              Attributes.POOL_SIZE, HIKARI_DEFAULT_SIZE, url.value().place()));
       size.ifPresent(
           observed ->
               profile

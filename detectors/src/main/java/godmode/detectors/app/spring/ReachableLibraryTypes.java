@@ -23,15 +23,15 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Sources are searched, not parsed. Beans that Spring creates by itself count as reached.
  */
 final class ReachableLibraryTypes {
-  private static final String SOURCES = "src/main/java/";
-  private static final List<String> STARTED =
+  private static final String SOURCE_ROOT = "src/main/java/";
+  private static final List<String> BEAN_ANNOTATIONS =
       List.of("@Component", "@Configuration", "@RestController", "@ControllerAdvice", "@Aspect");
 
-  /** By the folder of the module. */
-  private final TreeMap<String, List<Type>> types = new TreeMap<>();
+  /** The types of each module, by its folder. */
+  private final TreeMap<String, List<Type>> typesByFolder = new TreeMap<>();
 
-  /** By path: many applications share a library. */
-  private final Map<String, Words> words = new ConcurrentHashMap<>();
+  /** Caches the words of each file, because many applications share a library. */
+  private final Map<String, Words> wordsByPath = new ConcurrentHashMap<>();
 
   /** A file and the type that it is named after. */
   private record Type(SourceFile file, String packageName, String name) {}
@@ -40,47 +40,50 @@ final class ReachableLibraryTypes {
    * The names in a file.
    *
    * @param names capitalized words
-   * @param full qualified names, and wildcard imports with {@code .*}
+   * @param qualifiedNames qualified names, and wildcard imports with {@code .*}
    * @param isStarted whether Spring instantiates the type by itself
    */
-  private record Words(Set<String> names, Set<String> full, boolean isStarted) {
+  private record Words(Set<String> names, Set<String> qualifiedNames, boolean isStarted) {
     static Words of(Type type) {
       String text = type.file().text().orElse("");
       Set<String> names = new HashSet<>();
-      Set<String> full = new HashSet<>();
+      Set<String> qualifiedNames = new HashSet<>();
       int i = 0;
-      int from = -1; // the start of the current dotted name
+      int dottedNameStart = -1; // -1 outside a dotted name
       while (i < text.length()) {
         int start = i;
         while (i < text.length() && Character.isJavaIdentifierPart(text.charAt(i))) {
           i++;
         }
         if (i == start) {
-          boolean all = from >= 0 && text.startsWith("*", i) && text.charAt(i - 1) == '.';
-          if (all) {
-            full.add(text.substring(from, i + 1));
+          boolean isWildcardImport =
+              dottedNameStart >= 0 && text.startsWith("*", i) && text.charAt(i - 1) == '.';
+          if (isWildcardImport) {
+            qualifiedNames.add(text.substring(dottedNameStart, i + 1));
           }
-          from = text.charAt(i) == '.' ? from : -1;
+          dottedNameStart = text.charAt(i) == '.' ? dottedNameStart : -1;
           i++;
           continue;
         }
-        from = from < 0 ? start : from;
+        dottedNameStart = dottedNameStart < 0 ? start : dottedNameStart;
         if (Character.isUpperCase(text.charAt(start))) {
           names.add(text.substring(start, i));
-          if (from < start) {
-            full.add(text.substring(from, i));
+          if (dottedNameStart < start) {
+            qualifiedNames.add(text.substring(dottedNameStart, i));
           }
         }
       }
       // On interfaces, these annotations only silence IDE warnings.
       boolean isStarted =
-          STARTED.stream().anyMatch(text::contains) && text.contains("class " + type.name());
-      return new Words(names, full, isStarted);
+          BEAN_ANNOTATIONS.stream().anyMatch(text::contains)
+              && text.contains("class " + type.name());
+      return new Words(names, qualifiedNames, isStarted);
     }
 
+    /** Whether the file imports the type, or names it in full. */
     boolean sees(Type type) {
-      return full.contains(type.packageName() + "." + type.name())
-          || full.contains(type.packageName() + ".*");
+      return qualifiedNames.contains(type.packageName() + "." + type.name())
+          || qualifiedNames.contains(type.packageName() + ".*");
     }
   }
 
@@ -89,21 +92,21 @@ final class ReachableLibraryTypes {
   static ReachableLibraryTypes of(ParsedRepository repository) {
     ReachableLibraryTypes libraryTypes = new ReachableLibraryTypes();
     for (SourceFile file : repository.files().ending("java")) {
-      int at = file.path().lastIndexOf(SOURCES);
-      if (at < 0 || (at > 0 && file.path().charAt(at - 1) != '/')) {
+      int rootIndex = file.path().lastIndexOf(SOURCE_ROOT);
+      if (rootIndex < 0 || (rootIndex > 0 && file.path().charAt(rootIndex - 1) != '/')) {
         continue;
       }
-      String inside = file.path().substring(at + SOURCES.length());
-      int slash = inside.lastIndexOf('/');
+      String pathInSources = file.path().substring(rootIndex + SOURCE_ROOT.length());
+      int slash = pathInSources.lastIndexOf('/');
       Type type =
           new Type(
               file,
-              slash < 0 ? "" : inside.substring(0, slash).replace('/', '.'),
-              inside.substring(slash + 1).replaceFirst("\\.java$", ""));
+              slash < 0 ? "" : pathInSources.substring(0, slash).replace('/', '.'),
+              pathInSources.substring(slash + 1).replaceFirst("\\.java$", ""));
       libraryTypes
-          .types
+          .typesByFolder
           .computeIfAbsent(
-              file.path().substring(0, Math.max(0, at - 1)), unused -> new ArrayList<>())
+              file.path().substring(0, Math.max(0, rootIndex - 1)), unused -> new ArrayList<>())
           .add(type);
     }
     return libraryTypes;
@@ -112,24 +115,24 @@ final class ReachableLibraryTypes {
   /** The paths of the sources of libraries that an application reaches. */
   Set<String> reached(Module application, Collection<Module> libraries) {
     Map<String, List<Type>> byName = new HashMap<>();
-    Deque<Type> open = new ArrayDeque<>(of(application));
+    Deque<Type> pending = new ArrayDeque<>(of(application));
     Set<String> reached = new HashSet<>();
     for (Module library : libraries) {
       for (Type type : of(library)) {
         byName.computeIfAbsent(type.name(), unused -> new ArrayList<>()).add(type);
         if (words(type).isStarted() && reached.add(type.file().path())) {
-          open.add(type);
+          pending.add(type);
         }
       }
     }
-    while (!open.isEmpty()) {
-      Type from = open.remove();
-      Words words = words(from);
+    while (!pending.isEmpty()) {
+      Type referrer = pending.remove();
+      Words words = words(referrer);
       for (String name : words.names()) {
         for (Type type : byName.getOrDefault(name, List.of())) {
-          boolean seen = from.packageName().equals(type.packageName()) || words.sees(type);
-          if (seen && reached.add(type.file().path())) {
-            open.add(type);
+          boolean isVisible = referrer.packageName().equals(type.packageName()) || words.sees(type);
+          if (isVisible && reached.add(type.file().path())) {
+            pending.add(type);
           }
         }
       }
@@ -138,10 +141,10 @@ final class ReachableLibraryTypes {
   }
 
   private List<Type> of(Module module) {
-    return types.getOrDefault(module.folder(), List.of());
+    return typesByFolder.getOrDefault(module.folder(), List.of());
   }
 
   private Words words(Type type) {
-    return words.computeIfAbsent(type.file().path(), unused -> Words.of(type));
+    return wordsByPath.computeIfAbsent(type.file().path(), unused -> Words.of(type));
   }
 }

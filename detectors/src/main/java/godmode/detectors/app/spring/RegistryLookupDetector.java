@@ -41,9 +41,14 @@ public final class RegistryLookupDetector implements Detector {
           Pattern.compile("EurekaClient|DiscoveryManager|PeerAwareInstanceRegistry"),
           Set.of("getNextServerFromEureka", "getApplication", "getInstancesByVipAddress"));
 
-  private static final Set<String> ANNOTATIONS = Set.of("RibbonClient", "LoadBalancerClient");
+  private static final Set<String> CLIENT_ANNOTATIONS =
+      Set.of("RibbonClient", "LoadBalancerClient");
 
-  private static final Pattern SERVERS = Pattern.compile("([^.]+)\\.ribbon\\.listofservers.*");
+  /**
+   * Matches a key such as {@code orders.ribbon.listOfServers}, in lower case and without dashes.
+   */
+  private static final Pattern SERVER_LIST_KEY =
+      Pattern.compile("([^.]+)\\.ribbon\\.listofservers.*");
 
   @Override
   public String id() {
@@ -57,6 +62,7 @@ public final class RegistryLookupDetector implements Detector {
     ModuleSources sources = ModuleSources.of(repository);
     for (ApplicationProfile profile : profiles) {
       Caller caller = new Caller(profile, hosts, profile.sink(id(), sink), new HashSet<>());
+      // The code is the same in every profile, so only the base profile reports it.
       if (profile.base().isEmpty()) {
         for (JavaSource source :
             sources.reachedBy(profile.module(), RegistryLookupDetector::looksUp)) {
@@ -64,7 +70,7 @@ public final class RegistryLookupDetector implements Detector {
               .filter(RegistryLookupDetector::looksUp)
               .forEach(caller::lookUp);
           source.annotations().stream()
-              .filter(use -> ANNOTATIONS.contains(use.name()))
+              .filter(use -> CLIENT_ANNOTATIONS.contains(use.name()))
               .flatMap(use -> use.first("name", "value").stream())
               .forEach(caller::named);
         }
@@ -75,19 +81,23 @@ public final class RegistryLookupDetector implements Detector {
 
   private static boolean looksUp(JavaSource source) {
     return source.invocations().stream().anyMatch(RegistryLookupDetector::looksUp)
-        || source.annotations().stream().anyMatch(use -> ANNOTATIONS.contains(use.name()));
+        || source.annotations().stream().anyMatch(use -> CLIENT_ANNOTATIONS.contains(use.name()));
   }
 
   private static boolean looksUp(Invocation call) {
     return !call.arguments().isEmpty()
         && LOOKUPS.entrySet().stream()
             .anyMatch(
-                type ->
-                    type.getValue().contains(call.method())
-                        && type.getKey().matcher(call.receiver()).matches());
+                lookup ->
+                    lookup.getValue().contains(call.method())
+                        && lookup.getKey().matcher(call.receiver()).matches());
   }
 
-  /** Finds the lookups of one application in one environment. */
+  /**
+   * Finds the lookups of one application in one environment.
+   *
+   * @param once the targets that have been reported, so that each is reported once
+   */
   private record Caller(
       ApplicationProfile profile,
       ModuleAndServiceHosts hosts,
@@ -95,7 +105,7 @@ public final class RegistryLookupDetector implements Detector {
       Set<String> once) {
     void lookUp(Invocation call) {
       StringValue name = call.arguments().get(0);
-      other(name)
+      otherComponent(name)
           .filter(target -> once.add("call " + target))
           .ifPresent(target -> sink.stated(callTo(target, name.at()), name.at()));
     }
@@ -104,12 +114,13 @@ public final class RegistryLookupDetector implements Detector {
       return ConnectionSeen.call(profile.module().id(), target, "http", at);
     }
 
+    /** Reports the target of an annotation such as {@code RibbonClient}. */
     void named(StringValue name) {
-      other(name).ifPresent(target -> connect(target, name.at()));
+      otherComponent(name).ifPresent(target -> connect(target, name.at()));
     }
 
     /** The component with this name, unless it is the caller. */
-    private Optional<String> other(StringValue name) {
+    private Optional<String> otherComponent(StringValue name) {
       return Optional.of(profile.configuration().replaced(name.text()).strip())
           .filter(text -> hosts.isKnown(text) && !hosts.isSelf(text, profile));
     }
@@ -119,7 +130,8 @@ public final class RegistryLookupDetector implements Detector {
      */
     void listed() {
       for (Property property : profile.settings()) {
-        Matcher matcher = SERVERS.matcher(property.key().toLowerCase(Locale.ROOT).replace("-", ""));
+        Matcher matcher =
+            SERVER_LIST_KEY.matcher(property.key().toLowerCase(Locale.ROOT).replace("-", ""));
         if (!matcher.matches() || !property.value().isScalar()) {
           continue;
         }
@@ -130,16 +142,16 @@ public final class RegistryLookupDetector implements Detector {
           }
           continue;
         }
-        server(property.value());
+        reportServers(property.value());
       }
     }
 
-    private void server(ConfigNode servers) {
+    private void reportServers(ConfigNode servers) {
       for (String server : servers.written().split(",", -1)) {
-        Optional<String> besides = hosts.onLocalPort(server, profile);
-        besides.ifPresent(owner -> connect(owner, servers.place()));
+        Optional<String> localOwner = hosts.onLocalPort(server, profile);
+        localOwner.ifPresent(owner -> connect(owner, servers.place()));
         for (String host : ConnectionString.ofHosts(server).hosts()) {
-          if (besides.isEmpty() && hosts.isKnown(host) && !hosts.isSelf(host, profile)) {
+          if (localOwner.isEmpty() && hosts.isKnown(host) && !hosts.isSelf(host, profile)) {
             connect(host, servers.place());
           }
         }

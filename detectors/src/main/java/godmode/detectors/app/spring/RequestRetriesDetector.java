@@ -31,19 +31,35 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class RequestRetriesDetector implements Detector {
-  private static final String GATEWAY = "spring\\.cloud\\.gateway\\..*filters\\[\\d+]";
-  private static final Pattern FILTER = Pattern.compile("(" + GATEWAY + ")(\\.name)?");
+
+  /** The key of one filter, such as {@code spring.cloud.gateway.routes[0].filters[1]}. */
+  private static final String FILTER_KEY = "spring\\.cloud\\.gateway\\..*filters\\[\\d+]";
+
+  /**
+   * Matches the key that names a filter, in the short or the long form; group 1 is the filter's
+   * key.
+   */
+  private static final Pattern FILTER = Pattern.compile("(" + FILTER_KEY + ")(\\.name)?");
+
+  /** Matches the key that lists the methods of a filter; group 1 is the filter's key. */
   private static final Pattern METHODS =
-      Pattern.compile("(" + GATEWAY + ")\\.args\\.methods(\\[\\d+])?");
-  private static final Pattern EVERYTHING =
+      Pattern.compile("(" + FILTER_KEY + ")\\.args\\.methods(\\[\\d+])?");
+
+  /**
+   * Matches a switch such as {@code ribbon.OkToRetryOnAllOperations}, in lower case and without
+   * dashes.
+   */
+  private static final Pattern RETRY_ALL_KEY =
       Pattern.compile(
           "(.*\\.)?ribbon\\.oktoretryonalloperations"
               + "|spring\\.cloud\\.loadbalancer\\.(clients\\..*\\.)?retry\\.retryonalloperations");
-  private static final Pattern BALANCER =
+
+  private static final Pattern BALANCER_LIBRARY =
       Pattern.compile(".*(ribbon|loadbalancer|zuul|feign|eureka|gateway).*");
-  private static final Pattern FORWARDER = Pattern.compile(".*(zuul|gateway).*");
+  private static final Pattern FORWARDER_LIBRARY = Pattern.compile(".*(zuul|gateway).*");
   private static final Pattern GATEWAY_LIBRARY = Pattern.compile(".*gateway.*");
-  private static final Pattern WORD = Pattern.compile("GET|HEAD|PUT|DELETE|POST|PATCH|OPTIONS");
+  private static final Pattern HTTP_METHOD =
+      Pattern.compile("GET|HEAD|PUT|DELETE|POST|PATCH|OPTIONS");
 
   /** The methods of a filter, and the place of the first that is not idempotent. */
   private record Repeated(SortedSet<String> methods, SourceLocation at) {}
@@ -56,29 +72,29 @@ public final class RequestRetriesDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     ModuleSources sources = ModuleSources.of(repository);
-    Set<String> told = new HashSet<>();
-    for (ApplicationProfile perspective : ApplicationProfiles.of(repository)) {
-      Optional<Repeated> found = repeated(perspective, sources);
-      boolean profile = perspective.base().isPresent();
-      if (found.isEmpty() || (profile && !isFirst(perspective, told))) {
+    Set<String> reportedModules = new HashSet<>();
+    for (ApplicationProfile application : ApplicationProfiles.of(repository)) {
+      Optional<Repeated> retried = retriedMethods(application, sources);
+      boolean isOverlay = application.base().isPresent();
+      if (retried.isEmpty() || (isOverlay && !isFirstToReport(application, reportedModules))) {
         continue;
       }
-      told.add(perspective.module().id());
-      EvidenceSink.Scoped out =
-          profile
+      reportedModules.add(application.module().id());
+      EvidenceSink.Scoped scopedSink =
+          isOverlay
               ? sink.of(
                   id(),
                   new Evidence.Source(
-                      perspective.module().id(), SourceFileKind.APPLICATION, Environment.DEFAULT))
-              : perspective.sink(id(), sink);
-      out.stated(
+                      application.module().id(), SourceFileKind.APPLICATION, Environment.DEFAULT))
+              : application.sink(id(), sink);
+      scopedSink.stated(
           new AttributeSeen(
-              perspective.module().id(),
+              application.module().id(),
               ObservedValue.stated(
                   Attributes.RETRIED_METHODS,
-                  String.join(",", found.get().methods()),
-                  found.get().at())),
-          found.get().at());
+                  String.join(",", retried.get().methods()),
+                  retried.get().at())),
+          retried.get().at());
     }
   }
 
@@ -86,64 +102,71 @@ public final class RequestRetriesDetector implements Detector {
    * The filter of an undeployed profile is reported on the gateway, because nothing else may
    * mention that profile.
    */
-  private static boolean isFirst(ApplicationProfile profile, Set<String> told) {
+  private static boolean isFirstToReport(ApplicationProfile profile, Set<String> reportedModules) {
     return !profile.environment().equals(Environment.named("test"))
-        && !told.contains(profile.module().id());
+        && !reportedModules.contains(profile.module().id());
   }
 
-  private static Optional<Repeated> repeated(ApplicationProfile profile, ModuleSources sources) {
-    Map<String, Boolean> retries = new TreeMap<>();
+  private static Optional<Repeated> retriedMethods(
+      ApplicationProfile profile, ModuleSources sources) {
+    Map<String, Boolean> retryFilters = new TreeMap<>();
     for (Property property : profile.configuration().settings()) {
-      Matcher filter = FILTER.matcher(key(property));
+      Matcher filter = FILTER.matcher(normalizedKey(property));
       if (filter.matches() && property.value().written().strip().matches("Retry(=.*)?")) {
-        retries.put(filter.group(1), true);
+        retryFilters.put(filter.group(1), true);
       }
     }
     SortedSet<String> methods = new TreeSet<>();
-    Optional<SourceLocation> at = Optional.empty();
+    Optional<SourceLocation> firstWriteLocation = Optional.empty();
     for (Property property : profile.settings()) {
-      SortedSet<String> here = methods(property, retries, profile, sources);
-      methods.addAll(here);
-      boolean writes = here.contains("POST") || here.contains("PATCH");
-      at = at.isEmpty() && writes ? Optional.of(property.value().place()) : at;
+      SortedSet<String> settingMethods = methodsRetriedBy(property, retryFilters, profile, sources);
+      methods.addAll(settingMethods);
+      // POST and PATCH are the methods that HTTP does not define as idempotent.
+      boolean retriesWrites = settingMethods.contains("POST") || settingMethods.contains("PATCH");
+      firstWriteLocation =
+          firstWriteLocation.isEmpty() && retriesWrites
+              ? Optional.of(property.value().place())
+              : firstWriteLocation;
     }
-    return at.map(place -> new Repeated(methods, place));
+    return firstWriteLocation.map(place -> new Repeated(methods, place));
   }
 
-  private static SortedSet<String> methods(
+  private static SortedSet<String> methodsRetriedBy(
       Property property,
-      Map<String, Boolean> retries,
+      Map<String, Boolean> retryFilters,
       ApplicationProfile profile,
       ModuleSources sources) {
-    SortedSet<String> found = new TreeSet<>();
-    String key = key(property);
+    SortedSet<String> retriedMethods = new TreeSet<>();
+    String key = normalizedKey(property);
     String value = property.value().written().strip();
-    Matcher methods = METHODS.matcher(key);
-    Matcher filter = FILTER.matcher(key);
-    boolean gateway = profile.uses(property.value().place(), GATEWAY_LIBRARY);
-    boolean listed = methods.matches() && retries.containsKey(methods.group(1));
-    if (gateway && (listed || (filter.matches() && value.startsWith("Retry=")))) {
-      WORD.matcher(value).results().forEach(word -> found.add(word.group()));
+    Matcher methodsKey = METHODS.matcher(key);
+    Matcher filterKey = FILTER.matcher(key);
+    boolean isGateway = profile.uses(property.value().place(), GATEWAY_LIBRARY);
+    boolean listsRetryMethods =
+        methodsKey.matches() && retryFilters.containsKey(methodsKey.group(1));
+    // The short form has its methods in the value: Retry=3,INTERNAL_SERVER_ERROR,POST
+    if (isGateway && (listsRetryMethods || (filterKey.matches() && value.startsWith("Retry=")))) {
+      HTTP_METHOD.matcher(value).results().forEach(word -> retriedMethods.add(word.group()));
     }
-    if (EVERYTHING.matcher(key).matches()
+    if (RETRY_ALL_KEY.matcher(key).matches()
         && value.equals("true")
-        && profile.uses(property.value().place(), BALANCER)) {
-      found.add("GET");
+        && profile.uses(property.value().place(), BALANCER_LIBRARY)) {
+      retriedMethods.add("GET");
       if (!onlyReads(profile.module(), sources)) {
-        found.add("POST");
+        retriedMethods.add("POST");
       }
     }
-    return found;
+    return retriedMethods;
   }
 
   /** Whether all retried requests only read. Forwarded requests may have any method. */
   private static boolean onlyReads(Module module, ModuleSources sources) {
-    return !module.dependsOn(FORWARDER)
-        && ClientHttpMethods.onlyRead(sources.reachedBy(module, all -> true));
+    return !module.dependsOn(FORWARDER_LIBRARY)
+        && ClientHttpMethods.onlyRead(sources.reachedBy(module, source -> true));
   }
 
   /** Spring ignores dashes and case in keys. */
-  private static String key(Property property) {
+  private static String normalizedKey(Property property) {
     return property.key().replace("-", "").toLowerCase(Locale.ROOT);
   }
 }

@@ -28,8 +28,15 @@ import java.util.regex.Pattern;
 /** Reports the limits of the servers, pools and gateways that Spring Boot configures. */
 @AutoService(Detector.class)
 public final class SpringLimitsDetector implements Detector {
+
+  /** Matches a starter or the dependency list of Spring Boot, which give its version. */
   private static final Pattern BOOT =
       Pattern.compile("org\\.springframework\\.boot:spring-boot-(starter|dep).*");
+
+  /**
+   * Matches the start of a URL such as {@code jdbc:postgresql:} or {@code jdbc:p6spy:mysql:}; group
+   * 1 is the database.
+   */
   private static final Pattern DRIVER =
       Pattern.compile("jdbc:(?:\\w+:)?(postgresql|mysql|mariadb):");
 
@@ -43,25 +50,30 @@ public final class SpringLimitsDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    Map<String, Pattern> signs = LimitCatalog.dependencies();
-    Map<LimitedProgram, Boolean> customized = new HashMap<>();
+    Map<String, Pattern> dependencyByProgram = LimitCatalog.dependencies();
+    Map<LimitedProgram, Boolean> isCustomizedByProgram = new HashMap<>();
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
       Set<Limit> limits = new LinkedHashSet<>();
-      for (Map.Entry<String, Pattern> sign : signs.entrySet()) {
-        Optional<Dependency> used = profile.module().dependency(sign.getValue());
-        if (used.isEmpty()) {
+      for (Map.Entry<String, Pattern> programDependency : dependencyByProgram.entrySet()) {
+        Optional<Dependency> usedDependency =
+            profile.module().dependency(programDependency.getValue());
+        if (usedDependency.isEmpty()) {
           continue;
         }
-        LimitedProgram program = LimitCatalog.named(sign.getKey());
+        LimitedProgram program = LimitCatalog.named(programDependency.getKey());
+        // The catalog names a dependency that displaces the program, as Jetty or Undertow does
+        // Tomcat.
         if (dependency(profile.module(), program, "spring.unless").isEmpty()) {
           boolean hasAllSettings =
               profile.hasAllSettings(repository)
-                  && !customized.computeIfAbsent(program, it -> isCustomized(it, repository));
-          section(profile, program, used.get().at(), hasAllSettings)
+                  && !isCustomizedByProgram.computeIfAbsent(
+                      program, it -> isCustomized(it, repository));
+          section(profile, program, usedDependency.get().at(), hasAllSettings)
               .ifPresent(section -> limits.addAll(limits(profile, program, section)));
         }
       }
       limits.stream()
+          // The base profile reports the defaults, so an overlay reports only what is set.
           .filter(it -> profile.base().isEmpty() || it.value().origin() != Limit.Origin.DEFAULT)
           .forEach(it -> LimitedProgram.report(it, profile.sink(id(), sink)));
     }
@@ -78,15 +90,18 @@ public final class SpringLimitsDetector implements Detector {
 
   private static List<Limit> limits(
       ApplicationProfile profile, LimitedProgram program, Section section) {
-    List<Limit> general = program.limits(profile.module().id(), section);
+    List<Limit> generalLimits = program.limits(profile.module().id(), section);
     return program
         .hint("spring.routes")
         .map(LimitCatalog::named)
-        .map(ofRoute -> GatewayRouteLimits.addedTo(general, profile, ofRoute))
-        .orElse(general);
+        .map(routeProgram -> GatewayRouteLimits.addedTo(generalLimits, profile, routeProgram))
+        .orElse(generalLimits);
   }
 
-  /** Empty for a client without an address. */
+  /**
+   * Collects the settings of one program, such as a pool or a server; empty for a client without an
+   * address.
+   */
   private static Optional<Section> section(
       ApplicationProfile profile,
       LimitedProgram program,
@@ -97,7 +112,9 @@ public final class SpringLimitsDetector implements Detector {
       profile
           .setting(name)
           .ifPresent(
-              it -> settings.add(new RawSetting(name, it.value().written(), it.value().place())));
+              property ->
+                  settings.add(
+                      new RawSetting(name, property.value().written(), property.value().place())));
     }
     if (!hasAllSettings) {
       settings.add(RawSetting.unread("its settings may be made elsewhere", at));
@@ -120,7 +137,10 @@ public final class SpringLimitsDetector implements Detector {
                         .towards(database(url.written()), ""));
   }
 
-  /** Any module counts, since it may be a library of the others. */
+  /**
+   * Whether code may configure the program, because it mentions one of the customizer types of the
+   * catalog. Any module counts, since it may be a library of the others.
+   */
   private static boolean isCustomized(LimitedProgram program, ParsedRepository repository) {
     List<String> types = program.hints("spring.customizers");
     return !types.isEmpty()

@@ -26,10 +26,13 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class SupportingServiceDetector implements Detector {
+
   /**
    * A key whose value is an address.
    *
+   * @param key matches the key in lower case, without dashes and underscores
    * @param technology a catalog id, or {@code http} for any
+   * @param dependency matches the libraries that read the key
    */
   private record LinkKey(Pattern key, ConnectionKind kind, String technology, Pattern dependency) {}
 
@@ -67,22 +70,30 @@ public final class SupportingServiceDetector implements Detector {
           key("keycloak\\.authserverurl", ConnectionKind.AUTH, "keycloak", "keycloak"),
           key("spring\\.mail\\.host", ConnectionKind.MAIL, "smtp", "mail"));
 
+  /**
+   * Matches a mail host such as {@code smtp.gmail.com}, but no placeholder such as {@code
+   * smtp.example.com}.
+   */
   private static final Pattern SMTP_HOST = Pattern.compile("smtp\\.(?!example\\.)[\\w.-]+\\.\\w+");
 
   /** Framework keys, whose addresses are not calls. */
-  private static final Pattern FRAMEWORK =
+  private static final Pattern FRAMEWORK_KEY =
       Pattern.compile(
           "(spring|management|eureka|zuul|security|logging|server|info|springdoc|springfox|swagger"
               + "|keycloak|cors)\\..*|.*(cors|allowedorigin|redirect|swagger|openapi|issuer).*");
 
-  /** Words in keys that mean "address" and do not identify the target. */
-  private static final Pattern GENERAL =
+  /**
+   * Matches a part of a key that means "address" and does not identify the target, such as {@code
+   * base-url} or {@code host}.
+   */
+  private static final Pattern GENERIC_WORD =
       Pattern.compile(
           "(?i)(base|root|server|service|services|app|application|api|remote|client|clients)?"
               + "[-_]?(ur[li]s?|host(name)?|endpoints?|address|path|server|services?|api|app|config"
               + "|clients?|base|default|\\d+)?");
 
-  private static final List<String> OWN = List.of(".baseurl", ".publicurl", ".externalurl");
+  private static final List<String> OWN_ADDRESS_SUFFIXES =
+      List.of(".baseurl", ".publicurl", ".externalurl");
 
   /** Brokers that can carry traces to Zipkin. */
   private static final Set<String> BROKERS = Set.of("rabbitmq", "kafka", "activemq");
@@ -113,17 +124,17 @@ public final class SupportingServiceDetector implements Detector {
     Modules modules = Modules.of(repository);
     SettingMentionSearch mentions = SettingMentionSearch.of(repository);
     for (ApplicationProfile profile : profiles) {
-      EvidenceSink.Scoped out = profile.sink(id(), sink);
+      EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
       for (Property property : profile.settings()) {
-        String key = folded(property.key()).replace("-", "").replace("_", "");
-        link(profile, key, property.value(), hosts, out);
-        if (!FRAMEWORK.matcher(key).matches()
+        String key = lowerCase(property.key()).replace("-", "").replace("_", "");
+        reportSupportingService(profile, key, property.value(), hosts, profileSink);
+        if (!FRAMEWORK_KEY.matcher(key).matches()
             && !isOwnAddress(profile, key)
             && !isLeftOver(property, profile, modules, mentions)) {
-          call(profile, property.value(), hosts, out);
+          reportCall(profile, property.value(), hosts, profileSink);
         }
       }
-      tracer(profile, out);
+      reportTracing(profile, profileSink);
     }
   }
 
@@ -142,7 +153,8 @@ public final class SupportingServiceDetector implements Detector {
     }
     List<String> words =
         Stream.of(key.split("[.\\[\\]]+", -1))
-            .filter(word -> word.length() > 2 && !GENERAL.matcher(word).matches())
+            // Words of one or two letters occur in any code.
+            .filter(word -> word.length() > 2 && !GENERIC_WORD.matcher(word).matches())
             .toList();
     if (words.isEmpty()) {
       return false;
@@ -160,14 +172,14 @@ public final class SupportingServiceDetector implements Detector {
    */
   private static boolean isOwnAddress(ApplicationProfile profile, String key) {
     String id = profile.module().id();
-    String own =
-        folded(id.substring(Math.max(id.lastIndexOf('/'), id.lastIndexOf(':')) + 1))
+    String serviceName =
+        lowerCase(id.substring(Math.max(id.lastIndexOf('/'), id.lastIndexOf(':')) + 1))
             .replaceAll("[-_]", "");
-    return OWN.stream().anyMatch(end -> key.equals(own + end));
+    return OWN_ADDRESS_SUFFIXES.stream().anyMatch(suffix -> key.equals(serviceName + suffix));
   }
 
   /** Zipkin's client needs no setting if the server has its default address. */
-  private static void tracer(ApplicationProfile profile, EvidenceSink.Scoped sink) {
+  private static void reportTracing(ApplicationProfile profile, EvidenceSink.Scoped sink) {
     Optional<Property> sender = profile.setting("spring.zipkin.sender.type");
     Optional<String> broker =
         sender.map(type -> type.value().written()).map(type -> type.replace("rabbit", "rabbitmq"));
@@ -181,11 +193,11 @@ public final class SupportingServiceDetector implements Detector {
               List.of()),
           sender.get().value().place());
     }
-    boolean addressed =
+    boolean hasTracingSetting =
         profile.configuration().settings().stream()
-            .map(property -> folded(property.key()).replace("-", ""))
+            .map(property -> lowerCase(property.key()).replace("-", ""))
             .anyMatch(key -> key.startsWith("spring.zipkin.") || key.contains("tracing.endpoint"));
-    if (addressed || profile.base().isPresent()) {
+    if (hasTracingSetting || profile.base().isPresent()) {
       return;
     }
     profile.module().dependencies().stream()
@@ -203,7 +215,7 @@ public final class SupportingServiceDetector implements Detector {
                     dependency.at()));
   }
 
-  private static void link(
+  private static void reportSupportingService(
       ApplicationProfile profile,
       String key,
       ConfigNode value,
@@ -224,11 +236,13 @@ public final class SupportingServiceDetector implements Detector {
                           value.place()));
         }
         ConnectionString address =
+            // A comma separates several addresses, which do not form one URL.
             value.written().contains("//") && !value.written().contains(",")
                 ? ConnectionString.ofUrl(value.written())
                 : ConnectionString.ofHosts(value.written());
-        boolean realm = link.technology().equals("http") && REALM.matcher(value.written()).find();
-        String technology = realm ? "keycloak" : link.technology();
+        boolean isKeycloakRealm =
+            link.technology().equals("http") && REALM.matcher(value.written()).find();
+        String technology = isKeycloakRealm ? "keycloak" : link.technology();
         profile.connect(sink, address, link.kind(), technology, value.place());
         address.hosts().stream()
             .filter(
@@ -239,7 +253,7 @@ public final class SupportingServiceDetector implements Detector {
   }
 
   /** A custom setting that addresses a component of this system is a call. */
-  private static void call(
+  private static void reportCall(
       ApplicationProfile profile,
       ConfigNode value,
       ModuleAndServiceHosts hosts,
@@ -248,7 +262,7 @@ public final class SupportingServiceDetector implements Detector {
     if (!text.startsWith("http://") && !text.startsWith("https://")) {
       return;
     }
-    SourceLocation at = value.place();
+    SourceLocation location = value.place();
     hosts
         .onLocalPort(text, profile)
         .ifPresent(
@@ -256,15 +270,15 @@ public final class SupportingServiceDetector implements Detector {
                 sink.stated(
                     new ConnectionSeen(
                         profile.module().id(), module, ConnectionKind.CALL, "http", List.of()),
-                    at));
+                    location));
     for (String host : ConnectionString.ofUrl(text).hosts()) {
       if (hosts.isKnown(host) && !hosts.isSelf(host, profile)) {
-        profile.connect(sink, ConnectionString.ofHost(host), ConnectionKind.CALL, "http", at);
+        profile.connect(sink, ConnectionString.ofHost(host), ConnectionKind.CALL, "http", location);
       }
     }
   }
 
-  private static String folded(String text) {
+  private static String lowerCase(String text) {
     return text.toLowerCase(Locale.ROOT);
   }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param written affinity or constraints in pod syntax; an empty string if there are none
  */
 public record ChartAntiAffinity(Optional<SpreadConstraint> strength, ConfigNode written) {
-  private static final Map<String, SpreadConstraint> WORDS =
+  private static final Map<String, SpreadConstraint> CONSTRAINT_BY_PRESET =
       Map.of(
           "soft",
           SpreadConstraint.PREFERRED,
@@ -32,33 +32,37 @@ public record ChartAntiAffinity(Optional<SpreadConstraint> strength, ConfigNode 
 
   /** The first value that configures it; empty if none is known. */
   static Optional<ChartAntiAffinity> of(PublicChart.Servers servers, ChartValues values) {
-    Optional<ChartAntiAffinity> nothing = Optional.empty();
+    Optional<ChartAntiAffinity> emptySetting = Optional.empty();
     for (String path : servers.spread()) {
-      Optional<ConfigNode> found = values.ifKnown(path);
-      if (found.isPresent()) {
-        ConfigNode value = found.get();
+      Optional<ConfigNode> setting = values.ifKnown(path);
+      if (setting.isPresent()) {
+        ConfigNode value = setting.get();
         String text = value.text().orElse("");
-        boolean isTree = !value.entries().isEmpty() || !value.items().isEmpty();
-        if (isTree || (!text.isEmpty() && !WORDS.containsKey(text))) {
+        boolean isCollection = !value.entries().isEmpty() || !value.items().isEmpty();
+        // Anything but a preset is affinity in pod syntax, which some charts take as a string.
+        if (isCollection || (!text.isEmpty() && !CONSTRAINT_BY_PRESET.containsKey(text))) {
           return Optional.of(new ChartAntiAffinity(Optional.empty(), value));
         }
         if (!text.isEmpty()) {
           return Optional.of(
               new ChartAntiAffinity(
-                  Optional.of(WORDS.getOrDefault(text, SpreadConstraint.NONE)), value));
+                  Optional.of(CONSTRAINT_BY_PRESET.getOrDefault(text, SpreadConstraint.NONE)),
+                  value));
         }
-        nothing = Optional.of(new ChartAntiAffinity(Optional.of(SpreadConstraint.NONE), value));
+        // An empty value means no anti-affinity, unless a later path sets one.
+        emptySetting =
+            Optional.of(new ChartAntiAffinity(Optional.of(SpreadConstraint.NONE), value));
       }
     }
-    return nothing;
+    return emptySetting;
   }
 
   /** Equality ignores the location. */
   @Override
   public boolean equals(Object other) {
-    return other instanceof ChartAntiAffinity spread
-        && spread.strength.equals(strength)
-        && (strength.isPresent() || spread.written.toString().equals(written.toString()));
+    return other instanceof ChartAntiAffinity affinity
+        && affinity.strength.equals(strength)
+        && (strength.isPresent() || affinity.written.toString().equals(written.toString()));
   }
 
   @Override

@@ -15,25 +15,30 @@ public record ChartDisruptionBudget(Optional<ConfigNode> limits) {
   private static final List<String> LIMITS = List.of("maxUnavailable", "minAvailable");
   private static final List<String> SWITCHES = List.of("create", "enabled");
 
-  /** Nothing where the chart's defaults are not known, or it has no such values. */
+  /**
+   * Reads the budget from the values; empty where the chart's defaults are not known, or it has no
+   * such values.
+   */
   static Optional<ChartDisruptionBudget> of(PublicChart.Servers servers, ChartValues values) {
     if (servers.budget().isEmpty()) {
       return Optional.empty();
     }
-    String start = servers.budget().get().equals(".") ? "" : servers.budget().get() + ".";
+    // In the catalog, "." means that the limits are at the top level of the values.
+    String prefix = servers.budget().get().equals(".") ? "" : servers.budget().get() + ".";
     for (String key : SWITCHES) {
-      boolean isThere = !start.isEmpty() && values.knows(start + key);
-      if (isThere && !values.holds(List.of(start + key))) {
+      boolean hasSwitch = !prefix.isEmpty() && values.knows(prefix + key);
+      if (hasSwitch && !values.holds(List.of(prefix + key))) {
         return Optional.of(new ChartDisruptionBudget(Optional.empty()));
       }
     }
     List<ConfigNode.Entry> entries = new ArrayList<>();
     for (String limit : LIMITS) {
-      Optional<ConfigNode> found =
-          entries.isEmpty() && values.knows(start + limit)
-              ? values.value(start + limit)
+      // A budget takes only one of the two limits, so the first that is set counts.
+      Optional<ConfigNode> limitValue =
+          entries.isEmpty() && values.knows(prefix + limit)
+              ? values.value(prefix + limit)
               : Optional.empty();
-      found // a template condition treats 0 as unset
+      limitValue // a template condition treats 0 as unset
           .filter(value -> !value.text().orElse("").matches("0?"))
           .ifPresent(value -> entries.add(new ConfigNode.Entry(limit, value.place(), value)));
     }

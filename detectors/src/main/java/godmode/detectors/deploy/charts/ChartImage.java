@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 
 /** Finds the server that a public chart runs: the image of its values, or that of its version. */
 public final class ChartImage {
-  private static final String OWN_VERSION = "$chart";
+
+  /** In an upgrade guide, this stands for a tag that equals the version of the chart. */
+  private static final String CHART_VERSION_PLACEHOLDER = "$chart";
+
   private static final String VALUE_PREFIX = "values:";
 
   private ChartImage() {}
@@ -31,30 +34,32 @@ public final class ChartImage {
   /** Empty unless the reference means one chart, and an upgrade guide describes that. */
   public static Optional<Server> of(ChartServer server, TechnologyLookup catalog) {
     ExternalChart chart = server.chart();
-    List<PublicChart> meant =
+    List<PublicChart> matchingCharts =
         ChartPublishers.of(chart, catalog).stream()
             .filter(it -> ChartPublishers.isFrom(it, chart.chart()))
             .toList();
-    if (meant.size() != 1) {
+    if (matchingCharts.size() != 1) {
       return Optional.empty();
     }
-    PublicChart described = meant.get(0);
-    String name = described.publisher() + "/" + described.name();
+    PublicChart catalogChart = matchingCharts.get(0);
+    String name = catalogChart.publisher() + "/" + catalogChart.name();
     ServerFacts facts = new ServerFacts(server.technology());
     UpgradeGuide.Chart images = facts.guide().charts().get(name);
     if (images == null) {
       return Optional.empty();
     }
-    Optional<ConfigNode> tag = written(chart, images.tagPath());
+    Optional<ConfigNode> tag = nonEmptyValue(chart, images.tagPath());
     String repository =
-        written(chart, images.imagePath()).map(ChartImage::text).orElse(images.image());
-    Optional<String> defaultTag = defaultTag(chart.chart(), described, images);
-    SourceLocation at = tag.map(ConfigNode::place).orElse(chart.at());
-    facts.image(repository + ":" + tag.map(ChartImage::text).or(() -> defaultTag).orElse(""), at);
+        nonEmptyValue(chart, images.imagePath()).map(ChartImage::text).orElse(images.image());
+    Optional<String> defaultTag = defaultTag(chart.chart(), catalogChart, images);
+    SourceLocation tagLocation = tag.map(ConfigNode::place).orElse(chart.at());
+    facts.image(
+        repository + ":" + tag.map(ChartImage::text).or(() -> defaultTag).orElse(""), tagLocation);
     if (tag.isEmpty() && defaultTag.isEmpty()) {
       // Charts announce a server that cannot read the old data with a new major version.
+      // The first number of the version: "^12.1.0" gives 12.
       String major = chart.chart().version().orElse("").replaceFirst("^\\D*(\\d+).*$", "$1");
-      facts.put(Server.VERSION, FieldValue.unknown(major), at);
+      facts.put(Server.VERSION, FieldValue.unknown(major), tagLocation);
     }
     facts.put(Server.CHART, FieldValue.of(name), chart.at());
     List<RawSetting> settings =
@@ -62,10 +67,10 @@ public final class ChartImage {
             .flatMap(List::stream)
             .toList();
     boolean isInMemory =
-        StorageKindResolver.switchedOff(server.technology(), settings, at).isPresent();
+        StorageKindResolver.switchedOff(server.technology(), settings, tagLocation).isPresent();
     facts.put(Server.FOLDER, isInMemory ? FieldValue.UNSET : FieldValue.unknown(""), chart.at());
     facts.migrator(chart.values().stream().flatMap(ChartImage::scalars), chart.at());
-    return Optional.of(facts.with(settings, at));
+    return Optional.of(facts.with(settings, tagLocation));
   }
 
   /** The values of the chart that the guide names as settings, such as {@code values:mode}. */
@@ -82,7 +87,7 @@ public final class ChartImage {
         .toList();
   }
 
-  private static Optional<ConfigNode> written(ExternalChart chart, String path) {
+  private static Optional<ConfigNode> nonEmptyValue(ExternalChart chart, String path) {
     return chart.value(path).filter(it -> it.isUnresolved() || !it.text().orElse("").isEmpty());
   }
 
@@ -90,20 +95,27 @@ public final class ChartImage {
     return value.isUnresolved() ? "${" + value.written() + "}" : value.written();
   }
 
-  /** The tag that all versions of the chart have which the reference allows. */
+  /**
+   * Returns the image tag, if it is the same in all versions of the chart that the reference
+   * allows.
+   */
   private static Optional<String> defaultTag(
-      ChartName chart, PublicChart described, UpgradeGuide.Chart images) {
+      ChartName chart, PublicChart catalogChart, UpgradeGuide.Chart images) {
     String version = chart.version().orElse("").replaceFirst("^v", "");
+    // The tags are known only from the first version in the guide up to the version that the
+    // catalog describes.
     if (images.tags().isEmpty()
-        || ChartVersion.of(version.replaceFirst("^\\D+", "")).compareTo(described.read()) > 0
+        || ChartVersion.of(version.replaceFirst("^\\D+", "")).compareTo(catalogChart.read()) > 0
         || chart.mayBe(ChartVersion.FIRST, Optional.of(images.tags().firstKey()))
-        || chart.mayBe(new ChartVersion(described.read().major() + 1, 0, 0), Optional.empty())) {
+        || chart.mayBe(new ChartVersion(catalogChart.read().major() + 1, 0, 0), Optional.empty())) {
       return Optional.empty();
     }
     Set<String> tags = new HashSet<>();
-    for (Map.Entry<ChartVersion, String> from : images.tags().entrySet()) {
-      if (chart.mayBe(from.getKey(), Optional.ofNullable(images.tags().higherKey(from.getKey())))) {
-        tags.add(from.getValue().replace(OWN_VERSION, version));
+    for (Map.Entry<ChartVersion, String> tagSinceVersion : images.tags().entrySet()) {
+      if (chart.mayBe(
+          tagSinceVersion.getKey(),
+          Optional.ofNullable(images.tags().higherKey(tagSinceVersion.getKey())))) {
+        tags.add(tagSinceVersion.getValue().replace(CHART_VERSION_PLACEHOLDER, version));
       }
     }
     return tags.size() == 1 ? tags.stream().filter(Release::isVersion).findAny() : Optional.empty();

@@ -11,29 +11,38 @@ import java.util.stream.Stream;
 /** Reads the chart values for one group of pods. */
 public final class ChartPodGroup {
   private final ChartServer server;
-  private final Function<PublicChart.Servers, Optional<PublicChart.Servers>> group;
+
+  /**
+   * Selects this group, such as the replicas, from the catalog's description of the chart's
+   * servers.
+   */
+  private final Function<PublicChart.Servers, Optional<PublicChart.Servers>> groupSelector;
 
   ChartPodGroup(
-      ChartServer server, Function<PublicChart.Servers, Optional<PublicChart.Servers>> group) {
+      ChartServer server,
+      Function<PublicChart.Servers, Optional<PublicChart.Servers>> groupSelector) {
     this.server = server;
-    this.group = group;
+    this.groupSelector = groupSelector;
   }
 
-  private <T> ResolvedChartValue<T> ask(
-      BiFunction<PublicChart.Servers, ChartValues, Optional<T>> question) {
+  private <T> ResolvedChartValue<T> resolve(
+      BiFunction<PublicChart.Servers, ChartValues, Optional<T>> reader) {
     return server.resolve(
         values ->
-            values.servers().flatMap(group).flatMap(servers -> question.apply(servers, values)));
+            values
+                .servers()
+                .flatMap(groupSelector)
+                .flatMap(servers -> reader.apply(servers, values)));
   }
 
   /** Whether the chart has such a group. */
   public ResolvedChartValue<Boolean> exists() {
-    return ask((servers, values) -> Optional.of(true));
+    return resolve((servers, values) -> Optional.of(true));
   }
 
   /** Whether its data outlives its pods. */
   public ResolvedChartValue<Boolean> persistent() {
-    return ask(
+    return resolve(
         (servers, values) ->
             Optional.of(servers.persistent())
                 .filter(conditions -> !conditions.isEmpty())
@@ -42,24 +51,24 @@ public final class ChartPodGroup {
 
   /** What keeps its pods on different nodes. */
   public ResolvedChartValue<ChartAntiAffinity> spread() {
-    return ask(ChartAntiAffinity::of);
+    return resolve(ChartAntiAffinity::of);
   }
 
   /** What limits how many of its pods a drain takes at once. */
   public ResolvedChartValue<ChartDisruptionBudget> budget() {
-    return ask(ChartDisruptionBudget::of);
+    return resolve(ChartDisruptionBudget::of);
   }
 
   /**
    * The storage class that is written beside the switch for its volumes, or for all of the chart.
    */
   public ResolvedChartValue<String> storageClass() {
-    return ask(
+    return resolve(
         (servers, values) ->
             firstWritten(
                 values,
                 Stream.concat(
-                    beside(servers.persistent())
+                    parentPrefixes(servers.persistent())
                         .flatMap(
                             prefix ->
                                 Stream.of(prefix + "storageClass", prefix + "storageClassName")),
@@ -68,12 +77,16 @@ public final class ChartPodGroup {
 
   /** A value that is written beside its number of pods: {@code podManagementPolicy}. */
   public ResolvedChartValue<String> written(String key) {
-    return ask(
+    return resolve(
         (servers, values) ->
-            firstWritten(values, beside(servers.members()).map(prefix -> prefix + key)));
+            firstWritten(values, parentPrefixes(servers.members()).map(prefix -> prefix + key)));
   }
 
-  private static Stream<String> beside(List<String> paths) {
+  /**
+   * Removes the last key of each path: {@code primary.persistence.enabled} gives {@code
+   * primary.persistence.}.
+   */
+  private static Stream<String> parentPrefixes(List<String> paths) {
     return paths.stream().map(path -> path.replaceFirst("[^.]*$", ""));
   }
 

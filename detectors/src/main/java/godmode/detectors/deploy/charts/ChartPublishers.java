@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 final class ChartPublishers {
   /** The number of matching values that a file must set to count as a chart's values file. */
-  private static final int FITTING_MIN = 2;
+  private static final int MIN_MATCHING_VALUES = 2;
 
   private ChartPublishers() {}
 
@@ -23,51 +23,54 @@ final class ChartPublishers {
    * The candidate charts: those of the referenced repository, or of any if it is unknown or
    * unspecified.
    */
-  static List<PublicChart> of(ExternalChart absent, TechnologyLookup catalog) {
-    if (absent.isAssumed()) {
-      return fitting(absent, catalog);
+  static List<PublicChart> of(ExternalChart externalChart, TechnologyLookup catalog) {
+    if (externalChart.isAssumed()) {
+      return bestFittingCharts(externalChart, catalog);
     }
-    ChartName chart = absent.chart();
-    List<PublicChart> all = catalog.charts(chart.name());
-    List<PublicChart> there = all.stream().filter(one -> isFrom(one, chart)).toList();
-    return there.isEmpty() ? all : there;
+    ChartName chart = externalChart.chart();
+    List<PublicChart> chartsOfName = catalog.charts(chart.name());
+    List<PublicChart> chartsInRepository =
+        chartsOfName.stream().filter(candidate -> isFrom(candidate, chart)).toList();
+    return chartsInRepository.isEmpty() ? chartsOfName : chartsInRepository;
   }
 
   /**
    * For a file that names no chart but is named like one or like a product: the charts that read
    * most of its values.
    */
-  private static List<PublicChart> fitting(ExternalChart absent, TechnologyLookup catalog) {
-    String name = absent.name();
-    List<PublicChart> all = new ArrayList<>(catalog.charts(name));
+  private static List<PublicChart> bestFittingCharts(
+      ExternalChart externalChart, TechnologyLookup catalog) {
+    String name = externalChart.name();
+    List<PublicChart> candidates = new ArrayList<>(catalog.charts(name));
     catalog
         .byId(name)
         .or(() -> catalog.byImage(name))
         .filter(technology -> !technology.id().equals(name))
-        .ifPresent(technology -> all.addAll(catalog.charts(technology.id())));
-    List<PublicChart> best = new ArrayList<>();
-    long most = FITTING_MIN;
-    for (PublicChart one : all) {
-      long read = one.paths().stream().filter(path -> absent.value(path).isPresent()).count();
-      if (read > most) {
-        best.clear();
+        .ifPresent(technology -> candidates.addAll(catalog.charts(technology.id())));
+    List<PublicChart> bestCharts = new ArrayList<>();
+    long mostMatches = MIN_MATCHING_VALUES;
+    for (PublicChart candidate : candidates) {
+      long matchCount =
+          candidate.paths().stream().filter(path -> externalChart.value(path).isPresent()).count();
+      if (matchCount > mostMatches) {
+        bestCharts.clear();
       }
-      if (read >= most) {
-        most = read;
-        best.add(one);
+      if (matchCount >= mostMatches) {
+        mostMatches = matchCount;
+        bestCharts.add(candidate);
       }
     }
-    return best;
+    return bestCharts;
   }
 
   /**
    * Whether a chart is or may be this one, and so has these defaults. A repository is identified by
    * its address, or else by the publisher's name in it, as is usual for mirrors.
    */
-  static boolean isFrom(PublicChart facts, ChartName chart) {
+  static boolean isFrom(PublicChart catalogChart, ChartName chart) {
     Optional<String> repository = chart.repository().map(text -> text.toLowerCase(Locale.ROOT));
     return repository.isEmpty()
-        || facts.repositories().stream().anyMatch(repository.get()::equals)
-        || repository.get().contains(facts.publisher());
+        || catalogChart.repositories().stream().anyMatch(repository.get()::equals)
+        || repository.get().contains(catalogChart.publisher());
   }
 }

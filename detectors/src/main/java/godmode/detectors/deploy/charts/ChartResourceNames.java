@@ -18,6 +18,10 @@ public final class ChartResourceNames {
   private static final List<String> SUFFIXES =
       List.of("-headless", "-hl", "-master", "-primary", "-client", "-read", "-replicas");
 
+  /**
+   * Matches a placeholder in a name of the catalog; group 1 is {@code name}, {@code release} or the
+   * path of a value.
+   */
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w.]+)}");
 
   private ChartResourceNames() {}
@@ -25,33 +29,36 @@ public final class ChartResourceNames {
   /** The conventional name: release and chart, unless one contains the other. */
   public static String name(ExternalChart chart) {
     Optional<String> override = chart.value("fullnameOverride").flatMap(ConfigNode::text);
-    String own =
+    String chartName =
         chart
             .value("nameOverride")
             .flatMap(ConfigNode::text)
             .filter(text -> !text.isEmpty())
             .orElse(chart.key());
-    String both =
-        chart.release().contains(own) || chart.release().isEmpty()
+    // This is the rule of the "fullname" helper that "helm create" generates.
+    String combinedName =
+        chart.release().contains(chartName) || chart.release().isEmpty()
             ? chart.release()
-            : chart.release() + "-" + own;
-    return override.filter(text -> !text.isEmpty()).orElse(both.isEmpty() ? own : both);
+            : chart.release() + "-" + chartName;
+    return override
+        .filter(text -> !text.isEmpty())
+        .orElse(combinedName.isEmpty() ? chartName : combinedName);
   }
 
   /**
-   * All names, the usual one first.
+   * Returns all names, the usual one first.
    *
-   * @param described further ones, where the catalog knows them
-   * @param values what the chart's values are, by path
+   * @param catalogPatterns further names with placeholders, where the catalog knows them
+   * @param valueAtPath gives the chart's value at a path
    */
   static List<String> of(
       ExternalChart chart,
-      Optional<List<String>> described,
-      Function<String, Optional<String>> values) {
+      Optional<List<String>> catalogPatterns,
+      Function<String, Optional<String>> valueAtPath) {
     String name = name(chart);
     Set<String> names = new LinkedHashSet<>(usual(chart));
-    for (String pattern : described.orElse(List.of())) {
-      filled(pattern, name, chart, values).ifPresent(names::add);
+    for (String pattern : catalogPatterns.orElse(List.of())) {
+      fillPlaceholders(pattern, name, chart, valueAtPath).ifPresent(names::add);
     }
     return new ArrayList<>(names);
   }
@@ -62,21 +69,24 @@ public final class ChartResourceNames {
     return Stream.concat(Stream.of(""), SUFFIXES.stream()).map(suffix -> name + suffix).toList();
   }
 
-  private static Optional<String> filled(
-      String pattern, String name, ExternalChart chart, Function<String, Optional<String>> values) {
+  private static Optional<String> fillPlaceholders(
+      String pattern,
+      String name,
+      ExternalChart chart,
+      Function<String, Optional<String>> valueAtPath) {
     Matcher matcher = PLACEHOLDER.matcher(pattern);
     StringBuilder filled = new StringBuilder();
     while (matcher.find()) {
-      Optional<String> word =
+      Optional<String> replacement =
           switch (matcher.group(1)) {
             case "name" -> Optional.of(name);
             case "release" -> Optional.of(chart.release()).filter(text -> !text.isEmpty());
-            default -> values.apply(matcher.group(1));
+            default -> valueAtPath.apply(matcher.group(1));
           };
-      if (word.isEmpty()) {
+      if (replacement.isEmpty()) {
         return Optional.empty();
       }
-      matcher.appendReplacement(filled, Matcher.quoteReplacement(word.get()));
+      matcher.appendReplacement(filled, Matcher.quoteReplacement(replacement.get()));
     }
     return Optional.of(matcher.appendTail(filled).toString());
   }
