@@ -91,4 +91,29 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution><!-- Each start reads these files instead of parsing the YAML. -->
+            <id>parsed</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <target>
+                <java classname="godmode.code.libraries.LibraryFiles" classpathref="maven.runtime.classpath" failonerror="true" fork="true">
+                  <arg value="${project.build.outputDirectory}/godmode/handlers/libraries" />
+                </java>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

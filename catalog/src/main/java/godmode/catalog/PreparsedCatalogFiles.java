@@ -1,25 +1,17 @@
 package godmode.catalog;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import godmode.core.catalog.PreparsedTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The catalog's files as maps, lists and strings. The build stores them in one file in the jar,
- * which loads ten times faster than parsing the YAML at every start. In that file, each value
- * starts with a type byte: an opening brace for a map, an opening bracket for a list, and a
- * quotation mark for a string.
+ * The catalog's files as maps, lists and strings. The build stores them in one {@link
+ * PreparsedTree} in the jar, which loads ten times faster than parsing the YAML at every start.
  */
 final class PreparsedCatalogFiles {
   private static final String FILE_NAME = "catalog.parsed";
@@ -44,32 +36,23 @@ final class PreparsedCatalogFiles {
     }
   }
 
-  /** Decodes one value from the stream. */
-  private interface Reading<T> {
-    T from(DataInputStream in) throws IOException;
-  }
-
   private PreparsedCatalogFiles() {}
 
   /** Writes the preparsed file. The build passes the folder of classes as the only argument. */
   public static void main(String[] args) throws IOException {
-    try (DataOutputStream out =
-        new DataOutputStream(
-            new BufferedOutputStream(Files.newOutputStream(Path.of(args[0], FILE_NAME))))) {
-      // Map.of has another order in each JVM, and packages must be reproducible.
-      write(
-          new TreeMap<>(
-              Map.of(
-                  TECHNOLOGIES,
-                  technologies(),
-                  REPLICATION,
-                  replication(),
-                  RULES,
-                  rules(),
-                  ADVICE,
-                  advice())),
-          out);
-    }
+    // Map.of has another order in each JVM, and packages must be reproducible.
+    Map<String, Object> folders =
+        new TreeMap<>(
+            Map.of(
+                TECHNOLOGIES,
+                technologies(),
+                REPLICATION,
+                replication(),
+                RULES,
+                rules(),
+                ADVICE,
+                advice()));
+    Files.write(Path.of(args[0], FILE_NAME), PreparsedTree.encode(folders));
   }
 
   /** Technologies by id. */
@@ -96,74 +79,15 @@ final class PreparsedCatalogFiles {
     return parsed == null ? Catalog.parse(BundledFiles.advice().all()) : parsed;
   }
 
-  private static void write(Object value, DataOutputStream out) throws IOException {
-    if (value instanceof Map<?, ?> mapping) {
-      out.writeByte('{');
-      out.writeInt(mapping.size());
-      for (Map.Entry<?, ?> entry : mapping.entrySet()) {
-        out.writeUTF(String.valueOf(entry.getKey()));
-        write(entry.getValue(), out);
-      }
-    } else if (value instanceof List<?> sequence) {
-      out.writeByte('[');
-      out.writeInt(sequence.size());
-      for (Object element : sequence) {
-        write(element, out);
-      }
-    } else {
-      out.writeByte('"');
-      out.writeUTF(String.valueOf(value));
-    }
-  }
-
   /**
    * Reads the file that {@link #main} wrote, and returns the documents by folder and id. An empty
    * stream gives an empty map.
    */
+  @SuppressWarnings("unchecked") // main encoded a map of this type
   static Map<String, Map<String, Map<String, Object>>> read(InputStream file) throws IOException {
-    try (DataInputStream in = new DataInputStream(new BufferedInputStream(file))) {
-      // This consumes the type byte of the outermost map.
-      return in.read() < 0
-          ? Map.of()
-          : entries(
-              in,
-              folderStream ->
-                  entries(
-                      skipTypeByte(folderStream),
-                      documentStream ->
-                          entries(skipTypeByte(documentStream), PreparsedCatalogFiles::value)));
-    }
-  }
-
-  private static DataInputStream skipTypeByte(DataInputStream in) throws IOException {
-    in.readByte();
-    return in;
-  }
-
-  private static Object value(DataInputStream in) throws IOException {
-    return switch (in.readByte()) {
-      case '{' -> entries(in, PreparsedCatalogFiles::value);
-      case '[' -> sequence(in);
-      default -> in.readUTF();
-    };
-  }
-
-  private static <T> Map<String, T> entries(DataInputStream in, Reading<T> valueReader)
-      throws IOException {
-    int size = in.readInt();
-    Map<String, T> values = new LinkedHashMap<>();
-    for (int i = 0; i < size; i++) {
-      values.put(in.readUTF(), valueReader.from(in));
-    }
-    return values;
-  }
-
-  private static List<Object> sequence(DataInputStream in) throws IOException {
-    int size = in.readInt();
-    List<Object> values = new ArrayList<>(size);
-    for (int i = 0; i < size; i++) {
-      values.add(value(in));
-    }
-    return values;
+    byte[] bytes = file.readAllBytes();
+    return bytes.length == 0
+        ? Map.of()
+        : (Map<String, Map<String, Map<String, Object>>>) PreparsedTree.decode(bytes);
   }
 }

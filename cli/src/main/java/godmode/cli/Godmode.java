@@ -53,6 +53,8 @@ public final class Godmode implements Callable<Integer> {
 
   /** Runs the program and ends the process. */
   public static void main(String[] args) {
+    // Otherwise picocli opens every jar to look for Groovy.
+    System.setProperty("picocli.disable.closures", "true");
     if (args.length > 0 && List.of("distributed", "check", "failures").contains(args[0])) {
       Engine.preload();
     }

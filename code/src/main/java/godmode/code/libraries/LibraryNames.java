@@ -1,10 +1,5 @@
 package godmode.code.libraries;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,12 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.NodeTuple;
-import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
  * Lists and tables of names, loaded from a file in this package. Names can be split into words, so
@@ -36,50 +25,38 @@ public final class LibraryNames {
 
   private final Map<String, NamePattern> names = new ConcurrentHashMap<>();
 
-  private LibraryNames(Node written) {
-    for (NodeTuple entry : ((MappingNode) written).getValue()) {
-      String meaning = scalar(entry.getKeyNode());
-      Node value = entry.getValueNode();
-      if (value instanceof MappingNode rows) {
+  /** Sorts the entries of a YAML mapping by their shape: tables, groups of entries, and lists. */
+  private LibraryNames(Object mapping) {
+    for (Map.Entry<?, ?> entry : ((Map<?, ?>) mapping).entrySet()) {
+      String meaning = (String) entry.getKey();
+      Object value = entry.getValue();
+      if (value instanceof Map<?, ?> rows) {
         Map<String, String> table = new LinkedHashMap<>();
-        rows.getValue()
-            .forEach(row -> table.put(scalar(row.getKeyNode()), scalar(row.getValueNode())));
+        for (Map.Entry<?, ?> row : rows.entrySet()) {
+          table.put((String) row.getKey(), (String) row.getValue());
+        }
         tables.put(meaning, Collections.unmodifiableMap(table));
-      } else if (value instanceof SequenceNode list
-          && list.getValue().stream().anyMatch(MappingNode.class::isInstance)) {
-        groups.put(meaning, list.getValue().stream().map(LibraryNames::new).toList());
+      } else if (value instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Map) {
+        groups.put(meaning, list.stream().map(LibraryNames::new).toList());
       } else {
-        List<Node> items = value instanceof SequenceNode list ? list.getValue() : List.of(value);
-        List<String> names = items.stream().map(LibraryNames::scalar).toList();
-        sequences.put(meaning, names);
-        lists.put(meaning, Collections.unmodifiableSet(new LinkedHashSet<>(names)));
+        List<String> items =
+            value instanceof List<?> list
+                ? List.of(list.toArray(new String[0]))
+                : List.of((String) value);
+        sequences.put(meaning, items);
+        lists.put(meaning, Collections.unmodifiableSet(new LinkedHashSet<>(items)));
       }
     }
-  }
-
-  private static String scalar(Node node) {
-    return ((ScalarNode) node).getValue();
   }
 
   /** Reads a file of this package, once. */
   public static LibraryNames of(String resource) {
-    return FILES.computeIfAbsent(resource, name -> new LibraryNames(read(name)));
+    return FILES.computeIfAbsent(resource, name -> new LibraryNames(LibraryFiles.read(name)));
   }
 
   /** Reads a file that lists several entries. */
   public static List<LibraryNames> entriesOf(String resource) {
-    return ((SequenceNode) read(resource)).getValue().stream().map(LibraryNames::new).toList();
-  }
-
-  private static Node read(String resource) {
-    try (InputStream in = LibraryNames.class.getResourceAsStream(resource)) {
-      if (in == null) {
-        throw new IllegalStateException(resource + " is not packaged");
-      }
-      return new Yaml().compose(new InputStreamReader(in, StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return ((List<?>) LibraryFiles.read(resource)).stream().map(LibraryNames::new).toList();
   }
 
   /** Whether any word of a name is in a list. */
