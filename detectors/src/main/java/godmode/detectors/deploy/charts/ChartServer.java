@@ -29,6 +29,7 @@ public final class ChartServer {
   /**
    * A chart that the reference may mean.
    *
+   * @param version the first version of a range in which the chart's description stays the same
    * @param hasDefaults whether its defaults are known; they are not for a newer major version or a
    *     chart from another source
    */
@@ -42,57 +43,62 @@ public final class ChartServer {
 
   /** Empty for charts that deploy no server, or none that the catalog knows. */
   public static Optional<ChartServer> of(ExternalChart chart, TechnologyLookup catalog) {
-    List<PublicChart> described = ChartPublishers.of(chart, catalog);
-    if (described.isEmpty() && chart.isAssumed()) {
+    List<PublicChart> descriptions = ChartPublishers.of(chart, catalog);
+    // A chart whose name was only guessed needs a description to count as a server.
+    if (descriptions.isEmpty() && chart.isAssumed()) {
       return Optional.empty();
     }
     Optional<Technology> technology =
-        described.isEmpty()
+        descriptions.isEmpty()
             ? catalog.byId(chart.name()).or(() -> catalog.byImage("bitnami/" + chart.name()))
-            : described.stream()
-                .flatMap(one -> one.technology().stream())
+            : descriptions.stream()
+                .flatMap(description -> description.technology().stream())
                 .findFirst()
                 .flatMap(catalog::byId);
     return technology.map(
-        found ->
+        product ->
             new ChartServer(
                 chart,
-                found,
-                described.isEmpty()
+                product,
+                descriptions.isEmpty()
                     ? List.of(
                         new Candidate(
-                            UncatalogedChartDescription.of(chart, found),
+                            UncatalogedChartDescription.of(chart, product),
                             ChartVersion.FIRST,
                             false))
-                    : candidates(chart, described)));
+                    : candidates(chart, descriptions)));
   }
 
   /** Whether it is known that a chart deploys no server, such as one of an operator. */
   public static boolean isWithoutServers(ExternalChart chart, TechnologyLookup catalog) {
-    List<PublicChart> described = ChartPublishers.of(chart, catalog);
-    return !described.isEmpty() && described.stream().allMatch(one -> one.technology().isEmpty());
+    List<PublicChart> descriptions = ChartPublishers.of(chart, catalog);
+    return !descriptions.isEmpty()
+        && descriptions.stream().allMatch(description -> description.technology().isEmpty());
   }
 
-  private static List<Candidate> candidates(ExternalChart chart, List<PublicChart> described) {
-    List<Candidate> found = new ArrayList<>();
-    boolean anyHasIt =
-        described.stream().anyMatch(facts -> !chart.chart().isNewerThan(facts.read()));
-    for (PublicChart facts : described) {
-      boolean isNewer = chart.chart().isNewerThan(facts.read());
-      if (isNewer && anyHasIt) {
+  private static List<Candidate> candidates(ExternalChart chart, List<PublicChart> descriptions) {
+    List<Candidate> candidates = new ArrayList<>();
+    boolean isVersionDescribed =
+        descriptions.stream()
+            .anyMatch(description -> !chart.chart().isNewerThan(description.read()));
+    for (PublicChart description : descriptions) {
+      boolean isNewer = chart.chart().isNewerThan(description.read());
+      if (isNewer && isVersionDescribed) {
         continue; // another publisher has that version
       }
-      boolean hasDefaults = ChartPublishers.isFrom(facts, chart.chart()) && !isNewer;
-      List<ChartVersion> turns = List.copyOf(facts.changeVersions());
-      for (int i = 0; i < turns.size(); i++) {
-        Optional<ChartVersion> next =
-            i + 1 < turns.size() ? Optional.of(turns.get(i + 1)) : Optional.empty();
-        if (chart.chart().mayBe(turns.get(i), next)) {
-          found.add(new Candidate(facts, turns.get(i), hasDefaults));
+      boolean hasDefaults = ChartPublishers.isFrom(description, chart.chart()) && !isNewer;
+      List<ChartVersion> changeVersions = List.copyOf(description.changeVersions());
+      for (int i = 0; i < changeVersions.size(); i++) {
+        Optional<ChartVersion> nextChange =
+            i + 1 < changeVersions.size()
+                ? Optional.of(changeVersions.get(i + 1))
+                : Optional.empty();
+        if (chart.chart().mayBe(changeVersions.get(i), nextChange)) {
+          candidates.add(new Candidate(description, changeVersions.get(i), hasDefaults));
         }
       }
     }
-    return found;
+    return candidates;
   }
 
   public ExternalChart chart() {
@@ -108,13 +114,17 @@ public final class ChartServer {
     List<String> publishers =
         candidates.stream()
             .map(Candidate::chart)
-            .filter(facts -> ChartPublishers.isFrom(facts, chart.chart()))
+            .filter(description -> ChartPublishers.isFrom(description, chart.chart()))
             .map(PublicChart::publisher)
             .distinct()
             .toList();
     return publishers.stream().findFirst().filter(it -> publishers.size() == 1);
   }
 
+  /**
+   * Asks every candidate the same question about its values, and returns the answer that they agree
+   * on.
+   */
   <T> ResolvedChartValue<T> resolve(Function<ChartValues, Optional<T>> question) {
     if (candidates.isEmpty()) {
       return new ResolvedChartValue<>(
@@ -123,16 +133,17 @@ public final class ChartServer {
           false,
           Optional.of("chart " + chart.name() + " is not in the repository"));
     }
-    List<ResolvedChartValue<T>> all = new ArrayList<>();
-    for (Candidate one : candidates) {
-      ChartValues values = new ChartValues(chart, one.chart(), one.version(), one.hasDefaults());
-      all.add(values.tell(question.apply(values)));
+    List<ResolvedChartValue<T>> answers = new ArrayList<>();
+    for (Candidate candidate : candidates) {
+      ChartValues values =
+          new ChartValues(chart, candidate.chart(), candidate.version(), candidate.hasDefaults());
+      answers.add(values.tell(question.apply(values)));
     }
-    ResolvedChartValue<T> value = ResolvedChartValue.of(all, chart.name());
+    ResolvedChartValue<T> value = ResolvedChartValue.of(answers, chart.name());
     // Another publisher's chart of this name has other switches, so the gap must name none.
     return value.gap().isPresent()
             && candidates.stream()
-                .noneMatch(one -> ChartPublishers.isFrom(one.chart(), chart.chart()))
+                .noneMatch(candidate -> ChartPublishers.isFrom(candidate.chart(), chart.chart()))
         ? new ResolvedChartValue<>(
             value.value(),
             value.at(),
@@ -141,7 +152,7 @@ public final class ChartServer {
         : value;
   }
 
-  private ResolvedChartValue<Integer> number(Function<PublicChart.Servers, List<String>> terms) {
+  private ResolvedChartValue<Integer> sumOf(Function<PublicChart.Servers, List<String>> terms) {
     return resolve(values -> values.servers().flatMap(servers -> values.sum(terms.apply(servers))));
   }
 
@@ -157,7 +168,9 @@ public final class ChartServer {
                             .sum(List.of(servers.shards().orElse("1")))
                             .flatMap(
                                 shards ->
-                                    values.sum(servers.members()).map(each -> shards * each))));
+                                    values
+                                        .sum(servers.members())
+                                        .map(membersPerShard -> shards * membersPerShard))));
   }
 
   /** Into how many shards its members are divided. */
@@ -168,15 +181,17 @@ public final class ChartServer {
                 .servers()
                 .flatMap(
                     servers ->
+                        // A chart that gives the replicas per shard has one primary and those
+                        // replicas in each shard.
                         servers.shardReplicas().isEmpty()
                             ? values.sum(servers.shards().stream().toList())
                             : values
                                 .sum(servers.members())
                                 .flatMap(
-                                    all ->
+                                    memberCount ->
                                         values
                                             .sum(servers.shardReplicas().stream().toList())
-                                            .map(replicas -> all / (replicas + 1)))));
+                                            .map(replicas -> memberCount / (replicas + 1)))));
   }
 
   /** The pods that hold data. */
@@ -189,12 +204,12 @@ public final class ChartServer {
     return new ChartPodGroup(this, PublicChart.Servers::voterGroup);
   }
 
-  /** What its values say in our vocabulary, as texts by attribute. */
+  /** Returns the facts that its values state, as texts by attribute name. */
   public Map<String, ResolvedChartValue<String>> facts() {
     Map<String, ResolvedChartValue<String>> facts = new TreeMap<>();
     candidates.stream()
-        .flatMap(one -> one.chart().facts().stream())
-        .flatMap(one -> one.says().keySet().stream())
+        .flatMap(candidate -> candidate.chart().facts().stream())
+        .flatMap(conditionalFacts -> conditionalFacts.says().keySet().stream())
         .distinct()
         .forEach(attribute -> facts.put(attribute, resolve(values -> values.fact(attribute))));
     return facts;
@@ -212,115 +227,126 @@ public final class ChartServer {
 
   /** The ZooKeeper or Keeper that it deploys for its own use, unless that is switched off. */
   public Optional<ChartServer> coordinator(TechnologyLookup catalog) {
-    List<Candidate> own =
+    List<Candidate> coordinatorCandidates =
         candidates.stream()
             .flatMap(
-                one ->
-                    one
+                candidate ->
+                    candidate
                         .chart()
                         .coordinator()
-                        .map(facts -> new Candidate(facts, one.version(), one.hasDefaults()))
+                        .map(
+                            coordinatorChart ->
+                                new Candidate(
+                                    coordinatorChart, candidate.version(), candidate.hasDefaults()))
                         .stream())
             .toList();
-    return own.stream()
+    return coordinatorCandidates.stream()
         .findFirst()
-        .flatMap(one -> one.chart().technology())
+        .flatMap(candidate -> candidate.chart().technology())
         .flatMap(catalog::byId)
-        .map(product -> new ChartServer(chart, product, own))
+        .map(product -> new ChartServer(chart, product, coordinatorCandidates))
         .filter(server -> server.members().value().isPresent());
   }
 
-  /** The name that the catalog gives first, for a server that is only a part of its chart. */
+  /**
+   * Returns the name of a server that is only a part of its chart: the first alias from the
+   * catalog, which follows the chart's usual names.
+   */
   public String partName() {
     List<String> names = names();
     return names.get(Math.min(ChartResourceNames.usual(chart).size(), names.size() - 1));
   }
 
-  /** How many servers vote, where others do than those with data. */
+  /** How many servers vote, if the voters are not the servers that hold data. */
   public ResolvedChartValue<Integer> voters() {
-    return number(PublicChart.Servers::voters);
+    return sumOf(PublicChart.Servers::voters);
   }
 
   /** How many vote and have no data. */
   public ResolvedChartValue<Integer> arbiters() {
-    return number(PublicChart.Servers::arbiters);
+    return sumOf(PublicChart.Servers::arbiters);
   }
 
   /** How many Sentinels watch it. */
   public ResolvedChartValue<Integer> sentinels() {
-    return number(servers -> servers.sentinels().stream().toList());
+    return sumOf(servers -> servers.sentinels().stream().toList());
   }
 
   /** How many Sentinels have to agree. */
   public ResolvedChartValue<Integer> sentinelQuorum() {
-    return number(servers -> servers.quorum().stream().toList());
+    return sumOf(servers -> servers.quorum().stream().toList());
   }
 
   /** The settings of the server in its values: whole files as texts, or mappings. */
   public List<RawSetting> settings() {
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> settings = new ArrayList<>();
     String file = technology.spelling().files().stream().findFirst().orElse("server.conf");
-    Optional<PublicChart> facts = candidates.stream().map(Candidate::chart).findFirst();
-    for (String path : facts.map(PublicChart::texts).orElse(List.of())) {
+    Optional<PublicChart> description = candidates.stream().map(Candidate::chart).findFirst();
+    for (String path : description.map(PublicChart::texts).orElse(List.of())) {
       Optional<ConfigNode> value = chart.value(path);
-      value.filter(ConfigNode::isMapping).map(RawSettingParser::ofTree).ifPresent(found::addAll);
+      value.filter(ConfigNode::isMapping).map(RawSettingParser::ofTree).ifPresent(settings::addAll);
       value
           .filter(ConfigNode::isScalar)
           .map(text -> RawSettingParser.ofFile(file, text.written(), text.textPlace()))
-          .ifPresent(found::addAll);
+          .ifPresent(settings::addAll);
     }
-    facts.map(PublicChart::settings).stream()
-        .flatMap(settings -> settings.entrySet().stream())
-        .forEach(setting -> written(setting).ifPresent(found::add));
+    description.map(PublicChart::settings).stream()
+        .flatMap(settingsByPath -> settingsByPath.entrySet().stream())
+        .forEach(setting -> configuredSetting(setting).ifPresent(settings::add));
+    // Both markers keep the product's own defaults from being assumed for omitted settings.
     if (candidates.stream().noneMatch(Candidate::hasDefaults)) {
-      found.add(
+      settings.add(
           RawSetting.unread("the defaults of chart " + chart.name() + " are unknown", chart.at()));
-    } else if (facts.filter(PublicChart::isPlain).isEmpty()) {
-      found.add(RawSetting.unseen("its chart sets defaults of its own", chart.at()));
+    } else if (description.filter(PublicChart::isPlain).isEmpty()) {
+      settings.add(RawSetting.unseen("its chart sets defaults of its own", chart.at()));
     }
-    return found;
+    return settings;
   }
 
   /** The path of the value that holds a setting of the server. */
   Optional<String> pathOf(String setting) {
     return candidates.stream()
         .limit(1)
-        .flatMap(one -> one.chart().settings().entrySet().stream())
+        .flatMap(candidate -> candidate.chart().settings().entrySet().stream())
         .filter(entry -> entry.getValue().equals(setting))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
-  private Optional<RawSetting> written(Map.Entry<String, String> setting) {
+  private Optional<RawSetting> configuredSetting(Map.Entry<String, String> pathAndKey) {
     return chart
-        .value(setting.getKey())
+        .value(pathAndKey.getKey())
         .filter(ConfigNode::isScalar)
         .flatMap(
             value ->
-                value.text().map(text -> new RawSetting(setting.getValue(), text, value.place())));
+                value
+                    .text()
+                    .map(text -> new RawSetting(pathAndKey.getValue(), text, value.place())));
   }
 
   /** The chart's own defaults, where they differ from leaving the setting to the product. */
   public List<RawSetting> defaults() {
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> defaults = new ArrayList<>();
     if (candidates.isEmpty()) {
-      return found;
+      return defaults;
     }
-    PublicChart facts = candidates.get(0).chart();
-    for (Map.Entry<String, String> setting : facts.settings().entrySet()) {
-      standard(setting.getKey())
-          .ifPresent(value -> found.add(new RawSetting(setting.getValue(), value, chart.at())));
+    PublicChart description = candidates.get(0).chart();
+    for (Map.Entry<String, String> setting : description.settings().entrySet()) {
+      defaultValue(setting.getKey())
+          .ifPresent(value -> defaults.add(new RawSetting(setting.getValue(), value, chart.at())));
     }
     String file = technology.spelling().files().stream().findFirst().orElse("server.conf");
-    for (String path : facts.texts()) {
-      standard(path)
+    for (String path : description.texts()) {
+      defaultValue(path)
           .map(text -> RawSettingParser.ofFile(file, text, chart.at()))
           .ifPresent(
-              all ->
-                  all.forEach(
-                      one -> found.add(new RawSetting(one.key(), one.value(), chart.at()))));
+              fileSettings ->
+                  fileSettings.forEach(
+                      fileSetting ->
+                          defaults.add(
+                              new RawSetting(fileSetting.key(), fileSetting.value(), chart.at()))));
     }
-    return found;
+    return defaults;
   }
 
   /** The text of a value, as it is written or by default. */
@@ -329,41 +355,41 @@ public final class ChartServer {
   }
 
   /** The default that all candidates share, if the repository does not override it. */
-  private Optional<String> standard(String path) {
-    ResolvedChartValue<String> told =
+  private Optional<String> defaultValue(String path) {
+    ResolvedChartValue<String> resolved =
         resolve(values -> values.value(path).flatMap(ConfigNode::text));
-    return told.isWritten() ? Optional.empty() : told.value();
+    return resolved.isWritten() ? Optional.empty() : resolved.value();
   }
 
   /** Whose defaults these are: {@code default of chart bitnami/redis 19.0.0}. */
   public String source() {
-    List<String> makers =
-        candidates.stream().map(one -> one.chart().publisher()).distinct().toList();
-    String maker = makers.size() == 1 ? makers.get(0) + "/" : "";
-    return "default of chart " + maker + chart.chart();
+    List<String> publishers =
+        candidates.stream().map(candidate -> candidate.chart().publisher()).distinct().toList();
+    String publisherPrefix = publishers.size() == 1 ? publishers.get(0) + "/" : "";
+    return "default of chart " + publisherPrefix + chart.chart();
   }
 
   /** Other charts that come with it and are switched on. */
   public List<ExternalChart> parts() {
-    List<ExternalChart> found = new ArrayList<>();
-    Optional<PublicChart> facts = candidates.stream().map(Candidate::chart).findFirst();
-    for (Map.Entry<String, String> part :
-        facts.map(PublicChart::subcharts).orElse(Collections.emptySortedMap()).entrySet()) {
-      ResolvedChartValue<Boolean> isOn =
-          resolve(values -> Optional.of(values.holds(List.of(part.getValue()))));
-      if (isOn.value().orElse(false)) {
-        found.add(chart.part(part.getKey()));
+    List<ExternalChart> subcharts = new ArrayList<>();
+    Optional<PublicChart> description = candidates.stream().map(Candidate::chart).findFirst();
+    for (Map.Entry<String, String> nameAndCondition :
+        description.map(PublicChart::subcharts).orElse(Collections.emptySortedMap()).entrySet()) {
+      ResolvedChartValue<Boolean> isEnabled =
+          resolve(values -> Optional.of(values.holds(List.of(nameAndCondition.getValue()))));
+      if (isEnabled.value().orElse(false)) {
+        subcharts.add(chart.part(nameAndCondition.getKey()));
       }
     }
-    return found;
+    return subcharts;
   }
 
   /** Names under which it can be addressed, its own first. */
   public List<String> names() {
-    Optional<PublicChart> facts = candidates.stream().map(Candidate::chart).findFirst();
+    Optional<PublicChart> description = candidates.stream().map(Candidate::chart).findFirst();
     return ChartResourceNames.of(
         chart,
-        facts.map(PublicChart::aliases),
-        path -> chart.value(path).flatMap(ConfigNode::text).or(() -> standard(path)));
+        description.map(PublicChart::aliases),
+        path -> chart.value(path).flatMap(ConfigNode::text).or(() -> defaultValue(path)));
   }
 }

@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The reverse of reading a chart: which values give its server a fact. */
+/**
+ * Computes the Helm values that give a chart's server a wanted fact, such as three members. It is
+ * the reverse of reading a chart.
+ */
 public final class ChartValueChanges {
   private ChartValueChanges() {}
 
@@ -41,16 +44,27 @@ public final class ChartValueChanges {
     return Map.of();
   }
 
-  /** Changes the only term of a sum that is a path. */
+  /**
+   * Sets the only term of a sum that is a value path, so that the sum becomes the size. A path with
+   * {@code []} stands for the items of a list, which one value cannot set.
+   */
   private static Map<String, String> size(List<String> terms, ChartValues values, int size) {
     List<String> paths = terms.stream().filter(it -> !it.matches("\\d+")).toList();
     if (paths.size() != 1 || paths.get(0).contains("[]")) {
       return Map.of();
     }
-    int fixed = terms.stream().filter(it -> it.matches("\\d+")).mapToInt(Integer::parseInt).sum();
-    return values.sum(paths).map(it -> Map.of(paths.get(0), "" + (size - fixed))).orElse(Map.of());
+    int constantPart =
+        terms.stream().filter(it -> it.matches("\\d+")).mapToInt(Integer::parseInt).sum();
+    return values
+        .sum(paths)
+        .map(it -> Map.of(paths.get(0), "" + (size - constantPart)))
+        .orElse(Map.of());
   }
 
+  /**
+   * Sets each flag that is off to true. Constants and comparisons such as {@code mode=cluster} are
+   * no flags.
+   */
   private static Map<String, String> switches(List<String> conditions, ChartValues values) {
     Map<String, String> changes = new TreeMap<>();
     conditions.stream()
@@ -61,36 +75,40 @@ public final class ChartValueChanges {
 
   /** Only presets are set; an affinity in pod syntax needs the labels of the chart. */
   private static Map<String, String> spread(
-      PublicChart.Servers servers, ChartValues values, boolean required) {
+      PublicChart.Servers servers, ChartValues values, boolean isRequired) {
     for (String path : servers.spread()) {
-      String now = values.ifKnown(path).flatMap(ConfigNode::text).orElse("");
-      if (now.equals("soft") || path.endsWith("podAntiAffinityPreset")) {
-        return Map.of(path, required ? "hard" : "soft");
+      String currentValue = values.ifKnown(path).flatMap(ConfigNode::text).orElse("");
+      if (currentValue.equals("soft") || path.endsWith("podAntiAffinityPreset")) {
+        return Map.of(path, isRequired ? "hard" : "soft");
       }
     }
     return Map.of();
   }
 
-  /** A budget must not have both limits. Templates leave out an empty one. */
-  private static Map<String, String> budget(String at, ChartValues values, String limit) {
-    String start = at.equals(".") ? "" : at + ".";
+  /**
+   * Enables a PodDisruptionBudget with this {@code maxUnavailable}. A budget must not have both
+   * limits, so {@code minAvailable} is emptied, which makes templates leave it out.
+   */
+  private static Map<String, String> budget(String budgetPath, ChartValues values, String limit) {
+    String prefix = budgetPath.equals(".") ? "" : budgetPath + ".";
     Map<String, String> changes = new TreeMap<>();
-    boolean hasLimit = values.knows(start + "maxUnavailable");
-    if (!hasLimit && !values.knows(start + "create")) { // all of Bitnami's have both limits
+    boolean hasMaxUnavailable = values.knows(prefix + "maxUnavailable");
+    if (!hasMaxUnavailable
+        && !values.knows(prefix + "create")) { // all of Bitnami's have both limits
       return changes;
     }
     changes.putAll(
         switches(
-            Stream.of(start + "create", start + "enabled")
-                .filter(it -> !start.isEmpty() && values.knows(it))
+            Stream.of(prefix + "create", prefix + "enabled")
+                .filter(it -> !prefix.isEmpty() && values.knows(it))
                 .toList(),
             values));
-    Function<String, String> text = it -> values.ifKnown(it).flatMap(ConfigNode::text).orElse("");
-    if (!text.apply(start + "maxUnavailable").equals(limit)) {
-      changes.put(start + "maxUnavailable", limit);
+    Function<String, String> textAt = it -> values.ifKnown(it).flatMap(ConfigNode::text).orElse("");
+    if (!textAt.apply(prefix + "maxUnavailable").equals(limit)) {
+      changes.put(prefix + "maxUnavailable", limit);
     }
-    if (!hasLimit || !text.apply(start + "minAvailable").isEmpty()) {
-      changes.put(start + "minAvailable", "");
+    if (!hasMaxUnavailable || !textAt.apply(prefix + "minAvailable").isEmpty()) {
+      changes.put(prefix + "minAvailable", "");
     }
     return changes;
   }

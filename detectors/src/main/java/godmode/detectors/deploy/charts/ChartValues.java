@@ -12,17 +12,26 @@ import java.util.regex.Pattern;
 
 /** The effective values of one chart version: the configured values over its defaults. */
 final class ChartValues {
-  /** What a template, a shell or a decryption fills in. */
+
+  /**
+   * Finds a value that a template, a shell or a decryption fills in, such as {@code ${REPLICAS}} or
+   * {@code ENC[...]}.
+   */
   private static final Pattern EXPRESSION =
       Pattern.compile("\\{\\{|\\$[{(]|\\$[A-Za-z_]|<%|^ENC\\[");
 
-  private static final int MEMBERS_MAX = 10_000;
+  /** A larger count is not plausible, and is treated as unreadable. */
+  private static final int MAX_MEMBERS = 10_000;
 
   private final ExternalChart chart;
-  private final PublicChart facts;
+  private final PublicChart description;
   private final ChartVersion version;
   private final boolean hasDefaults;
-  private final List<ConfigNode> used = new ArrayList<>();
+
+  /** The configured values that the query has read. */
+  private final List<ConfigNode> usedValues = new ArrayList<>();
+
+  /** Why the query cannot be answered: the first value that it needed and could not read. */
   private Optional<String> gap = Optional.empty();
 
   /**
@@ -30,22 +39,26 @@ final class ChartValues {
    *
    * @param hasDefaults whether the defaults that the catalog knows are those of this chart
    */
-  ChartValues(ExternalChart chart, PublicChart facts, ChartVersion version, boolean hasDefaults) {
+  ChartValues(
+      ExternalChart chart, PublicChart description, ChartVersion version, boolean hasDefaults) {
     this.chart = chart;
-    this.facts = facts;
+    this.description = description;
     this.version = version;
     this.hasDefaults = hasDefaults;
   }
 
-  /** The way in which the chart is set up; empty where that is not known, or none fits. */
+  /**
+   * Returns the first layout of servers whose conditions hold; empty if that is not known, or none
+   * fits.
+   */
   Optional<PublicChart.Servers> servers() {
-    for (PublicChart.Servers servers : facts.servers()) {
+    for (PublicChart.Servers servers : description.servers()) {
       if (servers.from().compareTo(version) <= 0) {
-        boolean holds = holds(servers.when());
+        boolean conditionsHold = holds(servers.when());
         if (gap.isPresent()) {
           return Optional.empty();
         }
-        if (holds) {
+        if (conditionsHold) {
           return Optional.of(servers);
         }
       }
@@ -58,31 +71,36 @@ final class ChartValues {
     return conditions.stream().allMatch(this::holds);
   }
 
+  /**
+   * Evaluates a condition: a constant, the path of a flag, {@code path=value}, or {@code path=*}
+   * for any value that is not empty.
+   */
   private boolean holds(String condition) {
     if (condition.equals("true") || condition.equals("false")) {
       return condition.equals("true");
     }
-    String[] sides = condition.split("=", 2);
-    Optional<ConfigNode> found = value(sides[0]);
-    if (found.isEmpty()) {
+    String[] pathAndExpected = condition.split("=", 2);
+    Optional<ConfigNode> valueAtPath = value(pathAndExpected[0]);
+    if (valueAtPath.isEmpty()) {
       return false;
     }
-    ConfigNode value = found.get();
-    if (sides.length == 1) {
+    ConfigNode value = valueAtPath.get();
+    if (pathAndExpected.length == 1) {
       return value.flag().orElse(false);
     }
-    boolean isSomething = !value.isScalar() || !value.text().orElse("").isEmpty();
-    boolean isEmpty = value.isMapping() && value.entries().isEmpty();
-    return sides[1].equals("*")
-        ? isSomething && !isEmpty
-        : value.text().orElse("").equalsIgnoreCase(sides[1]);
+    boolean hasContent = !value.isScalar() || !value.text().orElse("").isEmpty();
+    boolean isEmptyMapping = value.isMapping() && value.entries().isEmpty();
+    return pathAndExpected[1].equals("*")
+        ? hasContent && !isEmptyMapping
+        : value.text().orElse("").equalsIgnoreCase(pathAndExpected[1]);
   }
 
   /** The value of an attribute by the first entry that has it and whose conditions hold. */
   Optional<String> fact(String attribute) {
-    for (PublicChart.ConditionalFacts entry : facts.facts()) {
+    for (PublicChart.ConditionalFacts entry : description.facts()) {
       String value = entry.says().get(attribute);
       if (value != null && holds(entry.when())) {
+        // The catalog writes "$path" for the value at that path.
         return value.startsWith("$")
             ? value(value.substring(1)).flatMap(ConfigNode::text)
             : Optional.of(value);
@@ -91,7 +109,7 @@ final class ChartValues {
     return Optional.empty();
   }
 
-  /** The sum of several numbers. */
+  /** Returns the sum of terms, each of which is a number or the path of a value. */
   Optional<Integer> sum(List<String> terms) {
     int sum = 0;
     for (String term : terms) {
@@ -100,9 +118,9 @@ final class ChartValues {
         continue;
       }
       for (ConfigNode value : items(term)) {
-        Optional<Long> number = value.number().filter(n -> n >= 0 && n <= MEMBERS_MAX);
+        Optional<Long> number = value.number().filter(n -> n >= 0 && n <= MAX_MEMBERS);
         if (number.isEmpty()) {
-          miss(term + " is no number");
+          recordGap(term + " is no number");
           return Optional.empty();
         }
         sum += number.get().intValue();
@@ -113,76 +131,82 @@ final class ChartValues {
 
   /** The values of all items for {@code racks[].members}, and else the one value. */
   private List<ConfigNode> items(String path) {
-    int list = path.indexOf("[].");
-    if (list < 0) {
+    int listMarker = path.indexOf("[].");
+    if (listMarker < 0) {
       return value(path).stream().toList();
     }
-    Optional<ConfigNode> written = chart.value(path.substring(0, list));
-    if (written.isEmpty()) {
-      return standard(path).stream().toList();
+    Optional<ConfigNode> configured = chart.value(path.substring(0, listMarker));
+    if (configured.isEmpty()) {
+      return defaultValue(path).stream().toList();
     }
-    List<ConfigNode> found = new ArrayList<>();
-    for (ConfigNode item : written.get().items()) {
-      Optional<ConfigNode> own = item.get(path.substring(list + 3)).filter(ConfigNode::isScalar);
-      own.ifPresentOrElse(found::add, () -> miss("an item of " + path + " has none"));
+    List<ConfigNode> itemValues = new ArrayList<>();
+    for (ConfigNode item : configured.get().items()) {
+      Optional<ConfigNode> itemValue =
+          item.get(path.substring(listMarker + "[].".length())).filter(ConfigNode::isScalar);
+      itemValue.ifPresentOrElse(
+          itemValues::add, () -> recordGap("an item of " + path + " has none"));
     }
-    if (found.isEmpty()) {
-      miss(path + " cannot be read");
+    if (itemValues.isEmpty()) {
+      recordGap(path + " cannot be read");
     }
-    used.addAll(found);
-    return found;
+    usedValues.addAll(itemValues);
+    return itemValues;
   }
 
   /** What is written under a path, or else the default; empty where neither is known. */
   Optional<ConfigNode> value(String path) {
-    Optional<ConfigNode> written = chart.value(path);
-    if (written.isEmpty()) {
-      return standard(path);
+    Optional<ConfigNode> configured = chart.value(path);
+    if (configured.isEmpty()) {
+      return defaultValue(path);
     }
-    ConfigNode value = written.get();
+    ConfigNode value = configured.get();
     if (value.isUnresolved()) {
-      miss(value.reason());
+      recordGap(value.reason());
       return Optional.empty();
     }
     if (value.isScalar() && EXPRESSION.matcher(value.written()).find()) {
-      miss(path + " has no value in the repository");
+      recordGap(path + " has no value in the repository");
       return Optional.empty();
     }
-    used.add(value);
-    return written;
+    usedValues.add(value);
+    return configured;
   }
 
-  private Optional<ConfigNode> standard(String path) {
-    Optional<String> standard =
-        hasDefaults ? facts.defaultAt(path, version) : Optional.<String>empty();
-    if (standard.isEmpty()) {
-      miss("no values file sets " + path);
+  private Optional<ConfigNode> defaultValue(String path) {
+    Optional<String> defaultText =
+        hasDefaults ? description.defaultAt(path, version) : Optional.<String>empty();
+    if (defaultText.isEmpty()) {
+      recordGap("no values file sets " + path);
     }
-    return standard.map(text -> ConfigNode.scalar(chart.at(), text, false));
+    return defaultText.map(text -> ConfigNode.scalar(chart.at(), text, false));
   }
 
   /** The configured or known value, without recording a gap if there is neither. */
   Optional<ConfigNode> ifKnown(String path) {
-    Optional<String> before = gap;
-    Optional<ConfigNode> found = value(path);
-    gap = before;
-    return found;
+    Optional<String> previousGap = gap;
+    Optional<ConfigNode> value = value(path);
+    gap = previousGap;
+    return value;
   }
 
   /** Whether the repository or the catalog knows a value. */
   boolean knows(String path) {
     return chart.value(path).isPresent()
-        || (hasDefaults && facts.defaultAt(path, version).isPresent());
+        || (hasDefaults && description.defaultAt(path, version).isPresent());
   }
 
-  private void miss(String why) {
+  private void recordGap(String why) {
     gap = gap.or(() -> Optional.of(why));
   }
 
-  /** An answer with the reasons for it. */
+  /**
+   * Wraps the answer of the query with its gap and with the place of the last configured value that
+   * it read.
+   */
   <T> ResolvedChartValue<T> tell(Optional<T> value) {
-    SourceLocation at = used.isEmpty() ? chart.at() : used.get(used.size() - 1).place();
+    SourceLocation at =
+        usedValues.isEmpty() ? chart.at() : usedValues.get(usedValues.size() - 1).place();
     return new ResolvedChartValue<>(
-        gap.isPresent() ? Optional.empty() : value, at, !used.isEmpty(), gap);
+        gap.isPresent() ? Optional.empty() : value, at, !usedValues.isEmpty(), gap);
   }
 }

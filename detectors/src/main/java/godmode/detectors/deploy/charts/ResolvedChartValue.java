@@ -22,17 +22,19 @@ public record ResolvedChartValue<T>(
    * The value that several versions agree on. A configured value implies a version that reads it,
    * so the defaults of the others are ignored.
    *
-   * @param all at least one
+   * @param answers at least one
    */
-  static <T> ResolvedChartValue<T> of(List<ResolvedChartValue<T>> all, String chart) {
-    List<ResolvedChartValue<T>> written =
-        all.stream().filter(ResolvedChartValue::isWritten).toList();
-    List<ResolvedChartValue<T>> meant = written.isEmpty() ? all : written;
+  static <T> ResolvedChartValue<T> of(List<ResolvedChartValue<T>> answers, String chart) {
+    List<ResolvedChartValue<T>> configuredAnswers =
+        answers.stream().filter(ResolvedChartValue::isWritten).toList();
+    List<ResolvedChartValue<T>> relevantAnswers =
+        configuredAnswers.isEmpty() ? answers : configuredAnswers;
     Optional<ResolvedChartValue<T>> unknown =
-        meant.stream().filter(one -> one.gap().isPresent()).findFirst();
-    ResolvedChartValue<T> first = unknown.orElse(meant.get(0));
-    boolean agree = meant.stream().allMatch(one -> one.value().equals(first.value()));
-    return agree || unknown.isPresent()
+        relevantAnswers.stream().filter(answer -> answer.gap().isPresent()).findFirst();
+    ResolvedChartValue<T> first = unknown.orElse(relevantAnswers.get(0));
+    boolean doAllAgree =
+        relevantAnswers.stream().allMatch(answer -> answer.value().equals(first.value()));
+    return doAllAgree || unknown.isPresent()
         ? first
         : new ResolvedChartValue<>(
             Optional.empty(),
@@ -49,8 +51,11 @@ public record ResolvedChartValue<T>(
   /** The value as a fact: stated if the repository had a part in it, else the chart's default. */
   public Optional<ObservedValue<T>> fact(Attribute<T> attribute) {
     return value.map(
-        known ->
+        resolvedValue ->
             new ObservedValue<>(
-                attribute, known, at, isWritten ? InferenceLevel.STATED : InferenceLevel.DEFAULT));
+                attribute,
+                resolvedValue,
+                at,
+                isWritten ? InferenceLevel.STATED : InferenceLevel.DEFAULT));
   }
 }

@@ -20,18 +20,18 @@ final class UncatalogedChartDescription {
         new PublicChart.Servers(
             ChartVersion.FIRST,
             List.of(),
-            written(chart, "replicaCount", "replicas"),
+            firstConfigured(chart, "replicaCount", "replicas"),
             List.of(),
             List.of(),
             Optional.empty(),
             Optional.empty(),
-            written(
+            firstConfigured(
                 chart,
                 "persistence.enabled",
                 "persistence.data.enabled",
                 "persistentVolume.enabled"),
             List.of("affinity", "topologySpreadConstraints", "podAntiAffinityPreset"),
-            written(chart, "pdb", "podDisruptionBudget").stream().findFirst(),
+            firstConfigured(chart, "pdb", "podDisruptionBudget").stream().findFirst(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -54,7 +54,8 @@ final class UncatalogedChartDescription {
         new SourceCitations(List.of(), true, Optional.empty()));
   }
 
-  private static List<String> written(ExternalChart chart, String... paths) {
+  /** Returns the first of the paths that the repository sets, as a list of at most one. */
+  private static List<String> firstConfigured(ExternalChart chart, String... paths) {
     return Stream.of(paths)
         .filter(path -> chart.value(path).filter(value -> !value.isUnresolved()).isPresent())
         .limit(1)

@@ -8,47 +8,60 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Brings the value of an argument into a form in which its spellings are equal. */
+/**
+ * Normalizes the value of a cloud resource's argument, so that two revisions can be compared
+ * regardless of how they spell it.
+ */
 final class ArgumentValues {
+
+  /** Finds the name of an argument whose value must not be shown. */
   private static final Pattern SECRET =
       Pattern.compile("(?i)password|secret|token|raw_key|encrypted_key|access_key");
-  private static final int SHOWN_LENGTH_MAX = 60;
+
+  private static final int MAX_SHOWN_LENGTH = 60;
 
   private ArgumentValues() {}
 
-  /** {@code written} has one value for each block that sets the argument. */
-  static FieldValue of(String type, String argument, List<Value> written) {
-    if (written.isEmpty()) {
+  /**
+   * Returns the comparable value of an argument. It is shown in reports only if it is one short
+   * text and no secret.
+   *
+   * @param type the resource type
+   * @param values one value for each block that sets the argument
+   */
+  static FieldValue of(String type, String argument, List<Value> values) {
+    if (values.isEmpty()) {
       return FieldValue.UNSET;
     }
-    String compared =
-        written.size() == 1
-            ? compared(type, argument, written.get(0))
-            : compared(type, argument, Value.list(written.get(0).span(), written));
-    if (written.stream().anyMatch(it -> !it.reason().isEmpty())) {
-      return FieldValue.unknown(compared, ends(argument, written));
+    String normalized =
+        values.size() == 1
+            ? compared(type, argument, values.get(0))
+            : compared(type, argument, Value.list(values.get(0).span(), values));
+    // Only a value that could not be evaluated has a reason.
+    if (values.stream().anyMatch(it -> !it.reason().isEmpty())) {
+      return FieldValue.unknown(normalized, ends(argument, values));
     }
-    return written.get(0).text().stream()
-        .filter(text -> written.size() == 1 && text.length() <= SHOWN_LENGTH_MAX)
+    return values.get(0).text().stream()
+        .filter(text -> values.size() == 1 && text.length() <= MAX_SHOWN_LENGTH)
         .filter(text -> !SECRET.matcher(argument).find())
-        .map(text -> FieldValue.of(text, text.contains("/") ? digest(compared) : compared))
+        .map(text -> FieldValue.of(text, text.contains("/") ? digest(normalized) : normalized))
         .findFirst()
-        .orElseGet(() -> FieldValue.hidden(compared));
+        .orElseGet(() -> FieldValue.hidden(normalized));
   }
 
   /**
    * The literal ends of a name such as {@code orders-${var.stage}}. Links and ARNs are left out,
    * because providers accept several spellings of them.
    */
-  private static FieldValue.Ends ends(String argument, List<Value> written) {
-    List<Value> items = written.get(0).items();
+  private static FieldValue.Ends ends(String argument, List<Value> values) {
+    List<Value> items = values.get(0).items();
     // Lists of different lengths differ. A single item can be a list itself, in the old syntax.
-    if (written.size() == 1 && items.size() > 1 && areDistinctReferences(items)) {
+    if (values.size() == 1 && items.size() > 1 && areDistinctReferences(items)) {
       return new FieldValue.Ends("[" + "?,".repeat(items.size()) + "]", "");
     }
-    String text = written.get(0).partialText().toLowerCase(Locale.ROOT);
+    String text = values.get(0).partialText().toLowerCase(Locale.ROOT);
     int firstGap = text.indexOf(Value.GAP);
-    boolean isName = written.size() == 1 && !text.contains("/") && !text.contains(":");
+    boolean isName = values.size() == 1 && !text.contains("/") && !text.contains(":");
     return isName && firstGap >= 0 && !SECRET.matcher(argument).find()
         ? new FieldValue.Ends(
             text.substring(0, firstGap),
@@ -62,7 +75,10 @@ final class ArgumentValues {
         && items.stream().map(Value::references).distinct().count() == items.size();
   }
 
-  /** An identifier that also stands in a secret's argument is redacted, and must still differ. */
+  /**
+   * Returns a hash of the text. An identifier that also occurs in a secret's argument is redacted,
+   * and two such identifiers must still compare as different.
+   */
   private static String digest(String text) {
     return FieldValue.hidden(text).compared();
   }
@@ -97,12 +113,12 @@ final class ArgumentValues {
    * Google's takes a name and a link that ends with it for the same.
    */
   static String comparedText(String type, String argument, String text) {
-    String compared = text.toLowerCase(Locale.ROOT);
+    String normalized = text.toLowerCase(Locale.ROOT);
     if (argument.endsWith("location")) {
-      return compared.replace(" ", "");
+      return normalized.replace(" ", "");
     }
     return type.startsWith("google_")
-        ? compared.substring(compared.lastIndexOf('/') + 1)
-        : compared;
+        ? normalized.substring(normalized.lastIndexOf('/') + 1)
+        : normalized;
   }
 }

@@ -12,24 +12,28 @@ import java.util.stream.Stream;
 final class AvailabilityZoneCounter {
   private AvailabilityZoneCounter() {}
 
-  /** Subnets whose zones are not written are taken to be in different ones. */
+  /**
+   * Returns the number of zones that the subnets span. Subnets whose zones are not configured are
+   * assumed to be in different ones.
+   */
   static Value of(Value subnets, ResourceGraph graph, Span at) {
     List<ManagedResource> referenced = graph.referencedBy(subnets);
-    List<ManagedResource> declared =
-        referenced.stream().filter(one -> one.type().equals("aws_subnet")).toList();
+    List<ManagedResource> declaredSubnets =
+        referenced.stream().filter(resource -> resource.type().equals("aws_subnet")).toList();
     boolean areAllDeclared =
-        !declared.isEmpty()
-            && declared.size() >= subnets.items().size()
-            && declared.stream().allMatch(one -> one.resource.isCertain());
+        !declaredSubnets.isEmpty()
+            && declaredSubnets.size() >= subnets.items().size()
+            && declaredSubnets.stream().allMatch(subnet -> subnet.resource.isCertain());
     if (areAllDeclared) {
       return Value.of(
-          at, (double) declared.stream().map(AvailabilityZoneCounter::zone).distinct().count());
+          at,
+          (double) declaredSubnets.stream().map(AvailabilityZoneCounter::zone).distinct().count());
     } else if (!subnets.items().isEmpty()) {
       return Value.of(at, subnets.items().size());
     }
     // The output of a VPC module has one subnet in each of its zones.
     return referenced.stream()
-        .map(one -> one.argument("azs"))
+        .map(module -> module.argument("azs"))
         .filter(zones -> !zones.items().isEmpty())
         .findFirst()
         .map(zones -> Value.of(at, zones.items().size()))
@@ -40,7 +44,7 @@ final class AvailabilityZoneCounter {
   }
 
   /**
-   * What a list of the members' zones says; a member without a zone is left to the provider.
+   * Summarizes a list of the members' zones; a member without a zone is left to the provider.
    *
    * @return how many {@code members} are pinned, to how many {@code zones}, and how many of them
    *     the {@code fullest} zone holds
@@ -49,19 +53,24 @@ final class AvailabilityZoneCounter {
     if (!zonesOfMembers.isKnown()) {
       return zonesOfMembers;
     }
-    List<Value> written =
+    List<Value> pinnedZones =
         zonesOfMembers.items().stream().filter(zone -> !zone.partialText().isEmpty()).toList();
-    Map<String, Long> perZone =
-        written.stream().collect(Collectors.groupingBy(Value::partialText, Collectors.counting()));
-    Optional<Value> undecided =
-        written.stream().filter(zone -> written.size() > 1 && !isIdentified(zone)).findFirst();
-    long fullest = perZone.values().stream().max(Long::compare).orElse(0L);
+    Map<String, Long> membersPerZone =
+        pinnedZones.stream()
+            .collect(Collectors.groupingBy(Value::partialText, Collectors.counting()));
+    // With several members, one zone that cannot be identified makes the counts unknown.
+    Optional<Value> unidentifiedZone =
+        pinnedZones.stream()
+            .filter(zone -> pinnedZones.size() > 1 && !isIdentified(zone))
+            .findFirst();
+    long membersInFullestZone = membersPerZone.values().stream().max(Long::compare).orElse(0L);
     return Value.map(
         at,
         Map.of(
-            "members", Value.of(at, written.size()),
-            "zones", undecided.orElseGet(() -> Value.of(at, perZone.size())),
-            "fullest", undecided.orElseGet(() -> Value.of(at, (double) fullest))));
+            "members", Value.of(at, pinnedZones.size()),
+            "zones", unidentifiedZone.orElseGet(() -> Value.of(at, membersPerZone.size())),
+            "fullest",
+                unidentifiedZone.orElseGet(() -> Value.of(at, (double) membersInFullestZone))));
   }
 
   /** The end of its name tells a zone from the others of its region: {@code ${var.region}a}. */

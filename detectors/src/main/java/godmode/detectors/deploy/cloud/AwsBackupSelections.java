@@ -21,12 +21,19 @@ final class AwsBackupSelections {
   private static final Set<String> SELECTIONS =
       Set.of("aws_backup_selection", "AWS::Backup::BackupSelection");
   private static final Set<String> PLANS = Set.of("aws_backup_plan", "AWS::Backup::BackupPlan");
-  private static final Pattern MODULE =
+
+  /** Matches the source of a backup module, such as {@code cloudposse/backup/aws}. */
+  private static final Pattern BACKUP_MODULE =
       Pattern.compile("(?i).*/(terraform-)?(aws-)?backup(/aws|\\.git|$).*");
-  private static final String BY = "AWS Backup";
+
+  private static final String BACKUP_TOOL = "AWS Backup";
 
   private record Selection(Stack stack, Resource resource) {}
 
+  /**
+   * Whether a selection covers a store. The order matters: the maximum is a union, and the minimum
+   * an intersection.
+   */
   private enum Coverage {
     NO,
     MAYBE,
@@ -39,16 +46,21 @@ final class AwsBackupSelections {
     for (Stack stack : stacks) {
       stack.resources().stream()
           .filter(
-              it ->
-                  SELECTIONS.contains(it.type())
-                      || (it.type().contains("backup") && MODULE.matcher(it.type()).matches()))
+              resource ->
+                  SELECTIONS.contains(resource.type())
+                      || (resource.type().contains("backup")
+                          && BACKUP_MODULE.matcher(resource.type()).matches()))
           .forEach(it -> selections.add(new Selection(stack, it)));
     }
   }
 
-  /** {@code service} is the third part of the store's ARN. */
+  /**
+   * Returns the backups that cover, or may cover, a store.
+   *
+   * @param service the third part of the store's ARN, such as {@code rds}
+   */
   List<Precaution.Backup> covering(Stack stack, Resource store, String service) {
-    List<Precaution.Backup> found = new ArrayList<>();
+    List<Precaution.Backup> backups = new ArrayList<>();
     for (Selection selection : selections) {
       Environment environment = selection.stack().environment();
       if (environment.equals(stack.environment()) || environment.equals(Environment.DEFAULT)) {
@@ -56,37 +68,42 @@ final class AwsBackupSelections {
         Coverage coverage = coverage(selection.resource(), isInStack, store, service);
         String address = selection.resource().address();
         if (coverage == Coverage.YES) {
-          found.add(backup(selection));
+          backups.add(backup(selection));
         } else if (coverage == Coverage.MAYBE) {
-          found.add(
+          backups.add(
               Precaution.Backup.of(
-                  Mode.UNKNOWN, BY, address + " may select it", selection.resource().at()));
+                  Mode.UNKNOWN,
+                  BACKUP_TOOL,
+                  address + " may select it",
+                  selection.resource().at()));
         }
       }
     }
-    return found;
+    return backups;
   }
 
   /** A selection takes the union of its resources and tags; conditions narrow that down. */
   private static Coverage coverage(
       Resource selection, boolean isInStack, Resource store, String service) {
-    Value whole = Value.map(Span.at(selection.at()), selection.attributes());
-    Value body = at(whole, "backup_selection").findFirst().orElse(whole);
+    Value attributes = Value.map(Span.at(selection.at()), selection.attributes());
+    // CloudFormation nests the selection under this key.
+    Value body = valuesAt(attributes, "backup_selection").findFirst().orElse(attributes);
     Coverage byArn =
         byArn(
-            Stream.of("resources", "backup_resources").flatMap(it -> at(body, it)).toList(),
+            Stream.of("resources", "backup_resources").flatMap(it -> valuesAt(body, it)).toList(),
             isInStack,
             store,
             service);
     List<Value> tags =
         Stream.of("selection_tag", "selection_tags", "list_of_tags")
-            .flatMap(it -> at(body, it))
+            .flatMap(it -> valuesAt(body, it))
             .toList();
     List<Value> conditions =
         Stream.of("condition.string_equals", "conditions.string_equals")
-            .flatMap(it -> at(body, it))
+            .flatMap(it -> valuesAt(body, it))
             .toList();
-    if (byArn(at(body, "not_resources").toList(), isInStack, store, service) == Coverage.YES) {
+    if (byArn(valuesAt(body, "not_resources").toList(), isInStack, store, service)
+        == Coverage.YES) {
       return Coverage.NO;
     }
     Coverage selected =
@@ -95,7 +112,7 @@ final class AwsBackupSelections {
             .orElseThrow();
     if (selected == Coverage.NO
         && !SELECTIONS.contains(selection.type())
-        && at(body, "backup_resources").findAny().isEmpty()) {
+        && valuesAt(body, "backup_resources").findAny().isEmpty()) {
       return Coverage.MAYBE; // A module can have other inputs.
     }
     return Stream.concat(Stream.of(selected), conditions.stream().map(it -> byTag(it, store)))
@@ -108,12 +125,15 @@ final class AwsBackupSelections {
     Coverage best = Coverage.NO;
     for (Value arn : arns) {
       String[] parts = arn.partialText().split(":", -1);
+      // An ARN reads arn:partition:service:region:account:resource.
       boolean isOfService = parts.length > 2 && parts[2].equals(service);
+      // A reference, the wildcard, or a wildcard within the store's service selects it for certain.
       if ((isInStack && arn.references().contains(store.address()))
           || arn.partialText().equals("*")
           || (isOfService && arn.partialText().matches(".*[:/]\\*"))) {
         return Coverage.YES;
       }
+      // A data source, such as the account id, may be a part of this store's ARN.
       boolean isOfOtherResource =
           !arn.references().isEmpty()
               && arn.references().stream().noneMatch(it -> it.contains("data."));
@@ -124,51 +144,55 @@ final class AwsBackupSelections {
     return best;
   }
 
-  /** A provider or a stack can add tags that the resource does not show. */
+  /**
+   * Compares a tag condition with the store's tags. A missing tag decides nothing, because a
+   * provider or a stack can add tags that the resource does not show.
+   */
   private static Coverage byTag(Value condition, Resource store) {
     Optional<String> key =
         text(condition, "key", "condition_key").map(it -> it.replace("aws:ResourceTag/", ""));
-    Optional<String> wanted = text(condition, "value", "condition_value");
-    Optional<String> given =
+    Optional<String> requiredValue = text(condition, "value", "condition_value");
+    Optional<String> actualValue =
         key.flatMap(
             name ->
                 Stream.ofNullable(store.attributes().get("tags"))
-                    .flatMap(AwsBackupSelections::each)
+                    .flatMap(AwsBackupSelections::itemsOf)
                     .flatMap(
                         tags ->
+                            // CloudFormation lists tags as key and value; Terraform has a map.
                             text(tags, "key").equals(key)
-                                ? at(tags, "value")
+                                ? valuesAt(tags, "value")
                                 : Stream.ofNullable(tags.entries().get(name)))
                     .findFirst()
                     .flatMap(Value::text));
-    if (given.isEmpty() || wanted.isEmpty()) {
+    if (actualValue.isEmpty() || requiredValue.isEmpty()) {
       return Coverage.MAYBE;
     }
-    return given.equals(wanted) ? Coverage.YES : Coverage.NO;
+    return actualValue.equals(requiredValue) ? Coverage.YES : Coverage.NO;
   }
 
   private static Precaution.Backup backup(Selection selection) {
     Resource resource = selection.resource();
-    Set<String> referenced = new HashSet<>();
-    resource.attributes().values().forEach(it -> referenced.addAll(it.references()));
+    Set<String> referencedAddresses = new HashSet<>();
+    resource.attributes().values().forEach(it -> referencedAddresses.addAll(it.references()));
     Resource plan =
         selection.stack().resources().stream()
-            .filter(it -> PLANS.contains(it.type()) && referenced.contains(it.address()))
+            .filter(it -> PLANS.contains(it.type()) && referencedAddresses.contains(it.address()))
             .findFirst()
             .orElse(resource);
-    Value whole = Value.map(Span.at(plan.at()), plan.attributes());
+    Value attributes = Value.map(Span.at(plan.at()), plan.attributes());
     List<Value> rules =
         Stream.of("rule", "rules", "backup_plan.backup_plan_rule")
-            .flatMap(it -> at(whole, it))
+            .flatMap(it -> valuesAt(attributes, it))
             .toList();
     boolean isContinuous =
         rules.stream()
-            .flatMap(it -> at(it, "enable_continuous_backup"))
+            .flatMap(it -> valuesAt(it, "enable_continuous_backup"))
             .anyMatch(it -> it.flag().orElse(false));
-    Value rule = rules.stream().findFirst().orElse(whole);
+    Value rule = rules.stream().findFirst().orElse(attributes);
     return new Precaution.Backup(
         isContinuous ? Mode.CONTINUOUS : Mode.PERIODIC,
-        BY,
+        BACKUP_TOOL,
         text(rule, "schedule", "schedule_expression").orElse(""),
         text(rule, "lifecycle.delete_after", "lifecycle.delete_after_days")
             .map(it -> it + " days")
@@ -180,22 +204,22 @@ final class AwsBackupSelections {
   }
 
   private static Optional<String> text(Value owner, String... paths) {
-    return Stream.of(paths).flatMap(it -> at(owner, it)).findFirst().flatMap(Value::text);
+    return Stream.of(paths).flatMap(it -> valuesAt(owner, it)).findFirst().flatMap(Value::text);
   }
 
   /** The values at a dotted path, through lists and repeated blocks. */
-  private static Stream<Value> at(Value owner, String path) {
-    Stream<Value> found = Stream.of(owner);
+  private static Stream<Value> valuesAt(Value owner, String path) {
+    Stream<Value> values = Stream.of(owner);
     for (String key : path.split("\\.", -1)) {
-      found =
-          found
+      values =
+          values
               .flatMap(it -> Stream.ofNullable(it.entries().get(key)))
-              .flatMap(AwsBackupSelections::each);
+              .flatMap(AwsBackupSelections::itemsOf);
     }
-    return found;
+    return values;
   }
 
-  private static Stream<Value> each(Value value) {
+  private static Stream<Value> itemsOf(Value value) {
     return value.isList() ? value.items().stream() : Stream.of(value).filter(it -> !it.isNull());
   }
 }

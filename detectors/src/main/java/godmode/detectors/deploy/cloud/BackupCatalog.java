@@ -9,8 +9,13 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
-/** The descriptions in {@code catalog/backups}; the README there explains them. */
+/**
+ * Looks up how each type of managed store is backed up, in the descriptions of {@code
+ * catalog/backups}. The catalog's README explains them.
+ */
 final class BackupCatalog {
+
+  /** Holds the catalog, so that it is parsed only when it is first used. */
   private static final class Shipped {
     static final BackupCatalog CATALOG = new BackupCatalog();
 
@@ -20,6 +25,7 @@ final class BackupCatalog {
     }
   }
 
+  /** The blocks by block type and resource type. */
   private final Map<List<String>, Body> blocks = new HashMap<>();
 
   /** The catalog, parsed when it is first asked for. */

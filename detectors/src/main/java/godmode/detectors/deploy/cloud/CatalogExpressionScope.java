@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
  * the expression reads.
  */
 final class CatalogExpressionScope implements Scope {
-  /** The value of a name, and the written values that it rests on. */
+
+  /** The value of a name, and the values in the repository from which it was computed. */
   record Resolved(Value value, List<Reading> written) {}
 
   /**
@@ -48,7 +49,11 @@ final class CatalogExpressionScope implements Scope {
 
   private final ManagedResource resource;
   private final ResourceGraph graph;
-  private final List<Reading> written;
+
+  /**
+   * The values in the repository that the evaluation has read so far; nested scopes share the list.
+   */
+  private final List<Reading> readings;
 
   /** Whether names are the inputs of a module, before its {@code passes} block changes them. */
   private final boolean readsInputs;
@@ -58,22 +63,25 @@ final class CatalogExpressionScope implements Scope {
   }
 
   private CatalogExpressionScope(
-      ManagedResource resource, ResourceGraph graph, List<Reading> written, boolean readsInputs) {
+      ManagedResource resource, ResourceGraph graph, List<Reading> readings, boolean readsInputs) {
     this.resource = resource;
     this.graph = graph;
-    this.written = written;
+    this.readings = readings;
     this.readsInputs = readsInputs;
   }
 
-  /** The result rests on the written value that it is, or else on the first one that was read. */
+  /**
+   * Evaluates an expression. The result is cited at the configured value that it equals, or else at
+   * the first one that was read.
+   */
   Reading read(Expression expression) {
     Value value = evaluate(expression);
     SourceLocation at = value.span().start();
-    return written.stream()
-        .filter(one -> one.at().equals(at))
+    return readings.stream()
+        .filter(reading -> reading.at().equals(at))
         .findFirst()
-        .or(() -> written.stream().findFirst())
-        .map(one -> new Reading(value, one.at(), one.key()))
+        .or(() -> readings.stream().findFirst())
+        .map(reading -> new Reading(value, reading.at(), reading.key()))
         .orElseGet(() -> new Reading(value, resource.resource.at(), ""));
   }
 
@@ -81,6 +89,7 @@ final class CatalogExpressionScope implements Scope {
     return new Evaluator(this, graph.budget).evaluate(expression);
   }
 
+  /** Resolves only the first name of a path; {@link #field} follows the others. */
   @Override
   public Found resolve(List<String> path, Span at) {
     return new Found(argument(path.get(0), at), 1);
@@ -88,44 +97,49 @@ final class CatalogExpressionScope implements Scope {
 
   private Value argument(String name, Span at) {
     if (readsInputs) {
-      return givenOrDefault(name, at);
+      return configuredOrDefault(name, at);
     }
-    Resolved known = resource.resolved.get(name);
-    if (known == null) {
-      int before = written.size();
-      Value value = givenOrDefault(name, at);
-      known =
-          new Resolved(value, written.subList(before, written.size()).stream().distinct().toList());
-      resource.resolved.put(name, known);
+    Resolved cached = resource.resolved.get(name);
+    if (cached == null) {
+      int readingsBefore = readings.size();
+      Value value = configuredOrDefault(name, at);
+      cached =
+          new Resolved(
+              value,
+              readings.subList(readingsBefore, readings.size()).stream().distinct().toList());
+      resource.resolved.put(name, cached);
     } else {
-      written.addAll(known.written());
+      readings.addAll(cached.written());
     }
-    return known.value();
+    return cached.value();
   }
 
-  private Value givenOrDefault(String name, Span at) {
-    Value value = given(name, at);
+  private Value configuredOrDefault(String name, Span at) {
+    Value value = configured(name, at);
     return value.isNull() ? resource.defaultOf(name).map(this::evaluate).orElse(value) : value;
   }
 
-  private Value given(String name, Span at) {
-    Optional<Expression> passed = readsInputs ? Optional.empty() : resource.passed(name);
-    if (passed.isPresent()) {
-      return new CatalogExpressionScope(resource, graph, written, true).evaluate(passed.get());
+  private Value configured(String name, Span at) {
+    Optional<Expression> passedExpression = readsInputs ? Optional.empty() : resource.passed(name);
+    if (passedExpression.isPresent()) {
+      return new CatalogExpressionScope(resource, graph, readings, true)
+          .evaluate(passedExpression.get());
     }
     Value value =
-        record(name, resource.resource.attributes().getOrDefault(name, Value.nothing(at)));
+        recordReading(name, resource.resource.attributes().getOrDefault(name, Value.nothing(at)));
     return value.isNull() && SAME_IF_COMPUTED.contains(name)
         ? resource.resource.computed().getOrDefault(name, value)
         : value;
   }
 
-  private Value record(String name, Value value) {
+  private Value recordReading(String name, Value value) {
     SourceLocation at = value.span().start();
+    // Only plain and unreadable values of the repository are cited, not structures, references or
+    // defaults of the catalog.
     boolean isSetting =
         value.text().isPresent() || (!value.isKnown() && value.references().isEmpty());
     if (isSetting && !ManagedServiceCatalog.contains(at)) {
-      written.add(new Reading(value, at, name));
+      readings.add(new Reading(value, at, name));
     }
     return value;
   }
@@ -137,15 +151,23 @@ final class CatalogExpressionScope implements Scope {
       return owner.items().isEmpty() ? Value.nothing(at) : field(owner.items().get(0), name, at);
     } else if (!owner.isKnown()) {
       return owner;
+      // A map without entries that stands for a resource is a reference, so the field is that
+      // resource's argument.
     } else if (owner.isMap() && owner.isOfResource() && owner.entries().isEmpty()) {
       return graph
           .at(owner.references().iterator().next())
-          .map(other -> new CatalogExpressionScope(other, graph, written, false).argument(name, at))
+          .map(
+              referenced ->
+                  new CatalogExpressionScope(referenced, graph, readings, false).argument(name, at))
           .orElse(owner);
     }
-    return record(name, owner.entries().getOrDefault(name, Value.nothing(at)));
+    return recordReading(name, owner.entries().getOrDefault(name, Value.nothing(at)));
   }
 
+  /**
+   * Implements the functions that only the catalog's expressions have; the catalog's README
+   * describes them.
+   */
   @Override
   public Optional<Value> call(String function, List<Value> arguments, Span at) {
     return Optional.ofNullable(
@@ -158,7 +180,10 @@ final class CatalogExpressionScope implements Scope {
           case "pinned" -> AvailabilityZoneCounter.pinned(arguments.get(0), at);
           case "known" -> Value.of(at, arguments.get(0).isKnown() && !arguments.get(0).isNull());
           case "or" ->
-              arguments.stream().filter(one -> !one.isNull()).findFirst().orElse(Value.nothing(at));
+              arguments.stream()
+                  .filter(argument -> !argument.isNull())
+                  .findFirst()
+                  .orElse(Value.nothing(at));
           case "sets" ->
               Value.of(
                   at, resource.resource.attributes().containsKey(arguments.get(0).partialText()));
@@ -169,12 +194,12 @@ final class CatalogExpressionScope implements Scope {
         });
   }
 
-  private Value inputs(String names, Span at) {
-    Pattern wanted = Pattern.compile(names);
+  private Value inputs(String namePattern, Span at) {
+    Pattern pattern = Pattern.compile(namePattern);
     return Value.list(
         at,
         resource.resource.attributes().entrySet().stream()
-            .filter(it -> wanted.matcher(it.getKey()).matches() && !it.getValue().isNull())
+            .filter(it -> pattern.matcher(it.getKey()).matches() && !it.getValue().isNull())
             .map(Map.Entry::getValue)
             .toList());
   }

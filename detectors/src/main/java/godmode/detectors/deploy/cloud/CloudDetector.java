@@ -33,7 +33,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Managed stores, the services that use them, and their connections. */
+/**
+ * Detects managed stores, the services that use them, and their connections, in Terraform,
+ * CloudFormation and Kubernetes objects that order cloud resources.
+ */
 @AutoService(Detector.class)
 public final class CloudDetector implements Detector {
   /** Words in the source of a module or nested stack that suggest a store. */
@@ -63,6 +66,9 @@ public final class CloudDetector implements Detector {
               + "|oci_(mysql_mysql|psql)_db_system|oci_database_autonomous_database"
               + "|oci_objectstorage_bucket|alicloud_(db|kvstore)_instance|alicloud_oss_bucket");
 
+  /** No real resource type is this long, so longer ones are not matched against the patterns. */
+  private static final int MAX_TYPE_LENGTH = 100;
+
   @Override
   public String id() {
     return "managed-services";
@@ -72,24 +78,26 @@ public final class CloudDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     List<Stack> stacks = new ArrayList<>(repository.of(Stack.class));
     repository.of(TemplateStack.class).forEach(template -> stacks.add(template.stack()));
-    IdentityHashMap<Stack, Evidence.Source> inCluster = new IdentityHashMap<>();
+    IdentityHashMap<Stack, Evidence.Source> sourcesOfManifestStacks = new IdentityHashMap<>();
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
-      Stack ordered = CloudResourcesInManifests.stack(objects);
-      stacks.add(ordered);
-      inCluster.put(ordered, objects.source());
+      Stack manifestStack = CloudResourcesInManifests.stack(objects);
+      stacks.add(manifestStack);
+      sourcesOfManifestStacks.put(manifestStack, objects.source());
     }
     IdentityHashMap<Stack, ResourceGraph> graphs = ManagedUnits.graphs(repository, catalog);
     Set<String> sharedBackends = CloudResources.sharedBackends(stacks);
-    NamedStores named = new NamedStores(repository.of(Stack.class), graphs);
+    NamedStores namedStores = new NamedStores(repository.of(Stack.class), graphs);
     for (Stack stack : stacks) {
+      // A root or template without resources still matters, because a change may have removed them.
       if (!stack.resources().isEmpty() || stack.state().kind() != StateHandling.Kind.OTHER) {
-        EvidenceSink.Scoped out = sink.of(id(), inCluster.getOrDefault(stack, stack.source()));
+        EvidenceSink.Scoped out =
+            sink.of(id(), sourcesOfManifestStacks.getOrDefault(stack, stack.source()));
         try {
           ResourceGraph graph =
               Objects.requireNonNullElseGet(
                   graphs.get(stack),
                   () -> new ResourceGraph(stack, ManagedServiceCatalog.shipped()));
-          detect(stack, graph, named, sharedBackends, repository, catalog, out);
+          detect(stack, graph, namedStores, sharedBackends, repository, catalog, out);
         } catch (EvaluationBudget.Exceeded e) {
           String why = "this stack has too many references between its resources to read them all";
           out.stated(
@@ -99,7 +107,7 @@ public final class CloudDetector implements Detector {
       }
     }
     if (stacks.stream().flatMap(it -> it.resources().stream()).noneMatch(CloudDetector::isStore)) {
-      stacks.forEach(stack -> disabledStores(stack, sink.of(id(), stack.source())));
+      stacks.forEach(stack -> reportDisabledStores(stack, sink.of(id(), stack.source())));
     }
   }
 
@@ -108,6 +116,10 @@ public final class CloudDetector implements Detector {
         .anyMatch(it -> it.role() == Role.STORE);
   }
 
+  /**
+   * Whether a resource stands for a module that was not read. Its type is then the module's source,
+   * such as {@code terraform-aws-modules/rds/aws}.
+   */
   static boolean isRemoteModule(String type) {
     return type.contains("/")
         && !type.startsWith(".")
@@ -121,7 +133,7 @@ public final class CloudDetector implements Detector {
   }
 
   /** Explains why a repository that declares stores shows none. */
-  private static void disabledStores(Stack stack, EvidenceSink.Scoped out) {
+  private static void reportDisabledStores(Stack stack, EvidenceSink.Scoped out) {
     for (Resource resource : stack.disabled()) {
       boolean isModule = resource.type().contains("/");
       if (isStore(resource) || (isModule && STORE_MODULE.matcher(resource.type()).find())) {
@@ -137,7 +149,7 @@ public final class CloudDetector implements Detector {
   private static void detect(
       Stack stack,
       ResourceGraph graph,
-      NamedStores named,
+      NamedStores namedStores,
       Set<String> sharedBackends,
       ParsedRepository repository,
       TechnologyLookup catalog,
@@ -146,7 +158,7 @@ public final class CloudDetector implements Detector {
     ManagedConnections connections = new ManagedConnections(graph, names, catalog, out);
     connections.state();
     for (ManagedResource service : graph.all(Role.SERVICE)) {
-      named
+      namedStores
           .usedBy(service, new NamedStores.Root(stack, graph, names))
           .forEach(it -> connections.uses(service, it));
     }
@@ -157,7 +169,7 @@ public final class CloudDetector implements Detector {
             new Claim.CalledAlso(names.of(resource), names.label(resource)),
             resource.resource.at());
         if (!resource.runsContainers()) { // ManagedUnits describes the others.
-          component(resource, technology, names, out);
+          reportComponent(resource, technology, names, out);
         }
         List<RawSetting> settings = new ArrayList<>(connections.consumerSettings(resource));
         settings.addAll(ManagedSettings.of(resource));
@@ -167,7 +179,7 @@ public final class CloudDetector implements Detector {
                     .report(names.of(resource), out));
       }
       if (graph.catalog.of(resource.resource.type()).isEmpty()) {
-        unsupported(resource.resource, out);
+        reportUnsupported(resource.resource, out);
       }
     }
     ManagedServiceModules.state(graph, names, repository, out);
@@ -182,14 +194,14 @@ public final class CloudDetector implements Detector {
     CloudWiring.state(stack, graph, names, repository, out);
   }
 
-  private static void component(
+  private static void reportComponent(
       ManagedResource resource,
       Optional<Technology> technology,
       ComponentNames names,
       EvidenceSink.Scoped out) {
     String name = names.of(resource);
     SourceLocation at = resource.resource.at();
-    ComponentType fallback =
+    ComponentType defaultType =
         resource.is(Role.STORE) ? ComponentType.DATABASE : ComponentType.SERVICE;
     ComponentType type =
         resource
@@ -198,17 +210,17 @@ public final class CloudDetector implements Detector {
             .text()
             .map(ComponentType::valueOf)
             .or(() -> technology.map(Technology::type))
-            .orElse(fallback);
-    Claim seen =
+            .orElse(defaultType);
+    Claim componentClaim =
         new Claim.ComponentSeen(
             name,
             Optional.of(type),
             technology.map(Technology::id),
             ExistenceEvidenceKind.DEPLOYED);
     if (resource.resource.isCertain()) {
-      out.stated(seen, at);
+      out.stated(componentClaim, at);
     } else {
-      out.inferred(seen, at);
+      out.inferred(componentClaim, at);
     }
     ComponentNames.endpoint(resource)
         .ifPresent(host -> out.stated(new Claim.SameAs(name, host), at));
@@ -219,11 +231,11 @@ public final class CloudDetector implements Detector {
     ManagedFacts.state(resource, name, out);
   }
 
-  private static void unsupported(Resource resource, EvidenceSink.Scoped out) {
+  private static void reportUnsupported(Resource resource, EvidenceSink.Scoped out) {
     String type = resource.type();
     SourceLocation at = resource.at();
-    Value url = resource.attributes().get("template_url");
-    if (url != null && STORE_MODULE.matcher(url.partialText()).find()) {
+    Value templateUrl = resource.attributes().get("template_url");
+    if (templateUrl != null && STORE_MODULE.matcher(templateUrl.partialText()).find()) {
       String why = " may create a store, and its template is not in the repository";
       out.stated(new Claim.Unreadable("nested stack " + resource.address() + why), at);
     }
@@ -235,7 +247,7 @@ public final class CloudDetector implements Detector {
                   + " may create a store and is not in the repository;"
                   + " run godmode download, or review the output of 'terraform show -json'"),
           at);
-    } else if (type.length() < 100
+    } else if (type.length() < MAX_TYPE_LENGTH
         && !type.startsWith("data.")
         && (STORE_TYPE.matcher(type).matches() || CloudResourcesInManifests.isOwnType(type))) {
       out.stated(new Claim.Unreadable(type + " is a store that is not supported"), at);

@@ -15,68 +15,76 @@ import java.util.Optional;
  * them.
  */
 final class CloudEntries {
+
+  /** The block of a catalog description that marks a resource as a virtual machine. */
   private static final String MACHINE = "machine";
 
   private final CloudWiring wiring;
   private final TrafficLinks links;
-  private final Map<List<ManagedResource>, String> parts = new LinkedHashMap<>();
+  private final Map<List<ManagedResource>, String> partNamesByMachines = new LinkedHashMap<>();
 
   CloudEntries(CloudWiring wiring) {
     this.wiring = wiring;
     this.links = new TrafficLinks(wiring.all(), "forwards", wiring.graph);
   }
 
-  /** Returns the machines behind the entries, with the names of their parts. */
+  /**
+   * Reports the entries, and returns the groups of machines behind them with the names of their
+   * parts.
+   */
   Map<List<ManagedResource>, String> state() {
     for (WiredResource resource : wiring.all()) {
       resource.value("entries").items().forEach(entry -> state(resource, entry));
     }
+    // A machine that no entry leads to is itself taken as an entry.
     for (ManagedResource machine : LoneMachines.in(wiring)) {
-      if (parts.keySet().stream().noneMatch(it -> it.contains(machine))) {
-        String part = parts.computeIfAbsent(List.of(machine), this::part);
+      if (partNamesByMachines.keySet().stream().noneMatch(it -> it.contains(machine))) {
+        String part = partNamesByMachines.computeIfAbsent(List.of(machine), this::reportPart);
         wiring.state(
             new Wiring.Entry(part, Wiring.EntryKind.PUBLIC, "", List.of(part)),
             machine.resource.at());
       }
     }
-    return parts;
+    return partNamesByMachines;
   }
 
   private void state(WiredResource resource, Value entry) {
     SourceLocation at = resource.managed().resource.at();
+    // The paths / and /* say nothing about the function, so its handler names it.
     Optional<String> name = text(entry, "name").filter(it -> !it.isBlank() && !it.matches("/\\*?"));
     if (name.filter(FunctionNames::isOperational).isPresent()) {
       return;
     }
-    List<ManagedResource> ends =
+    List<ManagedResource> targets =
         links.follow(
             resource.ends(entry, "to"),
             it -> isService(it) || wiring.block(it, MACHINE).isPresent());
     boolean isSchedule = text(entry, "kind").equals(Optional.of("schedule"));
     Wiring.EntryKind kind = isSchedule ? Wiring.EntryKind.SCHEDULE : Wiring.EntryKind.PUBLIC;
-    for (ManagedResource end : ends) {
-      String handler = wiring.names.of(end);
-      if (isService(end)
+    for (ManagedResource target : targets) {
+      String handler = wiring.names.of(target);
+      if (isService(target)
           && text(entry, "machines_only").isEmpty()
           && !(isSchedule && FunctionNames.isMaintenance(handler))) {
         wiring.state(new Wiring.Entry(name.orElse(handler), kind, handler, List.of()), at);
       }
     }
-    List<ManagedResource> machines = ends.stream().filter(it -> !isService(it)).toList();
+    List<ManagedResource> machines = targets.stream().filter(it -> !isService(it)).toList();
     // The machines behind a container service are only where its tasks run.
     if (!isSchedule
         && !text(entry, "services_only").equals(Optional.of("true"))
         && !machines.isEmpty()
-        && machines.size() == ends.size()
+        && machines.size() == targets.size()
         && resource.managed().resource.isCertain()
         && !isRepeated(resource)) {
-      String part = parts.computeIfAbsent(machines, this::part);
+      String part = partNamesByMachines.computeIfAbsent(machines, this::reportPart);
       wiring.state(new Wiring.Entry(name.orElse(part), kind, "", List.of(part)), at);
     }
   }
 
   /**
-   * One record for each machine of a group names its members, or shares the requests among them.
+   * Whether the resource is one of several instances of a block, such as {@code record[1]}. One
+   * record for each machine of a group only names its members, or shares the requests among them.
    */
   private static boolean isRepeated(WiredResource resource) {
     return resource.managed().resource.address().matches(".*\\[[1-9]\\d*]")
@@ -87,8 +95,11 @@ final class CloudEntries {
             .isPresent();
   }
 
-  /** The machines that share the requests of an entry are the members of one part. */
-  private String part(List<ManagedResource> resources) {
+  /**
+   * Reports the machines that share the requests of an entry as the members of one part, and
+   * returns its name.
+   */
+  private String reportPart(List<ManagedResource> resources) {
     List<WiredResource> machines =
         resources.stream().flatMap(it -> wiring.block(it, MACHINE).stream()).toList();
     SourceLocation at = resources.get(0).resource.at();

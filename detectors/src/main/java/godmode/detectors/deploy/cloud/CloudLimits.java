@@ -30,7 +30,7 @@ final class CloudLimits {
     this.links = new TrafficLinks(wiring.all(), "forwards", wiring.graph);
   }
 
-  private Optional<WiredResource> described(ManagedResource resource) {
+  private Optional<WiredResource> limitsDescription(ManagedResource resource) {
     return wiring
         .graph
         .catalog
@@ -42,28 +42,32 @@ final class CloudLimits {
   void state() {
     // A section also leads from the resource that it is of, which others address instead of it.
     for (ManagedResource resource : wiring.graph.all()) {
-      described(resource)
+      limitsDescription(resource)
           .ifPresent(
-              it ->
-                  it.value("sections")
+              description ->
+                  description
+                      .value("sections")
                       .items()
                       .forEach(
-                          section -> links.add(it.ends(section, "of"), it.ends(section, "to"))));
+                          section ->
+                              links.add(
+                                  description.ends(section, "of"),
+                                  description.ends(section, "to"))));
     }
     for (ManagedResource resource : wiring.graph.all()) {
-      Optional<WiredResource> described = described(resource);
+      Optional<WiredResource> description = limitsDescription(resource);
       if (resource.is(ManagedServiceCatalog.Role.STORE)) {
-        store(resource, described);
+        addStoreLimits(resource, description);
       } else {
-        described.ifPresent(
-            it -> it.value("sections").items().forEach(section -> section(it, section)));
+        description.ifPresent(
+            it -> it.value("sections").items().forEach(section -> addSectionLimits(it, section)));
       }
     }
     EvidenceSink.Scoped out = wiring.out.sink().of(DETECTOR, wiring.out.source());
     limits.forEach(it -> LimitedProgram.report(it, out));
   }
 
-  private void section(WiredResource resource, Value fields) {
+  private void addSectionLimits(WiredResource resource, Value fields) {
     Optional<String> program = text(fields, "program");
     if (program.isEmpty()) {
       return;
@@ -88,6 +92,7 @@ final class CloudLimits {
     // A default is cited at the resource that would have the setting.
     SourceLocation defaultsAt =
         resource.ends(fields, "of").stream().findFirst().map(it -> it.resource.at()).orElse(at);
+    // The route is cut before its first wildcard or parameter: "/api/*" becomes "/api".
     Section section =
         new Section("", "", settings, defaults, Optional.empty(), defaultsAt)
             .towards("", text(fields, "route").orElse("").replaceFirst("/?[*{$].*", ""));
@@ -99,14 +104,16 @@ final class CloudLimits {
   }
 
   /** Providers have defaults of their own, so only those count that the description gives. */
-  private void store(ManagedResource store, Optional<WiredResource> described) {
-    boolean areUpperBounds = described.flatMap(it -> it.value("upper_bounds").flag()).orElse(false);
+  private void addStoreLimits(ManagedResource store, Optional<WiredResource> description) {
+    boolean areUpperBounds =
+        description.flatMap(it -> it.value("upper_bounds").flag()).orElse(false);
     String technology = store.read("technology").value().text().orElse("");
     for (LimitedProgram program : LimitCatalog.shownBy(LimitCatalog.Sign.TECHNOLOGY, technology)) {
       Map<String, String> defaults = new HashMap<>();
-      described.ifPresent(
-          it ->
-              it.value("defaults")
+      description.ifPresent(
+          storeDescription ->
+              storeDescription
+                  .value("defaults")
                   .entries()
                   .forEach(
                       (name, value) -> value.text().ifPresent(text -> defaults.put(name, text))));
@@ -115,14 +122,14 @@ final class CloudLimits {
               "", "", ManagedSettings.of(store), defaults, Optional.empty(), store.resource.at());
       program.limits(wiring.names.of(store), section).stream()
           .filter(
-              it ->
-                  it.value().origin() != Limit.Origin.DEFAULT
-                      || defaults.containsKey(it.setting().name()))
+              limit ->
+                  limit.value().origin() != Limit.Origin.DEFAULT
+                      || defaults.containsKey(limit.setting().name()))
           .map(
-              it ->
-                  areUpperBounds && it.value().origin() == Limit.Origin.DEFAULT
-                      ? it.asUpperBound()
-                      : it)
+              limit ->
+                  areUpperBounds && limit.value().origin() == Limit.Origin.DEFAULT
+                      ? limit.asUpperBound()
+                      : limit)
           .forEach(limits::add);
     }
   }

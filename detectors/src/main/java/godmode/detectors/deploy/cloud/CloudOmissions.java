@@ -8,15 +8,22 @@ import java.util.regex.Pattern;
 
 /** Reports the parts of a stack that may hold the application or its data, and are not reviewed. */
 final class CloudOmissions {
-  private static final String SUPPORT =
+
+  /**
+   * The names of modules for networks, permissions, monitoring and other supporting infrastructure.
+   */
+  private static final String SUPPORTING_NAMES =
       "(vpc|vnet|network(ing)?|subnets?|peering|security-groups?|iam|irsa|oidc|roles?|polic(y|ies)"
           + "|acm|certificates?|kms|key-pair|secrets?(-manager)?|ssm|route53|dns|labels?|tags|naming"
           + "|cloudwatch|alarms?|alert(s|ing)|logs?|notify|budgets?|ecr|tfstate|karpenter|addons?"
           + "|project-(factory|services)|service-accounts?|pod-identity|aws-auth|waf(v2)?|bastion)";
 
-  /** The end of a name in the source of a module that runs no application and keeps no data. */
+  /**
+   * Finds such a name at the end of a segment of a module's source, as in {@code
+   * terraform-aws-modules/vpc/aws}.
+   */
   private static final Pattern SUPPORTING =
-      Pattern.compile("(?i)[/_-]" + SUPPORT + "(\\.git)?(/|$)");
+      Pattern.compile("(?i)[/_-]" + SUPPORTING_NAMES + "(\\.git)?(/|$)");
 
   private CloudOmissions() {}
 
@@ -45,6 +52,7 @@ final class CloudOmissions {
   }
 
   private static void state(Omission.Kind kind, Resource resource, CloudWiring wiring) {
+    // Instance keys such as [0] are removed, so that a block is named once.
     String name = resource.address().replaceAll("\\[[^\\]]*]", "");
     wiring.out.stated(new Claim.Omitted(kind, name), resource.at());
   }

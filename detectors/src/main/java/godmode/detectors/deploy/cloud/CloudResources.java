@@ -28,8 +28,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * States the resources of a Terraform root or a template that hold data, under the ids by which the
- * tool finds them in its state.
+ * Reports the resources of a Terraform root or a template that hold data, under the ids by which
+ * the tool finds them in its state. Comparing these between two revisions shows what a change
+ * replaces or deletes.
  */
 final class CloudResources {
   private static final String ANY_TYPE = "";
@@ -46,11 +47,15 @@ final class CloudResources {
   /** The backend, if it is known, and the folder. The state stays while one of them does. */
   private final List<String> scopes;
 
-  private final Set<String> imported = new HashSet<>();
+  private final Set<String> importedAddresses = new HashSet<>();
   private final Set<String> moveTargets = new HashSet<>();
   private final Set<String> unreadModules = new HashSet<>();
 
-  /** {@code sharedBackends} are those whose written settings do not tell two roots apart. */
+  /**
+   * Prepares the report of one stack.
+   *
+   * @param sharedBackends the backends whose configured settings do not tell two roots apart
+   */
   CloudResources(Stack stack, Set<String> sharedBackends, EvidenceSink.Scoped out) {
     this.stack = stack;
     this.state = stack.state();
@@ -64,98 +69,109 @@ final class CloudResources {
             .map(it -> UUID.nameUUIDFromBytes(it.getBytes(StandardCharsets.UTF_8)).toString());
     this.scopes = Stream.concat(backend.stream(), Stream.of("/" + stack.path())).toList();
     state.moves().forEach(it -> moveTargets.add(StateAddresses.withoutKeys(it.to())));
-    state.imported().forEach(it -> imported.add(StateAddresses.withoutKeys(it.text())));
+    state.imported().forEach(it -> importedAddresses.add(StateAddresses.withoutKeys(it.text())));
   }
 
   /** The backends that the roots of several folders name. */
   static Set<String> sharedBackends(List<Stack> stacks) {
-    Map<String, String> folders = new HashMap<>();
-    Set<String> shared = new HashSet<>();
+    Map<String, String> firstFolderByBackend = new HashMap<>();
+    Set<String> sharedBackends = new HashSet<>();
     for (Stack stack : stacks) {
       stack
           .state()
           .backend()
-          .filter(it -> !folders.computeIfAbsent(it, unused -> stack.path()).equals(stack.path()))
-          .ifPresent(shared::add);
+          .filter(
+              it ->
+                  !firstFolderByBackend
+                      .computeIfAbsent(it, unused -> stack.path())
+                      .equals(stack.path()))
+          .ifPresent(sharedBackends::add);
     }
-    return shared;
+    return sharedBackends;
   }
 
   void state(ResourceGraph graph, ComponentNames names) {
-    List<ResourceId> roots = scopes.stream().map(it -> new ResourceId("stack", it, "")).toList();
+    List<ResourceId> rootIds = scopes.stream().map(it -> new ResourceId("stack", it, "")).toList();
     stateOfStack(
-        Resource.of(roots.get(0), stack.path(), Presence.DECLARED, state.at())
-            .formerly(roots.subList(1, roots.size())));
+        Resource.of(rootIds.get(0), stack.path(), Presence.DECLARED, state.at())
+            .formerly(rootIds.subList(1, rootIds.size())));
     for (ManagedResource managed : graph.all()) {
       Optional<DataHolder> holder = DataHolder.of(managed, graph.budget);
       holder
           .filter(it -> it.isCreated().orElse(true))
-          .ifPresent(it -> stateHolder(it, names.of(managed), roots.get(0)));
+          .ifPresent(it -> stateHolder(it, names.of(managed), rootIds.get(0)));
+      // The contents of an unread module or of a nested stack are unknown.
       if (isModule(managed.resource) || managed.resource.type().endsWith("::Stack")) {
         unreadModules.add(managed.resource.address());
-        String hidden = holder.filter(DataHolder::isCataloguedModule).map(it -> it.type).orElse("");
-        range(Presence.UNREADABLE, hidden, managed.resource.address(), managed.resource.at());
+        String hiddenType =
+            holder.filter(DataHolder::isCataloguedModule).map(it -> it.type).orElse("");
+        reportRange(
+            Presence.UNREADABLE, hiddenType, managed.resource.address(), managed.resource.at());
       }
     }
     for (var disabled : stack.disabled()) {
       protect(disabled);
-      range(Presence.SWITCHED_OFF, ANY_TYPE, disabled.address(), disabled.at());
-      range(Presence.UNREADABLE, allInstances(disabled), disabled.address(), disabled.at());
+      reportRange(Presence.SWITCHED_OFF, ANY_TYPE, disabled.address(), disabled.at());
+      reportRange(Presence.UNREADABLE, allInstances(disabled), disabled.address(), disabled.at());
     }
-    stateHandling();
+    reportStateOperations();
   }
 
-  private void stateHandling() {
-    state.undetermined().forEach(it -> range(Presence.UNREADABLE, ANY_TYPE, it.text(), it.at()));
+  private void reportStateOperations() {
+    state
+        .undetermined()
+        .forEach(it -> reportRange(Presence.UNREADABLE, ANY_TYPE, it.text(), it.at()));
     for (Address forgotten : state.forgotten()) {
-      range(Presence.RELEASED, ANY_TYPE, forgotten.text(), forgotten.at());
-      leavesModule(forgotten.text(), forgotten.at());
+      reportRange(Presence.RELEASED, ANY_TYPE, forgotten.text(), forgotten.at());
+      markEnclosingModules(forgotten.text(), forgotten.at());
     }
     // A module whose source was not read before is there still, with resources of its own.
-    state.calls().forEach(it -> range(Presence.UNREADABLE, MODULE, it.text(), it.at()));
+    state.calls().forEach(it -> reportRange(Presence.UNREADABLE, MODULE, it.text(), it.at()));
+    // A Terragrunt unit applies a module from another folder.
     if (!stack.path().equals(stack.rootModule())) {
-      range(Presence.UNREADABLE, MODULE, WHOLE_UNIT, state.at());
+      reportRange(Presence.UNREADABLE, MODULE, WHOLE_UNIT, state.at());
     }
     for (StateHandling.Move move : state.moves()) {
-      leavesModule(move.from(), move.at());
+      markEnclosingModules(move.from(), move.at());
+      // A resource that moves into an unread module cannot be followed there.
       if (StateAddresses.prefixes(move.to()).stream().anyMatch(unreadModules::contains)
           && !StateAddresses.type(move.from()).equals(MODULE)) {
-        range(Presence.UNREADABLE, ANY_TYPE, move.from(), move.at());
+        reportRange(Presence.UNREADABLE, ANY_TYPE, move.from(), move.at());
       }
     }
   }
 
   /** What is taken out of a module whose source was not read may be its store. */
-  private void leavesModule(String address, SourceLocation at) {
+  private void markEnclosingModules(String address, SourceLocation at) {
     StateAddresses.prefixes(address).stream()
         .filter(it -> StateAddresses.type(it).equals(MODULE))
         .filter(it -> !it.equals(address) && !address.startsWith(it + "["))
-        .forEach(it -> range(Presence.UNREADABLE, MODULE, it, at));
+        .forEach(it -> reportRange(Presence.UNREADABLE, MODULE, it, at));
   }
 
   private void stateHolder(DataHolder holder, String component, ResourceId root) {
     var declared = holder.resource;
     String address = declared.address();
     List<ResourceId> ids = new ArrayList<>();
-    List<ResourceId> ofAllInstances = new ArrayList<>();
-    for (String name : names(address)) {
+    List<ResourceId> idsOfAllInstances = new ArrayList<>();
+    for (String name : stateNames(address)) {
       String type =
           isModule(declared)
               ? MODULE
               : holder.isInTemplate() ? declared.type() : StateAddresses.type(name);
       for (String scope : scopes) {
         ids.add(new ResourceId(type, scope, name.isEmpty() ? WHOLE_UNIT : name));
-        ofAllInstances.add(
+        idsOfAllInstances.add(
             new ResourceId(allInstances(declared), scope, StateAddresses.withoutKeys(name)));
       }
     }
     // A block with an unknown count stands for all its instances, whichever they turn out to be.
     boolean hasUnknownKeys = !declared.isCertain() && !holder.isInTemplate();
-    ids.addAll(hasUnknownKeys ? 0 : ids.size(), ofAllInstances);
+    ids.addAll(hasUnknownKeys ? 0 : ids.size(), idsOfAllInstances);
     Resource resource =
         Resource.of(ids.get(0), label(holder), Presence.DECLARED, declared.at())
             .formerly(ids.stream().distinct().skip(1).toList())
-            .prefilled(imported.contains(StateAddresses.withoutKeys(address)))
+            .prefilled(importedAddresses.contains(StateAddresses.withoutKeys(address)))
             .transferable();
     String owner = component.isEmpty() ? address : component;
     DataHolderFields fields = new DataHolderFields(holder);
@@ -175,11 +191,14 @@ final class CloudResources {
     protect(declared);
     if (holder.isInTemplate()) {
       // SAM turns some types into others, so a logical id with another type may be the same.
-      range(Presence.UNREADABLE, ANY_TYPE, address, declared.at());
+      reportRange(Presence.UNREADABLE, ANY_TYPE, address, declared.at());
     }
   }
 
-  /** Instances get other keys between {@code count} and {@code for_each}, even unknown ones. */
+  /**
+   * Returns the use of {@code count} or {@code for_each} as a field, unless a moved block covers
+   * the resource. Switching between them gives the instances other keys, even unknown ones.
+   */
   private Optional<Field> repetition(godmode.formats.terraform.Resource declared) {
     String because =
         "its instances get other addresses, and without moved blocks, those that exist are deleted";
@@ -188,9 +207,12 @@ final class CloudResources {
     return Optional.ofNullable(declared.lifecycle().get("repetition"))
         .filter(it -> !moveTargets.contains(StateAddresses.withoutKeys(declared.address())))
         .map(
-            it ->
+            metaArgument ->
                 new Field(
-                    "the meta-argument", FieldValue.of(it.partialText()), rule, it.span().start()));
+                    "the meta-argument",
+                    FieldValue.of(metaArgument.partialText()),
+                    rule,
+                    metaArgument.span().start()));
   }
 
   private String label(DataHolder holder) {
@@ -198,7 +220,7 @@ final class CloudResources {
     if (holder.isInTemplate()) {
       return "the " + holder.type + " " + address;
     } else if (!isModule(holder.resource)) {
-      return names(address).get(0);
+      return stateNames(address).get(0);
     }
     String store = holder.isCataloguedModule() ? holder.type : "store";
     return "the " + store + " of " + (address.equals(state.wrapper()) ? "this unit" : address);
@@ -209,6 +231,7 @@ final class CloudResources {
     DataHolderDeletion.preventedDestruction(declared)
         .ifPresent(
             refusal -> {
+              // Removes the last instance key, as in aws_db_instance.main[0].
               String block = declared.address().replaceFirst("\\[[^\\[]*+$", "");
               for (ResourceId id : ids(ANY_TYPE, block)) {
                 stateOfStack(
@@ -218,27 +241,32 @@ final class CloudResources {
             });
   }
 
-  private void range(Presence presence, String type, String address, SourceLocation at) {
+  /** Reports the presence of everything at or below an address. */
+  private void reportRange(Presence presence, String type, String address, SourceLocation at) {
     ids(type, address).forEach(id -> stateOfStack(Resource.of(id, address, presence, at)));
   }
 
   private List<ResourceId> ids(String type, String address) {
-    return names(address).stream()
+    return stateNames(address).stream()
         .flatMap(name -> scopes.stream().map(scope -> new ResourceId(type, scope, name)))
         .toList();
   }
 
   /** The address as the state has it, and then those that lead to it. */
-  private List<String> names(String address) {
+  private List<String> stateNames(String address) {
     if (state.kind() == StateHandling.Kind.TEMPLATE) {
       return List.of(address);
     }
+    // The state of a Terragrunt unit lacks the call that stands for its source, so that prefix is
+    // removed.
     String wrapper = state.wrapper();
     return addresses.leadingTo(address).stream()
         .filter(it -> wrapper.isEmpty() || it.equals(wrapper) || it.startsWith(wrapper + "."))
         .map(
-            it ->
-                wrapper.isEmpty() ? it : it.substring(Math.min(it.length(), wrapper.length() + 1)))
+            name ->
+                wrapper.isEmpty()
+                    ? name
+                    : name.substring(Math.min(name.length(), wrapper.length() + 1)))
         .toList();
   }
 

@@ -15,11 +15,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Converts Kubernetes objects that order a store from a cloud provider to resources. Their type is
- * {@code group/Kind}, and their arguments are the fields of the spec in snake case.
+ * Converts Kubernetes objects that order a store from a cloud provider to resources like those of
+ * Terraform. Their type is {@code group/Kind}, and their arguments are the fields of the spec in
+ * snake case.
  */
 final class CloudResourcesInManifests {
-  /** Config Connector, AWS Controllers for Kubernetes, Crossplane, and providers' own operators. */
+
+  /**
+   * Matches the store types of Config Connector, AWS Controllers for Kubernetes, Crossplane and
+   * providers' own operators, such as {@code rds.services.k8s.aws/DBInstance}.
+   */
   private static final Pattern STORE =
       Pattern.compile(
           "databases\\.digitalocean\\.com/DatabaseCluster"
@@ -30,6 +35,7 @@ final class CloudResourcesInManifests {
               + "/((DB|RDS|Database|CloudSQL)?(Instance|Cluster)|ReplicationGroup|Table|Bucket)"
               + "|aiven\\.io/(PostgreSQL|MySQL|Redis|Valkey|Kafka|OpenSearch)");
 
+  /** Matches the word boundary in {@code engineVersion}. */
   private static final Pattern WORD_BREAK = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
 
   private CloudResourcesInManifests() {}

@@ -23,16 +23,17 @@ final class CloudWiring {
   final ComponentNames names;
   final EvidenceSink.Scoped out;
 
-  private final Map<ManagedResource, WiredResource> wired = new LinkedHashMap<>();
-  private final Set<String> taken = new HashSet<>();
+  private final Map<ManagedResource, WiredResource> descriptionsByResource = new LinkedHashMap<>();
+  private final Set<String> takenNames = new HashSet<>();
 
   private CloudWiring(ResourceGraph graph, ComponentNames names, EvidenceSink.Scoped out) {
     this.graph = graph;
     this.names = names;
     this.out = out;
     for (ManagedResource resource : graph.all()) {
-      WiredResource.of(resource, graph).ifPresent(it -> wired.put(resource, it));
-      taken.add(names.of(resource).replaceFirst("^.*[:/]", "").toLowerCase(Locale.ROOT));
+      WiredResource.of(resource, graph).ifPresent(it -> descriptionsByResource.put(resource, it));
+      // A generated name such as cloud:stack/db is shown by its last segment.
+      takenNames.add(names.of(resource).replaceFirst("^.*[:/]", "").toLowerCase(Locale.ROOT));
     }
   }
 
@@ -56,25 +57,29 @@ final class CloudWiring {
   }
 
   Collection<WiredResource> all() {
-    return wired.values();
+    return descriptionsByResource.values();
   }
 
   /** A block of the description of a resource, such as {@code nat}. */
   Optional<WiredResource> block(ManagedResource resource, String type) {
-    return Optional.ofNullable(wired.get(resource)).flatMap(it -> it.block(type));
+    return Optional.ofNullable(descriptionsByResource.get(resource)).flatMap(it -> it.block(type));
   }
 
   /** A name for a part that no component or other part of the stack has. */
   String newName(String wanted) {
     String name = wanted;
-    for (int i = 2; !taken.add(name); i++) {
+    for (int i = 2; !takenNames.add(name); i++) {
       name = wanted + "-" + i;
     }
     return name;
   }
 
-  /** Its label and kind, because a container is often named like the machine that it runs on. */
+  /**
+   * Returns a resource's label with its kind, such as {@code web-vm}, because a container is often
+   * named like the machine that it runs on.
+   */
   String label(ManagedResource resource, String kind) {
+    // A generic label such as "app-service" is replaced by the kind.
     String label = names.label(resource).replaceFirst("^(.*-)?service$", kind);
     return label.contains(kind) ? label : label + "-" + kind;
   }
