@@ -109,8 +109,7 @@ final class InitCommand implements Callable<Integer> {
         WrappedMessage.paragraph(
             dryRun
                 ? "Nothing was written (--dry-run)."
-                : "Commit these files. From now on 'godmode distributed --validate' fails only on"
-                    + " new findings.",
+                : "Commit these files. From now on 'godmode check' fails only on new findings.",
             context.columns()));
     return ExitCode.OK.value();
   }

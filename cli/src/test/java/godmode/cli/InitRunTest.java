@@ -72,8 +72,7 @@ class InitRunTest {
                           base=$(git merge-base HEAD origin/main)
                           godmode distributed . --validate --no-input --since $base
 
-            Commit these files. From now on 'godmode distributed --validate' fails only on
-            new findings.
+            Commit these files. From now on 'godmode check' fails only on new findings.
             """);
     assertThat(files()).containsExactly(BASELINE, CONFIG, "compose.yaml");
     Repository.Run green = shop.validateInCi("--fail-on", "warning");
