@@ -95,7 +95,7 @@ class MermaidTest {
 
   @Test
   void every_diagram_that_we_keep_is_drawn() throws IOException {
-    List<String> found = new ArrayList<>();
+    List<String> found = new ArrayList<>(diagrams(Files.readString(Path.of("../ARCHITECTURE.md"))));
     for (Path root : List.of(Path.of("expected"), Path.of("../docs"))) {
       SortedMap<String, String> texts = Tree.texts(root);
       texts.forEach(

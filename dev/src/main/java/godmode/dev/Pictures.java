@@ -1,0 +1,108 @@
+package godmode.dev;
+
+import godmode.cli.Godmode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes the pictures in {@code docs/images} from what godmode prints for the sample {@code
+ * tickets}. The picture of the HTML report needs {@code chromium} on the {@code PATH}.
+ */
+public final class Pictures {
+  static final Path FOLDER = Path.of("docs/images");
+  static final String TERMINAL = "failures.svg";
+  private static final String REPORT = "report.png";
+  private static final String SAMPLE = "samples/tickets";
+  private static final int SECONDS_MAX = 120;
+
+  /**
+   * Shows the unchanged report in a frame, and does what a reader would: it selects the fault "a
+   * node fails" and scrolls to the diagram. The report's own policy allows no added script.
+   */
+  private static final String VIEWER =
+      """
+      <!doctype html>
+      <style>
+        body { margin: 0 }
+        iframe { position: fixed; width: 100%; height: 100%; box-sizing: border-box; border: 1px solid #d1d9e0 }
+      </style>
+      <iframe src="report.html" onload="
+        const report = this.contentDocument;
+        report.querySelector('button[data-key=fault-node]').click();
+        report.activeElement.blur();
+        report.getElementById('topology').scrollIntoView({behavior: 'instant'});
+      "></iframe>
+      """;
+
+  private Pictures() {}
+
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    Path root = Path.of("");
+    Files.createDirectories(FOLDER);
+    Files.writeString(FOLDER.resolve(TERMINAL), terminal(root));
+    screenshot(printed("check", SAMPLE, "--format=html"), FOLDER.resolve(REPORT));
+    for (String name : List.of(TERMINAL, REPORT)) {
+      Path picture = FOLDER.resolve(name);
+      System.out.println(picture + ": " + Files.size(picture) + " bytes");
+    }
+  }
+
+  /** The failures of the sample in the checkout at {@code root}, as a terminal shows them. */
+  static String terminal(Path root) {
+    return TerminalPicture.svg(
+        "./godmode failures " + SAMPLE,
+        printed("failures", root.resolve(SAMPLE).toString(), "--color=always"));
+  }
+
+  private static String printed(String... arguments) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    Godmode.RunContext context =
+        new Godmode.RunContext(Clock.systemUTC(), false, false, "", TerminalPicture.COLUMNS, false);
+    if (Godmode.run(new PrintWriter(out), new PrintWriter(err), context, arguments) != 0) {
+      throw new IllegalStateException("godmode " + String.join(" ", arguments) + " failed: " + err);
+    }
+    return out.toString();
+  }
+
+  private static void screenshot(String report, Path picture)
+      throws IOException, InterruptedException {
+    Path folder = Files.createDirectories(Path.of("dev/target/pictures").toAbsolutePath());
+    Files.writeString(folder.resolve("report.html"), report);
+    Path viewer = Files.writeString(folder.resolve("viewer.html"), VIEWER);
+    Path log = folder.resolve("chromium.log");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "chromium",
+                "--headless",
+                "--disable-gpu",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--host-resolver-rules=MAP * ~NOTFOUND",
+                "--user-data-dir=" + folder.resolve("profile"),
+                "--allow-file-access-from-files", // lets the viewer reach into its frame
+                "--hide-scrollbars",
+                "--window-size=1100,552",
+                "--force-device-scale-factor=1.5",
+                "--screenshot=" + picture.toAbsolutePath(),
+                viewer.toUri().toString()));
+    if ("root".equals(System.getProperty("user.name"))) {
+      command.add("--no-sandbox"); // Chromium does not start as root with its sandbox
+    }
+    Process chromium =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    if (!chromium.waitFor(SECONDS_MAX, TimeUnit.SECONDS) || chromium.exitValue() != 0) {
+      chromium.destroy();
+      throw new IOException("Chromium took no screenshot; see " + log);
+    }
+  }
+}
