@@ -21,25 +21,35 @@ import java.util.stream.Stream;
  * and otherwise after their addresses.
  */
 final class ComponentNames {
-  private static final Set<String> GENERIC =
+  private static final Set<String> GENERIC_LABELS =
       Set.of("this", "main", "default", "self", "example", "instance", "cluster");
-  private static final Set<String> STORAGE = Set.of("s3", "cloud-storage");
-  private static final Pattern STEP = Pattern.compile("([\\w-]++)(?:\\[\"?([^]\"]*+)\"?])?");
+  private static final Set<String> OBJECT_STORES = Set.of("s3", "cloud-storage");
 
+  /**
+   * Matches one step of an address, such as {@code orders["eu"]}: group 1 is the name and group 2
+   * the key.
+   */
+  private static final Pattern ADDRESS_STEP =
+      Pattern.compile("([\\w-]++)(?:\\[\"?([^]\"]*+)\"?])?");
+
+  /**
+   * Matches the breaks between words, as in {@code ordersDb}, {@code DBInstance} and {@code
+   * orders.db}.
+   */
   private static final Pattern WORD_BREAK =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})|[^\\w-]+");
 
   private final Map<ManagedResource, String> names = new HashMap<>();
-  private final Set<String> taken = new HashSet<>();
+  private final Set<String> takenNames = new HashSet<>();
 
   ComponentNames(Stack stack, ResourceGraph graph) {
-    graph.all(Role.SERVICE).forEach(service -> names.put(service, unique(service)));
+    graph.all(Role.SERVICE).forEach(service -> names.put(service, uniqueName(service)));
     // A colon keeps a store apart from a container or a module of the same name.
     String prefix = "cloud:" + EnvironmentFromStackPath.withoutEnvironment(stack.path());
     // Buckets, and stores that are only suspected, take no name from the others.
     graph.all(Role.STORE).stream()
         .sorted(Comparator.comparing(it -> it.isUnreadModule() || isStorage(it)))
-        .forEachOrdered(store -> names.put(store, prefix + unique(store)));
+        .forEachOrdered(store -> names.put(store, prefix + uniqueName(store)));
   }
 
   /** The name in claims. */
@@ -50,28 +60,31 @@ final class ComponentNames {
   /** The name under which a host such as {@code ledger.c1.eu-west-1.rds.amazonaws.com} finds it. */
   static Optional<String> endpoint(ManagedResource store) {
     Optional<String> domain = store.read("domain").value().text();
-    return domain.flatMap(end -> written(store).map(name -> "endpoint:" + name + "." + end));
+    return domain.flatMap(
+        domainSuffix -> writtenName(store).map(name -> "endpoint:" + name + "." + domainSuffix));
   }
 
-  private static Optional<String> written(ManagedResource component) {
+  private static Optional<String> writtenName(ManagedResource component) {
     return component
         .argument("name")
         .text()
+        // Only a value that is usable as a name counts: a letter or digit, then word characters,
+        // dots or hyphens.
         .filter(name -> name.matches("\\p{Alnum}[\\w.-]{0,254}"));
   }
 
   private static boolean isStorage(ManagedResource component) {
-    return component.read("technology").value().text().filter(STORAGE::contains).isPresent();
+    return component.read("technology").value().text().filter(OBJECT_STORES::contains).isPresent();
   }
 
-  private String unique(ManagedResource component) {
+  private String uniqueName(ManagedResource component) {
     String noun = component.read("noun").value().text().orElse("service");
     // A bucket is often labelled like the service or the database that it belongs to.
     String label = label(component);
     boolean needsNoun = isStorage(component) && !label.contains(noun);
-    String name = written(component).orElse(needsNoun ? label + "-" + noun : label);
+    String name = writtenName(component).orElse(needsNoun ? label + "-" + noun : label);
     return Stream.of(name, name + "-" + noun, name + "-" + label)
-        .filter(candidate -> taken.add(candidate.toLowerCase(Locale.ROOT)))
+        .filter(candidate -> takenNames.add(candidate.toLowerCase(Locale.ROOT)))
         .findFirst()
         .orElseGet(() -> name + "-" + names.size());
   }
@@ -80,18 +93,22 @@ final class ComponentNames {
   String label(ManagedResource component) {
     String type = component.resource.type();
     List<String> words = new ArrayList<>();
-    STEP.matcher(component.resource.writtenAddress())
+    ADDRESS_STEP
+        .matcher(component.resource.writtenAddress())
         .results()
         .flatMap(step -> Stream.of(step.group(1), step.group(2)))
         .filter(word -> word != null && !word.equals("module") && !word.equals(type))
         .map(word -> WORD_BREAK.matcher(word).replaceAll("-").toLowerCase(Locale.ROOT))
-        .filter(word -> !GENERIC.contains(word) && !word.equals("0") && !words.contains(word))
+        // Index 0 comes from a count that only switches the resource on.
+        .filter(
+            word -> !GENERIC_LABELS.contains(word) && !word.equals("0") && !words.contains(word))
         .forEachOrdered(words::add);
     if (!words.isEmpty()) {
       return String.join("-", words);
     }
     String folder = RepositoryPath.name(RepositoryPath.folder(component.resource.at().file()));
     String noun = component.read("noun").value().text().orElse("service");
+    // A folder that only names an environment, such as "prod", says nothing about the component.
     return folder.matches("[\\w-]+")
             && !EnvironmentFromStackPath.withoutEnvironment(folder).isEmpty()
         ? folder + "-" + noun

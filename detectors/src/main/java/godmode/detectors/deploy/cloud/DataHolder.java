@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A resource that can hold data, or the call of a published module that stands for one. */
+/**
+ * A resource that can hold data, or the call of a published module that stands for one. It
+ * evaluates the resource's description in the {@link DataHolderCatalog} against the arguments in
+ * the files.
+ */
 final class DataHolder {
   /** The description of each store that has none of its own. */
   private static final String OTHER_STORE = "other store";
@@ -30,7 +34,7 @@ final class DataHolder {
   private final Optional<Body> module;
 
   /** The input of the module for each argument that it passes on. */
-  private final Map<String, String> inputs = new HashMap<>();
+  private final Map<String, String> inputsByArgument = new HashMap<>();
 
   private final EvaluationBudget budget;
 
@@ -45,9 +49,13 @@ final class DataHolder {
     this.description = description;
     this.module = module;
     this.budget = budget;
-    for (Body call : module.stream().toList()) {
-      read(call, "inputs").items().forEach(it -> inputs.put(it.partialText(), it.partialText()));
-      read(call, "renamed").entries().forEach((name, it) -> inputs.put(name, it.partialText()));
+    for (Body moduleDescription : module.stream().toList()) {
+      read(moduleDescription, "inputs")
+          .items()
+          .forEach(it -> inputsByArgument.put(it.partialText(), it.partialText()));
+      read(moduleDescription, "renamed")
+          .entries()
+          .forEach((name, it) -> inputsByArgument.put(name, it.partialText()));
     }
   }
 
@@ -96,7 +104,9 @@ final class DataHolder {
 
   /** The name under which the user sets an argument; empty if its module does not pass it on. */
   Optional<String> writtenName(String argument) {
-    return module.isEmpty() ? Optional.of(argument) : Optional.ofNullable(inputs.get(argument));
+    return module.isEmpty()
+        ? Optional.of(argument)
+        : Optional.ofNullable(inputsByArgument.get(argument));
   }
 
   /** What its module passes for an argument if the input is not set; empty if that is not known. */
@@ -106,6 +116,7 @@ final class DataHolder {
 
   /** What the service chooses for an argument that is not set, if that is known. */
   Optional<Value> serviceDefault(String argument) {
+    // A resource without a region of its own has that of its provider.
     return argument.equals("region")
         ? Optional.ofNullable(resource.lifecycle().get("provider_region"))
         : entry(description, "unset", argument).filter(it -> it.text().isPresent());
@@ -130,21 +141,22 @@ final class DataHolder {
     }
     String[] path =
         (isInTemplate() ? TemplateStack.inSnakeCase(name.get()) : name.get()).split("\\.", -1);
-    List<Value> found = new ArrayList<>();
-    collect(resource.attributes().get(path[0]), path, 1, found);
-    return found;
+    List<Value> values = new ArrayList<>();
+    collect(resource.attributes().get(path[0]), path, 1, values);
+    return values;
   }
 
-  private void collect(@Nullable Value value, String[] path, int next, List<Value> found) {
+  private void collect(@Nullable Value value, String[] path, int pathIndex, List<Value> values) {
     budget.spend(1);
     if (value == null || isUnset(value)) {
       return;
-    } else if (next == path.length || !value.isKnown()) {
-      found.add(value);
+    } else if (pathIndex == path.length || !value.isKnown()) {
+      // An unknown block may hold the argument, so it stands in for the value.
+      values.add(value);
     } else if (value.isList()) {
-      value.items().forEach(block -> collect(block, path, next, found));
+      value.items().forEach(block -> collect(block, path, pathIndex, values));
     } else {
-      collect(value.entries().get(path[next]), path, next + 1, found);
+      collect(value.entries().get(path[pathIndex]), path, pathIndex + 1, values);
     }
   }
 
@@ -156,7 +168,7 @@ final class DataHolder {
         || (value.isMap() && value.entries().isEmpty() && !value.isOfResource());
   }
 
-  /** An attribute of a block of the catalog; null if the block has none. */
+  /** Evaluates an attribute of a block of the catalog; the null value if the block has none. */
   Value read(Body block, String attribute) {
     return block.attribute(attribute).map(it -> evaluate(it, true)).orElseGet(this::nothing);
   }
@@ -185,6 +197,8 @@ final class DataHolder {
 
           @Override
           public Optional<Value> call(String function, List<Value> arguments, Span at) {
+            // The catalog adds two functions: or(x, y) gives y if x is null, and set(x) is true
+            // unless x is null.
             return Optional.ofNullable(
                 switch (function) {
                   case "or" -> arguments.get(arguments.get(0).isNull() ? 1 : 0);

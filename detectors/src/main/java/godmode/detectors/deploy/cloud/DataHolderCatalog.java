@@ -23,6 +23,7 @@ final class DataHolderCatalog {
    */
   record Replacement(String argument, String changes, String unset) {}
 
+  /** Holds the catalog, so that it is parsed only when it is first used. */
   private static final class Shipped {
     static final DataHolderCatalog CATALOG = new DataHolderCatalog();
 
@@ -34,9 +35,9 @@ final class DataHolderCatalog {
     }
   }
 
-  private final Map<String, List<Body.Block>> holders = new HashMap<>();
-  private final Map<String, Body> modules = new HashMap<>();
-  private final Map<String, List<Replacement>> replacements = new HashMap<>();
+  private final Map<String, List<Body.Block>> blocksByType = new HashMap<>();
+  private final Map<String, Body> modulesBySource = new HashMap<>();
+  private final Map<String, List<Replacement>> replacementsByType = new HashMap<>();
 
   /** The catalog, parsed when it is first asked for. */
   static DataHolderCatalog shipped() {
@@ -47,18 +48,19 @@ final class DataHolderCatalog {
     for (Body.Block block : ManagedServiceCatalog.parse(name, text).blocks()) {
       for (String type : block.labels()) {
         if (block.type().equals("module")) {
-          modules.put(type, block.body());
+          modulesBySource.put(type, block.body());
         } else {
-          holders.computeIfAbsent(type, unused -> new ArrayList<>()).add(block);
+          blocksByType.computeIfAbsent(type, unused -> new ArrayList<>()).add(block);
         }
       }
     }
   }
 
+  /** Reads a table with the columns type, argument, changes and, optionally, unset. */
   private void addTable(String text) {
     for (String line : text.lines().filter(it -> !it.startsWith("#")).toList()) {
       String[] cells = line.split("\t", -1);
-      replacements
+      replacementsByType
           .computeIfAbsent(cells[0], unused -> new ArrayList<>())
           .add(new Replacement(cells[1], cells[2], cells.length > 3 ? cells[3] : ""));
     }
@@ -66,19 +68,19 @@ final class DataHolderCatalog {
 
   /** All blocks about a resource type as one; empty if it is not known to hold data. */
   Optional<Body> holder(String type) {
-    return Optional.ofNullable(holders.get(type))
+    return Optional.ofNullable(blocksByType.get(type))
         .map(
-            all ->
+            blocks ->
                 new Body(
-                    all.stream().flatMap(it -> it.body().attributes().stream()).toList(),
-                    all.stream().flatMap(it -> it.body().blocks().stream()).toList()));
+                    blocks.stream().flatMap(it -> it.body().attributes().stream()).toList(),
+                    blocks.stream().flatMap(it -> it.body().blocks().stream()).toList()));
   }
 
   Optional<Body> module(String source) {
-    return Optional.ofNullable(modules.get(source));
+    return Optional.ofNullable(modulesBySource.get(source));
   }
 
   List<Replacement> replacements(String type) {
-    return replacements.getOrDefault(type, List.of());
+    return replacementsByType.getOrDefault(type, List.of());
   }
 }

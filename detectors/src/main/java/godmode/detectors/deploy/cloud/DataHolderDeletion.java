@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** What becomes of the data in a holder that Terraform or CloudFormation no longer needs. */
 record DataHolderDeletion(DataHolder holder) {
-  private static final Set<String> OUTCOMES = Set.of("refused", "kept", "deleted");
+  private static final Set<String> OUTCOME_BLOCKS = Set.of("refused", "kept", "deleted");
 
   private static final List<String> TERRAFORM_STEPS =
       List.of(
@@ -29,7 +29,11 @@ record DataHolderDeletion(DataHolder holder) {
           "To keep it without managing it, deploy it with DeletionPolicy: Retain, and remove it in a later change.",
           "To delete it on purpose, first save its data and switch its clients to another store.");
 
-  /** {@code applier} is the root or template, without which nothing is deleted. */
+  /**
+   * Returns what a removal and a replacement do to the data.
+   *
+   * @param applier the root module or template, without which nothing is deleted
+   */
   Deletion of(Optional<ResourceId> applier) {
     if (!holder.isInTemplate()) {
       boolean isForgotten = !lifecycle("destroy").flag().orElse(true);
@@ -37,9 +41,9 @@ record DataHolderDeletion(DataHolder holder) {
           isForgotten ? fate(Outcome.KEPT, "its lifecycle has destroy = false", true) : byService();
       return new Deletion(fate, fate, applier).withVeto(preventedDestruction(holder.resource));
     }
-    String byDefault = holder.text(holder.description, "deletion_policy");
+    String defaultPolicy = holder.text(holder.description, "deletion_policy");
     return new Deletion(
-            byPolicy("DeletionPolicy", lifecycle("deletion_policy"), byDefault),
+            byPolicy("DeletionPolicy", lifecycle("deletion_policy"), defaultPolicy),
             byPolicy("UpdateReplacePolicy", lifecycle("update_replace_policy"), ""),
             applier)
         .withVeto(retention());
@@ -72,42 +76,46 @@ record DataHolderDeletion(DataHolder holder) {
     return holder.resource.lifecycle().getOrDefault(setting, holder.nothing());
   }
 
-  private Fate byPolicy(String name, Value written, String byDefault) {
-    String policy = written.text().orElse(byDefault);
+  private Fate byPolicy(String policyName, Value written, String defaultPolicy) {
+    String policy = written.text().orElse(defaultPolicy);
     if (!written.isKnown()) {
-      return fate(Outcome.UNKNOWN, "its " + name + " is unknown", false, written);
+      return fate(Outcome.UNKNOWN, "its " + policyName + " is unknown", false, written);
     } else if (policy.startsWith("Retain")) {
-      return fate(Outcome.KEPT, "its " + name + " retains the old one", true, written);
+      // The prefix covers both Retain and RetainExceptOnCreate.
+      return fate(Outcome.KEPT, "its " + policyName + " retains the old one", true, written);
     }
-    Fate byService = byService();
-    if (byService.outcome() != Outcome.DELETED) {
-      return byService;
+    Fate serviceFate = byService();
+    // A protection of the service itself applies whatever the policy is.
+    if (serviceFate.outcome() != Outcome.DELETED) {
+      return serviceFate;
     }
     boolean takesSnapshot =
         policy.equals("Snapshot")
             && holder.read(holder.description, "has_snapshots").flag().orElse(false);
-    String because = takesSnapshot ? "only a final snapshot remains" : "no " + name + " retains it";
-    return fate(Outcome.DELETED, because, byService.isCertain(), written);
+    String because =
+        takesSnapshot ? "only a final snapshot remains" : "no " + policyName + " retains it";
+    return fate(Outcome.DELETED, because, serviceFate.isCertain(), written);
   }
 
   /** The first outcome in the description whose condition holds. */
   private Fate byService() {
     boolean isCertain = true;
     for (Body.Block block : holder.description.blocks()) {
-      if (OUTCOMES.contains(block.type())) {
-        Value when = holder.read(block.body(), "when");
-        Optional<Boolean> holds = when.isNull() ? Optional.of(false) : when.flag();
-        if (holds.orElse(false)) {
+      if (OUTCOME_BLOCKS.contains(block.type())) {
+        Value condition = holder.read(block.body(), "when");
+        Optional<Boolean> conditionHolds =
+            condition.isNull() ? Optional.of(false) : condition.flag();
+        if (conditionHolds.orElse(false)) {
           return fate(
               Outcome.valueOf(block.type().toUpperCase(Locale.ROOT)),
               holder.text(block.body(), "because"),
               isCertain && holder.read(block.body(), "certain").flag().orElse(true),
-              when);
-        } else if (holds.isEmpty() && block.type().equals("kept")) {
-          return fate(Outcome.UNKNOWN, when.reason(), false);
+              condition);
+        } else if (conditionHolds.isEmpty() && block.type().equals("kept")) {
+          return fate(Outcome.UNKNOWN, condition.reason(), false);
         }
         // A protection that may be on leaves a deletion or a refusal, and both are findings.
-        isCertain &= holds.isPresent() || block.type().equals("deleted");
+        isCertain &= conditionHolds.isPresent() || block.type().equals("deleted");
       }
     }
     return fate(Outcome.DELETED, "", isCertain);
@@ -118,7 +126,7 @@ record DataHolderDeletion(DataHolder holder) {
         List.of(causes).stream()
             .filter(it -> !it.isNull())
             .map(it -> it.span().start())
-            .filter(at -> !ManagedServiceCatalog.contains(at))
+            .filter(location -> !ManagedServiceCatalog.contains(location))
             .toList();
     return new Fate(
         outcome,

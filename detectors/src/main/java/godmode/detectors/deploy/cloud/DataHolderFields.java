@@ -21,19 +21,23 @@ import java.util.stream.Stream;
 
 /** The arguments of a data holder that are not changed in place, each with its rule. */
 record DataHolderFields(DataHolder holder) {
+
+  /**
+   * Matches the first letter of each word in snake case as group 1, with the underscore before it.
+   */
   private static final Pattern WORD_START = Pattern.compile("(?:^|_)(\\w)");
 
   List<Field> all() {
     List<Field> fields = new ArrayList<>();
-    List<String> inPlace =
+    List<String> inPlaceArguments =
         holder.read(holder.description, "in_place").items().stream()
             .map(Value::partialText)
             .toList();
     for (Replacement row : DataHolderCatalog.shipped().replacements(holder.type)) {
       holder
           .writtenName(row.argument())
-          .filter(name -> !inPlace.contains(name))
-          .ifPresent(name -> fields.add(replacing(name, row, holder.written(row.argument()))));
+          .filter(name -> !inPlaceArguments.contains(name))
+          .ifPresent(name -> fields.add(replacingField(name, row, holder.written(row.argument()))));
     }
     for (Body.Block rule : holder.description.blocks("change")) {
       String argument = rule.label(0);
@@ -42,7 +46,7 @@ record DataHolderFields(DataHolder holder) {
           .ifPresent(
               name ->
                   fields.add(
-                      described(
+                      describedField(
                           holder.isInTemplate() ? inPascalCase(name) : name,
                           argument,
                           rule.body())));
@@ -81,13 +85,14 @@ record DataHolderFields(DataHolder holder) {
     if (argument.isEmpty() || !value.isKnown()) {
       return Optional.empty();
     }
+    // The advised value is written in the catalog, so it is moved to the resource's own location.
     List<Value> written = List.of(value.relocated(span -> true, holder.nothing().span()));
     for (Replacement row : DataHolderCatalog.shipped().replacements(holder.type)) {
       if (row.argument().equals(argument)) {
         return holder
             .writtenName(argument)
             .filter(it -> !isIgnored(argument))
-            .map(name -> replacing(name, row, written));
+            .map(name -> replacingField(name, row, written));
       }
     }
     FieldRule inPlace = FieldRule.of(Behavior.IN_PLACE, "", List.of());
@@ -95,34 +100,40 @@ record DataHolderFields(DataHolder holder) {
         new Field(argument, FieldValue.of(value.partialText()), inPlace, holder.resource.at()));
   }
 
-  private Field replacing(String name, Replacement row, List<Value> written) {
+  /**
+   * Builds the field for a row of the replacement table, whose columns {@link Replacement}
+   * explains.
+   */
+  private Field replacingField(String name, Replacement row, List<Value> written) {
     FieldValue value = ArgumentValues.of(holder.type, row.argument(), written);
-    boolean isKept = row.unset().equals("kept");
+    boolean keepsValueIfUnset = row.unset().equals("kept");
     Behavior behavior = row.changes().equals("some") ? Behavior.MAY_REPLACE : Behavior.REPLACE;
     if (holder.isCataloguedModule() && holder.moduleDefault(row.argument()).isEmpty()) {
-      isKept = true; // The default of an input can differ between the versions of a module.
+      keepsValueIfUnset =
+          true; // The default of an input can differ between the versions of a module.
     } else if (row.unset().equals("kept without block") && lacksBlockOf(row.argument())) {
       value = FieldValue.unknown("chosen by the service");
       behavior = Behavior.IN_PLACE;
     } else if (written.isEmpty()) {
-      Optional<Value> byService = holder.serviceDefault(row.argument());
-      Optional<Value> unset =
+      Optional<Value> serviceDefault = holder.serviceDefault(row.argument());
+      Optional<Value> defaultValue =
           holder
               .moduleDefault(row.argument())
               .filter(it -> !it.isNull())
-              .or(() -> byService)
+              .or(() -> serviceDefault)
               .or(() -> providerDefault(row));
-      value = ArgumentValues.of(holder.type, row.argument(), unset.stream().toList());
-      if (isKept && !holder.isInTemplate()) {
+      value = ArgumentValues.of(holder.type, row.argument(), defaultValue.stream().toList());
+      // Terraform leaves the service's value alone if the argument is not written.
+      if (keepsValueIfUnset && !holder.isInTemplate()) {
         behavior = Behavior.IN_PLACE;
-      } else if (isKept && unset.isEmpty()) {
+      } else if (keepsValueIfUnset && defaultValue.isEmpty()) {
         value = FieldValue.unknown(""); // CloudFormation goes back to a default that is not known.
       }
     }
     if (written.isEmpty() && !holder.holdsData()) {
       value = new FieldValue("", value.compared(), false); // A replica takes it from its source.
     }
-    isKept &= !staysEmpty(row.argument());
+    keepsValueIfUnset &= !staysEmpty(row.argument());
     Trigger trigger =
         switch (row.changes()) {
           case "decrease" -> Trigger.DECREASE;
@@ -131,10 +142,12 @@ record DataHolderFields(DataHolder holder) {
           case "unset" -> Trigger.REMOVAL;
           default -> Trigger.ANY;
         };
+    // Only adding or removing the argument replaces the resource, so all written values compare as
+    // equal.
     if (row.changes().equals("presence") && !written.isEmpty()) {
       value = FieldValue.of(value.shown(), "set");
     }
-    FieldRule rule = new FieldRule(behavior, trigger, isKept, "", replacementSteps());
+    FieldRule rule = new FieldRule(behavior, trigger, keepsValueIfUnset, "", replacementSteps());
     if (row.changes().contains(">") && value.isKnown()) {
       rule = onlyFromListedValues(rule, row, value);
     }
@@ -157,14 +170,20 @@ record DataHolderFields(DataHolder holder) {
         .map(it -> Value.of(holder.nothing().span(), it.substring(1)));
   }
 
+  /**
+   * Limits a rule to the changes that the row lists as pairs {@code old>new} and that end at this
+   * value.
+   */
   private FieldRule onlyFromListedValues(FieldRule rule, Replacement row, FieldValue value) {
-    List<String> from =
+    List<String> oldValues =
+        // Spaces separate the pairs, but a value such as "SystemAssigned, UserAssigned" has one
+        // after its comma.
         Stream.of(row.changes().split("(?<!,) ", -1))
             .map(pair -> pair.split(">", -1))
             .filter(pair -> compared(row, pair[1]).equals(value.compared()))
             .map(pair -> compared(row, pair[0]))
             .toList();
-    return from.isEmpty() ? rule.withBehavior(Behavior.IN_PLACE) : rule.onlyFrom(from);
+    return oldValues.isEmpty() ? rule.withBehavior(Behavior.IN_PLACE) : rule.onlyFrom(oldValues);
   }
 
   private String compared(Replacement row, String text) {
@@ -172,24 +191,24 @@ record DataHolderFields(DataHolder holder) {
   }
 
   /** A {@code change} block of the catalog. */
-  private Field described(String name, String argument, Body block) {
+  private Field describedField(String name, String argument, Body block) {
     List<Value> written = holder.written(argument);
     FieldValue value = ArgumentValues.of(holder.type, argument, written);
-    Value part = holder.read(block, "compares");
-    if (!written.isEmpty() && value.isKnown() && !part.isNull()) {
-      value = new FieldValue(value.shown(), part.partialText(), part.isKnown());
+    Value comparedPart = holder.read(block, "compares");
+    if (!written.isEmpty() && value.isKnown() && !comparedPart.isNull()) {
+      value = new FieldValue(value.shown(), comparedPart.partialText(), comparedPart.isKnown());
     }
-    Value when = holder.read(block, "when");
+    Value condition = holder.read(block, "when");
     Behavior behavior =
-        when.isNull() || when.flag().orElse(false)
-            ? Behavior.valueOf(constant(block, "does"))
+        condition.isNull() || condition.flag().orElse(false)
+            ? Behavior.valueOf(enumConstantName(block, "does"))
             : Behavior.IN_PLACE;
     List<String> steps =
         holder.read(block, "steps").items().stream().map(Value::partialText).toList();
     FieldRule rule =
         new FieldRule(
             behavior,
-            Trigger.valueOf(constant(block, "on")),
+            Trigger.valueOf(enumConstantName(block, "on")),
             !staysEmpty(argument),
             holder.text(block, "because"),
             steps.isEmpty() ? replacementSteps() : steps);
@@ -201,26 +220,28 @@ record DataHolderFields(DataHolder holder) {
     return WORD_START.matcher(name).replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
   }
 
-  private String constant(Body block, String attribute) {
+  private String enumConstantName(Body block, String attribute) {
     return holder.text(block, attribute).toUpperCase(Locale.ROOT);
   }
 
   /** Where changes are ignored, none is applied, and the real value may differ from the written. */
   private Field field(
       String name, String argument, FieldValue value, FieldRule rule, List<Value> written) {
-    SourceLocation at = written.isEmpty() ? holder.resource.at() : written.get(0).span().start();
+    SourceLocation location =
+        written.isEmpty() ? holder.resource.at() : written.get(0).span().start();
     return isIgnored(argument)
         ? new Field(
             name,
             new FieldValue("", value.compared(), false),
             rule.withBehavior(Behavior.IN_PLACE),
-            at)
-        : new Field(name, value, rule, at);
+            location)
+        : new Field(name, value, rule, location);
   }
 
   private boolean isIgnored(String argument) {
     Value ignored = holder.resource.lifecycle().getOrDefault("ignore_changes", holder.nothing());
     return ignored.items().stream()
+        // Removes indexes such as [0] or .0, which the catalog's paths do not have.
         .map(path -> path.partialText().replaceAll("\\[[^]]*+]|\\.\\d++", ""))
         .anyMatch(path -> path.matches("all|\\*") || (argument + ".").startsWith(path + "."));
   }

@@ -8,7 +8,12 @@ import java.util.stream.Collectors;
 
 /** Finds the machines that run a product alone, whether or not an entry leads to them. */
 final class LoneMachines {
-  private static final Pattern TOOL =
+
+  /**
+   * Finds a word that marks a machine as a tool, as in {@code bastion}, {@code jumphost} or {@code
+   * ci_runner}.
+   */
+  private static final Pattern TOOL_NAME =
       Pattern.compile(
           "(?i)(?<![a-z])(bastion|jump|(open)?vpn|wireguard|tailscale|ssh|ssm|nat|runners?|jenkins|ci|build(er)?|agents?|monitoring|prometheus|grafana)(host|box)?(?![a-z])");
 
@@ -17,11 +22,14 @@ final class LoneMachines {
   static List<ManagedResource> in(CloudWiring wiring) {
     List<WiredResource> machines =
         wiring.all().stream().flatMap(it -> it.block("machine").stream()).toList();
-    Map<String, Long> peers =
+    Map<String, Long> machineCountByFamily =
         machines.stream()
             .collect(Collectors.groupingBy(LoneMachines::family, Collectors.counting()));
     return withPrograms(wiring).stream()
-        .filter(it -> it.managed().resource.isCertain() && peers.getOrDefault(family(it), 0L) == 1)
+        .filter(
+            it ->
+                it.managed().resource.isCertain()
+                    && machineCountByFamily.getOrDefault(family(it), 0L) == 1)
         .filter(it -> it.value("serves").flag().orElse(false))
         .filter(it -> PartZones.sum(List.of(it.value("members"))).equals(Optional.of(1)))
         .map(WiredResource::managed)
@@ -45,11 +53,12 @@ final class LoneMachines {
 
   /** Machines whose addresses differ only in a number or a key may stand in for each other. */
   private static String family(WiredResource machine) {
+    // Removes a final index or key, and all digits: web1 and web["a"] both give web.
     return machine.managed().resource.address().replaceAll("\\[[^\\]]*]$|\\d+", "");
   }
 
   private static boolean isTool(WiredResource machine) {
     String names = machine.managed().resource.address() + " " + machine.value("role").partialText();
-    return TOOL.matcher(names).find();
+    return TOOL_NAME.matcher(names).find();
   }
 }

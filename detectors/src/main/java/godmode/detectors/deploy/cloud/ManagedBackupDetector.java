@@ -38,25 +38,29 @@ public final class ManagedBackupDetector implements Detector {
   }
 
   private static boolean mayBeStore(String type) {
+    // A type with a slash is the source of a module, which may contain a store.
     return type.contains("/")
         || ManagedServiceCatalog.shipped().of(type).stream()
             .anyMatch(
-                it ->
-                    it.role() == ManagedServiceCatalog.Role.STORE
-                        || it.role() == ManagedServiceCatalog.Role.ALIAS);
+                description ->
+                    description.role() == ManagedServiceCatalog.Role.STORE
+                        || description.role() == ManagedServiceCatalog.Role.ALIAS);
   }
 
-  private static void detect(Stack stack, AwsBackupSelections selections, EvidenceSink.Scoped out) {
+  private static void detect(
+      Stack stack, AwsBackupSelections selections, EvidenceSink.Scoped stackSink) {
     ResourceGraph graph = new ResourceGraph(stack, ManagedServiceCatalog.shipped());
     ComponentNames names = new ComponentNames(stack, graph);
     for (ManagedResource store : graph.all(ManagedServiceCatalog.Role.STORE)) {
-      ManagedPrecautions described = new ManagedPrecautions(store, graph);
-      List<Precaution> all = new ArrayList<>(described.all());
-      described
+      ManagedPrecautions storePrecautions = new ManagedPrecautions(store, graph);
+      List<Precaution> precautions = new ArrayList<>(storePrecautions.all());
+      storePrecautions
           .awsService()
-          .ifPresent(service -> all.addAll(selections.covering(stack, store.resource, service)));
-      all.forEach(
-          it -> out.stated(new Claim.PrecautionSeen(names.of(store), it), store.resource.at()));
+          .ifPresent(
+              service -> precautions.addAll(selections.covering(stack, store.resource, service)));
+      precautions.forEach(
+          it ->
+              stackSink.stated(new Claim.PrecautionSeen(names.of(store), it), store.resource.at()));
     }
   }
 }

@@ -24,18 +24,18 @@ final class ManagedConnections {
   private final ResourceGraph graph;
   private final ComponentNames names;
   private final TechnologyLookup catalog;
-  private final EvidenceSink.Scoped out;
-  private final Map<ManagedResource, Consumer> slowest = new HashMap<>();
+  private final EvidenceSink.Scoped sink;
+  private final Map<ManagedResource, Consumer> slowestConsumerByQueue = new HashMap<>();
 
   ManagedConnections(
       ResourceGraph graph,
       ComponentNames names,
       TechnologyLookup catalog,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped sink) {
     this.graph = graph;
     this.names = names;
     this.catalog = catalog;
-    this.out = out;
+    this.sink = sink;
   }
 
   void state() {
@@ -44,7 +44,7 @@ final class ManagedConnections {
         uses(names.of(resource), resource.read("uses").value(), resource.resource.at());
       }
       Value subscriptions = resource.read("subscriptions").value();
-      subscriptions.items().forEach(one -> subscription(resource, one.entries()));
+      subscriptions.items().forEach(item -> subscription(resource, item.entries()));
     }
   }
 
@@ -63,7 +63,7 @@ final class ManagedConnections {
       return;
     }
     String protocol = technology(target, catalog).map(Technology::id).orElse("");
-    out.inferred(
+    sink.inferred(
         new Claim.ConnectionSeen(
             names.of(service), store.name(), kindOfUse(target), protocol, List.of()),
         service.resource.at());
@@ -79,7 +79,7 @@ final class ManagedConnections {
   }
 
   private void mayUse(String source, String store, SourceLocation at) {
-    out.inferred(
+    sink.inferred(
         new Claim.WiringSeen(possibleNeed(source, store, "its settings refer to the store")), at);
   }
 
@@ -95,33 +95,44 @@ final class ManagedConnections {
   }
 
   private void subscription(ManagedResource declaring, Map<String, Value> subscription) {
-    Value own = declaring.handle();
+    Value declaringHandle = declaring.handle();
     SourceLocation at = declaring.resource.at();
-    for (ManagedResource source : graph.componentsBehind(subscription.getOrDefault("from", own))) {
+    // An end that the subscription does not name is the declaring resource itself.
+    for (ManagedResource source :
+        graph.componentsBehind(subscription.getOrDefault("from", declaringHandle))) {
       for (ManagedResource consumer :
-          graph.componentsBehind(subscription.getOrDefault("to", own))) {
+          graph.componentsBehind(subscription.getOrDefault("to", declaringHandle))) {
         connect(names.of(consumer), source, ConnectionKind.CONSUME, at);
       }
-      Value settings = subscription.getOrDefault("settings", own);
+      Value settings = subscription.getOrDefault("settings", declaringHandle);
       settings
-          .get("consumer-timeout", own.span())
+          .get("consumer-timeout", declaringHandle.span())
           .number()
           .map(timeout -> new Consumer(timeout, ManagedSettings.in(settings, source.resource.at())))
-          .ifPresent(one -> slowest.merge(source, one, (a, b) -> b.timeout > a.timeout ? b : a));
+          .ifPresent(
+              candidate ->
+                  slowestConsumerByQueue.merge(
+                      source,
+                      candidate,
+                      (slowest, next) -> next.timeout > slowest.timeout ? next : slowest));
     }
   }
 
   private void connect(
       String source, ManagedResource target, ConnectionKind kind, SourceLocation at) {
     String protocol = technology(target, catalog).map(Technology::id).orElse("");
+    // A resource can refer to itself, which is no connection.
     if (!source.equals(names.of(target))) {
-      out.stated(new Claim.ConnectionSeen(source, names.of(target), kind, protocol, List.of()), at);
+      sink.stated(
+          new Claim.ConnectionSeen(source, names.of(target), kind, protocol, List.of()), at);
     }
   }
 
   /** The settings that the consumer with the longest timeout adds to a queue. */
   List<RawSetting> consumerSettings(ManagedResource queue) {
-    return Optional.ofNullable(slowest.get(queue)).map(Consumer::settings).orElse(List.of());
+    return Optional.ofNullable(slowestConsumerByQueue.get(queue))
+        .map(Consumer::settings)
+        .orElse(List.of());
   }
 
   static Optional<Technology> technology(ManagedResource resource, TechnologyLookup catalog) {

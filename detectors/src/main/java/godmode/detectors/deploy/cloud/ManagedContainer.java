@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  * One container of a managed service, in the fields that {@code catalog/managed} gives it on every
  * platform.
  *
+ * @param fields the evaluated fields, such as {@code image} and {@code variables}
  * @param unit the name of the service
  * @param service where the service is declared; cited for what its description supplies
  */
@@ -61,7 +62,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
     return new DeployedUnit.Image(field("image").partialText(), place(field("image")), false);
   }
 
-  private List<ConfigNode> words() {
+  private List<ConfigNode> commandWords() {
     return Stream.of(field("entry_point"), field("arguments"))
         .flatMap(list -> list.isKnown() ? list.items().stream() : Stream.of(list))
         .map(word -> ConfigNode.scalar(place(word), word.partialText(), true))
@@ -69,7 +70,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
   }
 
   DeployedUnit.Command command() {
-    List<ConfigNode> words = words();
+    List<ConfigNode> words = commandWords();
     return new DeployedUnit.Command(
         words.stream().map(ConfigNode::written).toList(),
         words.isEmpty() ? image().at() : words.get(0).place());
@@ -104,7 +105,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
 
   /** Options of the command line, then variables, then the defaults of the image. */
   List<RawSetting> settings() {
-    List<RawSetting> settings = new ArrayList<>(RawSettingParser.ofArguments(words()));
+    List<RawSetting> settings = new ArrayList<>(RawSettingParser.ofArguments(commandWords()));
     settings.addAll(RawSettingParser.withEmbedded(environment()));
     if (!variables().isComplete()) {
       settings.add(RawSetting.unseen("some of its variables", image().at()));
@@ -114,7 +115,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
     }
     settings.addAll(
         MissingConfigFiles.namedIn(String.join(" ", command().words()), command().at()));
-    settings.addAll(RawSettingParser.ofCommand(words()));
+    settings.addAll(RawSettingParser.ofCommand(commandWords()));
     settings.addAll(ImageDefaults.of(image().reference(), image().at()));
     return settings;
   }
@@ -130,7 +131,8 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
   }
 
   Probes probes() {
-    return Probes.of(YamlValueConverter.node(ofFiles(field("probes"))), Optional.empty());
+    return Probes.of(
+        YamlValueConverter.node(withLocationsInFiles(field("probes"))), Optional.empty());
   }
 
   /**
@@ -139,6 +141,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
    * @param volumes of the service, each with a {@code name} and its {@code storage}
    */
   List<Mount> mounts(Value volumes) {
+    // Unknown mounts may cover any path.
     if (!field("mounts").isKnown()) {
       return List.of(new Mount("/", "", Mount.Kind.UNREADABLE, Optional.empty(), service));
     }
@@ -148,6 +151,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
   private Mount mount(Value mount, Value volumes) {
     Value path = mount.get("path", mount.span());
     String source = mount.get("volume", mount.span()).text().orElse("");
+    // Removes trailing slashes, but keeps the root "/".
     String folder = path.text().orElse("/").replaceFirst("(?<=.)/+$", "");
     Optional<String> storage =
         volumes.items().stream()
@@ -183,6 +187,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
                 mounts(Value.nothing(fields.span())).stream().map(Mount::path).toList(),
                 /* isOwnCode= */ false),
             catalog);
+    // Sentinel runs from a Redis image but holds no data.
     return ServerExecutables.isSentinel(command.words())
             || (product.isRedis()
                 && ProductFromNames.imageName(image().reference()).contains("sentinel"))
@@ -190,10 +195,13 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
         : product;
   }
 
-  private Value ofFiles(Value value) {
+  private Value withLocationsInFiles(Value value) {
     return value.relocated(span -> ManagedServiceCatalog.contains(span.start()), Span.at(service));
   }
 
+  /**
+   * Returns the location of a value, or that of the service if the value comes from the catalog.
+   */
   private SourceLocation place(Value value) {
     return ManagedServiceCatalog.contains(value.span().start()) ? service : value.span().start();
   }

@@ -14,21 +14,23 @@ import java.util.Set;
 
 /** Reports the facts that a resource's catalog description computes. */
 final class ManagedFacts {
+
+  /** A larger number is not accepted as a count or as seconds. */
   private static final int COUNT_MAX = 100_000;
 
   private final String component;
-  private final EvidenceSink.Scoped out;
+  private final EvidenceSink.Scoped sink;
 
   /** One unknown argument makes many facts unknown, and is reported for the first of them. */
-  private final Set<String> reasons = new HashSet<>();
+  private final Set<String> reportedReasons = new HashSet<>();
 
-  private ManagedFacts(String component, EvidenceSink.Scoped out) {
+  private ManagedFacts(String component, EvidenceSink.Scoped sink) {
     this.component = component;
-    this.out = out;
+    this.sink = sink;
   }
 
-  static void state(ManagedResource resource, String component, EvidenceSink.Scoped out) {
-    ManagedFacts facts = new ManagedFacts(component, out);
+  static void state(ManagedResource resource, String component, EvidenceSink.Scoped sink) {
+    ManagedFacts facts = new ManagedFacts(component, sink);
     resource
         .readAll("facts")
         .forEach(fact -> facts.state(attribute(fact.getKey()), fact.getValue()));
@@ -38,11 +40,12 @@ final class ManagedFacts {
     resource.unmodelled().forEach(facts::state);
   }
 
-  private void state(ManagedResource.Unmodelled written) {
-    for (String fact : written.facts()) {
+  private void state(ManagedResource.Unmodelled unmodelled) {
+    for (String fact : unmodelled.facts()) {
       ObservedValue<String> cause =
-          ObservedValue.stated(attribute(fact).unmodelled(), written.argument(), written.at());
-      out.stated(new Claim.AttributeSeen(component, cause), written.at());
+          ObservedValue.stated(
+              attribute(fact).unmodelled(), unmodelled.argument(), unmodelled.at());
+      sink.stated(new Claim.AttributeSeen(component, cause), unmodelled.at());
     }
   }
 
@@ -54,14 +57,15 @@ final class ManagedFacts {
 
   private <T> void state(Attribute<T> attribute, Reading reading) {
     Value value = reading.value();
-    Optional<T> typed = typed(attribute, value).map(attribute.type()::cast);
-    if (typed.isPresent()) {
-      ObservedValue<T> observed = reading.as(attribute, typed.get());
-      out.stated(new Claim.AttributeSeen(component, observed), reading.at());
+    Optional<T> typedValue = typed(attribute, value).map(attribute.type()::cast);
+    if (typedValue.isPresent()) {
+      ObservedValue<T> observed = reading.as(attribute, typedValue.get());
+      sink.stated(new Claim.AttributeSeen(component, observed), reading.at());
     } else if (!value.isNull() && !attribute.equals(Attributes.VERSION)) {
+      // An unknown version is not reported as unread.
       String why = value.kind() == Value.Kind.UNKNOWN ? value.reason() : "an argument is invalid";
-      if (reasons.add(why)) {
-        out.stated(new Claim.AttributeUnread(component, attribute, why), reading.at());
+      if (reportedReasons.add(why)) {
+        sink.stated(new Claim.AttributeUnread(component, attribute, why), reading.at());
       }
     }
   }
@@ -69,7 +73,7 @@ final class ManagedFacts {
   /** Durations are numbers of seconds. A count of 0 comes from a default that callers replace. */
   private static Optional<?> typed(Attribute<?> attribute, Value value) {
     Optional<Integer> count =
-        value.number().filter(n -> n >= 1 && n <= COUNT_MAX).map(Double::intValue);
+        value.number().filter(number -> number >= 1 && number <= COUNT_MAX).map(Double::intValue);
     if (attribute.type().isEnum()) {
       return value.text().flatMap(attribute::constant);
     } else if (attribute.type() == Integer.class) {

@@ -21,7 +21,7 @@ final class ManagedOrchestration {
   private ManagedOrchestration() {}
 
   static Orchestration of(
-      ManagedResource service, ManagedContainer main, ContainerProduct product) {
+      ManagedResource service, ManagedContainer mainContainer, ContainerProduct product) {
     Map<String, Reading> readings = new HashMap<>();
     service.readAll("orchestration").forEach(it -> readings.put(it.getKey(), it.getValue()));
     List<ObservedValue<?>> constraints =
@@ -29,7 +29,7 @@ final class ManagedOrchestration {
             .<ObservedValue<?>>flatMap(spread -> fact(spread, readings).stream())
             .toList();
     // Services scale freely, but a store whose count is open has unknown outcomes.
-    InstanceCount open =
+    InstanceCount fallbackCount =
         product.isStateful()
             ? InstanceCount.unknown(
                 "the files do not fix how many instances run", service.resource.at())
@@ -39,13 +39,13 @@ final class ManagedOrchestration {
         fact(Attributes.MEMBERS, readings)
             .filter(count -> count.value() > 0)
             .map(InstanceCount::of)
-            .orElse(open),
+            .orElse(fallbackCount),
         new Placement(() -> constraints, Optional.empty(), /* mayMove= */ true),
         new UpdatePolicy(
             fact(Attributes.UPDATE_ORDER, readings),
             fact(Attributes.STOPPED_PER_UPDATE, readings).map(it -> it),
             fact(Attributes.SHUTDOWN_GRACE, readings).map(it -> it)),
-        main.probes(),
+        mainContainer.probes(),
         // The provider runs the container of a store, and does not operate the store.
         Stream.<Attribute<?>>of(
                 Attributes.MANAGED_SERVICE, Attributes.CONTROLLER, Attributes.FEWEST_MEMBERS)

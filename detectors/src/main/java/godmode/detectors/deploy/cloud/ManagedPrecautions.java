@@ -32,15 +32,15 @@ final class ManagedPrecautions {
   }
 
   List<Precaution> all() {
-    List<Precaution> all = new ArrayList<>();
-    backup.map(this::backup).ifPresent(all::add);
-    backup.flatMap(it -> advice(Purpose.BACKUP, it)).ifPresent(all::add);
-    all.add(
+    List<Precaution> precautions = new ArrayList<>();
+    backup.map(this::backup).ifPresent(precautions::add);
+    backup.flatMap(it -> advice(Purpose.BACKUP, it)).ifPresent(precautions::add);
+    precautions.add(
         BackupCatalog.shipped()
             .of("protection", store)
             .flatMap(it -> advice(Purpose.PROTECTION, it))
             .orElseGet(this::protectionByTool));
-    return all;
+    return precautions;
   }
 
   /** The service in its ARN, if AWS Backup can select it. */
@@ -56,15 +56,15 @@ final class ManagedPrecautions {
             .text()
             .map(it -> Mode.valueOf(it.toUpperCase(Locale.ROOT)))
             .orElse(Mode.UNKNOWN);
-    String by = text(block, "by");
+    String mechanism = text(block, "by");
     if (mode == Mode.UNKNOWN) {
-      return Precaution.Backup.of(mode, by, reading.value().reason(), reading.at());
+      return Precaution.Backup.of(mode, mechanism, reading.value().reason(), reading.at());
     }
     Value value = read(block, "value").value();
-    String because = because(spelled(text(block, "setting")), value, mode, by);
-    SourceLocation at = isWritten(value) ? value.span().start() : reading.at();
+    String because = because(spelled(text(block, "setting")), value, mode, mechanism);
+    SourceLocation location = isWritten(value) ? value.span().start() : reading.at();
     if (mode == Mode.OFF || mode == Mode.UNUSED) {
-      return Precaution.Backup.of(mode, by, because, at);
+      return Precaution.Backup.of(mode, mechanism, because, location);
     }
     Separation separation =
         read(block, "outlives")
@@ -79,16 +79,23 @@ final class ManagedPrecautions {
             .map(days -> SharedPhrases.count(days.intValue(), "day"))
             .orElse(text(block, "retention"));
     return new Precaution.Backup(
-        mode, by, text(block, "schedule"), retention, by, separation, because, at);
+        mode,
+        mechanism,
+        text(block, "schedule"),
+        retention,
+        mechanism,
+        separation,
+        because,
+        location);
   }
 
-  private static String because(String setting, Value value, Mode mode, String by) {
+  private static String because(String setting, Value value, Mode mode, String mechanism) {
     if (isWritten(value)) {
       return setting + " = " + value.partialText();
     } else if (mode == Mode.OFF || mode == Mode.UNUSED) {
       return setting.isEmpty() ? "none found in this repository" : setting + " is not set";
     }
-    return by + (value.text().isPresent() ? " keeps them by default" : " keeps them");
+    return mechanism + (value.text().isPresent() ? " keeps them by default" : " keeps them");
   }
 
   private static boolean isWritten(Value value) {
@@ -99,17 +106,20 @@ final class ManagedPrecautions {
   private Optional<Precaution.Advice> advice(Purpose purpose, Body block) {
     String setting = text(block, "setting");
     String advised = text(block, "advised");
-    String written = text(block, "action");
-    if (advised.isEmpty() && written.isEmpty()) {
+    String catalogAction = text(block, "action");
+    if (advised.isEmpty() && catalogAction.isEmpty()) {
       return Optional.empty();
     }
     Value current = store.resource.attributes().get(setting);
-    SourceLocation at =
+    SourceLocation location =
         current != null && isWritten(current) ? current.span().start() : store.resource.at();
+    // A value that an expression computes, or a nested argument, cannot be replaced in place.
     boolean isEditable =
         !advised.isEmpty() && !setting.contains(".") && (current == null || isWritten(current));
     String action =
-        written.isEmpty() ? "Set " + spelled(setting) + " to " + advised + "." : written;
+        catalogAction.isEmpty()
+            ? "Set " + spelled(setting) + " to " + advised + "."
+            : catalogAction;
     return Optional.of(
         new Precaution.Advice(
             purpose,
@@ -120,7 +130,7 @@ final class ManagedPrecautions {
                         isInTemplate ? "cloudformation" : "terraform",
                         spelled(setting),
                         advised,
-                        at))
+                        location))
                 .filter(it -> isEditable)));
   }
 
@@ -135,6 +145,7 @@ final class ManagedPrecautions {
   /** CloudFormation writes {@code backup_retention_period} as {@code BackupRetentionPeriod}. */
   private String spelled(String setting) {
     return isInTemplate
+        // Matches the first letter of each word: at the start, or after an underscore or a dot.
         ? Pattern.compile("(?:^|_|(?<=\\.))([a-z])")
             .matcher(setting)
             .replaceAll(it -> it.group(1).toUpperCase(Locale.ROOT))
@@ -146,10 +157,10 @@ final class ManagedPrecautions {
   }
 
   private Reading read(Body block, String attribute) {
-    SourceLocation at = store.resource.at();
+    SourceLocation location = store.resource.at();
     return block
         .attribute(attribute)
         .map(it -> new CatalogExpressionScope(store, graph).read(it))
-        .orElseGet(() -> new Reading(Value.nothing(Span.at(at)), at, ""));
+        .orElseGet(() -> new Reading(Value.nothing(Span.at(location)), location, ""));
   }
 }

@@ -52,7 +52,7 @@ final class ManagedResource {
 
   private final ResourceGraph graph;
   private final Map<String, Expression> defaults = new HashMap<>();
-  private final Map<String, Expression> passed = new HashMap<>();
+  private final Map<String, Expression> passedByModule = new HashMap<>();
   private String type;
   private Optional<Description> description = Optional.empty();
 
@@ -60,6 +60,7 @@ final class ManagedResource {
     this.resource = resource;
     this.graph = graph;
     boolean isUnreadModule =
+        // A type with a slash is the source of a module.
         resource.type().contains("/") && graph.catalog.of(resource.type()).isEmpty();
     this.type = isUnreadModule ? UNREAD_MODULE : resource.type();
   }
@@ -69,13 +70,13 @@ final class ManagedResource {
     for (Description alias : graph.catalog.of(resource.type())) {
       if (alias.role() == Role.ALIAS && applies(alias)) {
         addDefaults(alias);
-        alias.section("passes").forEach(entry -> passed.put(entry.name(), entry.value()));
+        alias.section("passes").forEach(entry -> passedByModule.put(entry.name(), entry.value()));
         type = read(alias, "of").value().partialText();
         break;
       }
     }
     graph.catalog.of(type).stream()
-        .filter(one -> one.role() != Role.ALIAS)
+        .filter(candidate -> candidate.role() != Role.ALIAS)
         .forEach(this::addDefaults);
     resolved.clear(); // The conditions of the aliases were evaluated without these defaults.
   }
@@ -84,12 +85,12 @@ final class ManagedResource {
   void describe() {
     description =
         graph.catalog.of(type).stream()
-            .filter(one -> one.role() != Role.ALIAS && applies(one))
+            .filter(candidate -> candidate.role() != Role.ALIAS && applies(candidate))
             .findFirst();
   }
 
-  private void addDefaults(Description from) {
-    for (Body.Attribute entry : from.section("defaults")) {
+  private void addDefaults(Description source) {
+    for (Body.Attribute entry : source.section("defaults")) {
       defaults.putIfAbsent(entry.name(), entry.value());
     }
   }
@@ -107,7 +108,7 @@ final class ManagedResource {
   }
 
   boolean is(Role role) {
-    return description.filter(one -> one.role() == role).isPresent();
+    return description.filter(chosen -> chosen.role() == role).isPresent();
   }
 
   boolean isComponent() {
@@ -116,7 +117,7 @@ final class ManagedResource {
 
   /** Whether it is a service whose description converts it to a deployed unit. */
   boolean runsContainers() {
-    return description.flatMap(one -> one.attribute("runs")).isPresent();
+    return description.flatMap(chosen -> chosen.attribute("runs")).isPresent();
   }
 
   Optional<Expression> defaultOf(String name) {
@@ -125,45 +126,47 @@ final class ManagedResource {
 
   /** What its module gives the resource in place of the input of that name. */
   Optional<Expression> passed(String name) {
-    return Optional.ofNullable(passed.get(name));
+    return Optional.ofNullable(passedByModule.get(name));
   }
 
   /** The {@code unmodelled} blocks of its description whose condition is not false. */
   List<Unmodelled> unmodelled() {
-    List<Unmodelled> found = new ArrayList<>();
+    List<Unmodelled> arguments = new ArrayList<>();
     for (Body.Block block :
         description.map(Description::body).orElse(Body.EMPTY).blocks("unmodelled")) {
       Reading condition = evaluate(block.body().attribute("when").orElseThrow());
       if (condition.value().flag().orElse(true)) {
         Value facts = evaluate(block.body().attribute("facts").orElseThrow()).value();
-        found.add(
+        arguments.add(
             new Unmodelled(
                 block.labels().get(0),
                 condition.at(),
                 facts.items().stream().map(Value::partialText).toList()));
       }
     }
-    return found;
+    return arguments;
   }
 
-  /** An attribute of its description; null if the description has none. */
+  /** Evaluates an attribute of its description; the null value if the description has none. */
   Reading read(String attribute) {
     return read(description.orElse(new Description(Role.ALIAS, Body.EMPTY)), attribute);
   }
 
-  private Reading read(Description from, String attribute) {
-    return from.attribute(attribute)
+  private Reading read(Description source, String attribute) {
+    return source
+        .attribute(attribute)
         .map(this::evaluate)
         .orElseGet(() -> new Reading(Value.nothing(Span.at(resource.at())), resource.at(), ""));
   }
 
   /** The attributes of a block of its description, by name. */
   List<Map.Entry<String, Reading>> readAll(String section) {
-    List<Map.Entry<String, Reading>> all = new ArrayList<>();
-    for (Body.Attribute entry : description.map(one -> one.section(section)).orElse(List.of())) {
-      all.add(Map.entry(entry.name(), evaluate(entry.value())));
+    List<Map.Entry<String, Reading>> readings = new ArrayList<>();
+    for (Body.Attribute entry :
+        description.map(chosen -> chosen.section(section)).orElse(List.of())) {
+      readings.add(Map.entry(entry.name(), evaluate(entry.value())));
     }
-    return all;
+    return readings;
   }
 
   /** An argument of the resource, or its default. */

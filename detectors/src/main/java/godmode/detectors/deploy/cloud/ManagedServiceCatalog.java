@@ -44,6 +44,7 @@ final class ManagedServiceCatalog {
     }
   }
 
+  /** Holds the catalog, so that it is parsed only when it is first used. */
   private static final class Shipped {
     static final ManagedServiceCatalog CATALOG = new ManagedServiceCatalog();
 
@@ -53,9 +54,9 @@ final class ManagedServiceCatalog {
     }
   }
 
-  private final Map<String, List<Description>> byType = new HashMap<>();
-  private final Map<String, Body> wiring = new HashMap<>();
-  private final Map<String, Body> limits = new HashMap<>();
+  private final Map<String, List<Description>> descriptionsByType = new HashMap<>();
+  private final Map<String, Body> wiringByType = new HashMap<>();
+  private final Map<String, Body> limitsByType = new HashMap<>();
   private final Map<String, Expression> locals = new HashMap<>();
 
   /** The catalog, parsed when it is first asked for. */
@@ -78,13 +79,13 @@ final class ManagedServiceCatalog {
       if (block.type().equals("locals")) {
         block.body().attributes().forEach(local -> locals.put(local.name(), local.value()));
       } else if (block.type().equals("wiring")) {
-        block.labels().forEach(type -> wiring.put(type, block.body()));
+        block.labels().forEach(type -> wiringByType.put(type, block.body()));
       } else if (block.type().equals("limits")) {
-        block.labels().forEach(type -> limits.put(type, block.body()));
+        block.labels().forEach(type -> limitsByType.put(type, block.body()));
       } else {
         Role role = Role.valueOf(block.type().toUpperCase(Locale.ROOT));
         for (String type : block.labels()) {
-          byType
+          descriptionsByType
               .computeIfAbsent(type, unused -> new ArrayList<>())
               .add(new Description(role, block.body()));
         }
@@ -93,21 +94,21 @@ final class ManagedServiceCatalog {
   }
 
   Map<String, List<Description>> all() {
-    return byType;
+    return descriptionsByType;
   }
 
   List<Description> of(String type) {
-    return byType.getOrDefault(type, List.of());
+    return descriptionsByType.getOrDefault(type, List.of());
   }
 
   /** What a type does for the traffic of a deployment, whatever role it has. */
   Optional<Body> wiring(String type) {
-    return Optional.ofNullable(wiring.get(type));
+    return Optional.ofNullable(wiringByType.get(type));
   }
 
   /** Which arguments of a type are time limits and capacities, and for whom. */
   Optional<Body> limits(String type) {
-    return Optional.ofNullable(limits.get(type));
+    return Optional.ofNullable(limitsByType.get(type));
   }
 
   Optional<Expression> local(String name) {

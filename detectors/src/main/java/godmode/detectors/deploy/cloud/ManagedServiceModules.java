@@ -22,28 +22,32 @@ final class ManagedServiceModules {
       ResourceGraph graph,
       ComponentNames names,
       ParsedRepository repository,
-      EvidenceSink.Scoped out) {
-    Map<String, List<ManagedResource>> byModule = new TreeMap<>();
+      EvidenceSink.Scoped sink) {
+    Map<String, List<ManagedResource>> servicesByModule = new TreeMap<>();
     for (ManagedResource service : graph.all(Role.SERVICE)) {
       byImage(service, repository)
           .or(() -> byFolder(service))
           .ifPresent(
-              module -> byModule.computeIfAbsent(module, k -> new ArrayList<>()).add(service));
+              module ->
+                  servicesByModule
+                      .computeIfAbsent(module, unused -> new ArrayList<>())
+                      .add(service));
     }
-    byModule.forEach(
+    servicesByModule.forEach(
         (module, services) -> {
           if (services.size() == 1) {
-            ManagedResource only = services.get(0);
-            out.stated(new Claim.SameAs(names.of(only), module), only.resource.at());
+            ManagedResource onlyService = services.get(0);
+            sink.stated(new Claim.SameAs(names.of(onlyService), module), onlyService.resource.at());
           }
         });
   }
 
   private static Optional<String> byImage(ManagedResource service, ParsedRepository repository) {
-    String name =
+    String imageName =
         RepositoryPath.name(service.read("image").value().partialText()).split("[:@]", -1)[0];
-    return name.matches("[a-z0-9][\\w.-]*")
-        ? DeployedModuleSettings.of(repository, Modules.of(repository)).moduleOf(name)
+    // A name with an unknown part does not match, and identifies no module.
+    return imageName.matches("[a-z0-9][\\w.-]*")
+        ? DeployedModuleSettings.of(repository, Modules.of(repository)).moduleOf(imageName)
         : Optional.empty();
   }
 
@@ -53,7 +57,10 @@ final class ManagedServiceModules {
         .read("code")
         .value()
         .text()
+        // A path with a colon is a URL, such as s3://bucket/code.zip.
         .filter(path -> !path.contains(":"))
+        // A built archive such as orders/target/app.jar stands for the module above its output
+        // folder.
         .flatMap(path -> RepositoryPath.resolve(base, path.replaceFirst("/(target|build)/.*", "")))
         .map(folder -> "path:" + (folder.isEmpty() ? "." : folder));
   }

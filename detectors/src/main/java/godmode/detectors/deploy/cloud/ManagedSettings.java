@@ -19,33 +19,34 @@ final class ManagedSettings {
 
   /** The written settings, then the provider's defaults unless unknown settings may change them. */
   static List<RawSetting> of(ManagedResource store) {
-    ManagedSettings all = new ManagedSettings(store.resource.at());
-    all.add(store.read("settings").value());
-    if (all.settings.stream().noneMatch(RawSetting::isUnseen)) {
-      all.add(store.read("default_settings").value());
+    ManagedSettings collector = new ManagedSettings(store.resource.at());
+    collector.add(store.read("settings").value());
+    if (collector.settings.stream().noneMatch(RawSetting::isUnseen)) {
+      collector.add(store.read("default_settings").value());
     }
-    return all.settings;
+    return collector.settings;
   }
 
   /** The settings in a value, the strongest first. */
   static List<RawSetting> in(Value value, SourceLocation resource) {
-    ManagedSettings all = new ManagedSettings(resource);
-    all.add(value);
-    return all.settings;
+    ManagedSettings collector = new ManagedSettings(resource);
+    collector.add(value);
+    return collector.settings;
   }
 
   /** Takes a properties text, a map, a block with a name and a value, or a list of these. */
   private void add(Value value) {
     Map<String, Value> entries = value.entries();
     Value name = entries.get("name");
-    Value given = entries.get("value");
+    Value entryValue = entries.get("value");
     if (value.isList()) {
       value.items().forEach(this::add);
-    } else if (name != null && given != null) {
-      name.text().ifPresentOrElse(key -> add(key, given), () -> add(name));
+    } else if (name != null && entryValue != null) {
+      name.text().ifPresentOrElse(key -> add(key, entryValue), () -> add(name));
     } else if (value.isMap()) {
       entries.forEach(this::add);
     } else {
+      // A line that starts with an unknown part may set any key.
       if (value.partialText().lines().anyMatch(line -> line.strip().startsWith(Value.GAP))) {
         settings.add(RawSetting.unread("its settings are unknown: " + value.reason(), resource));
       }

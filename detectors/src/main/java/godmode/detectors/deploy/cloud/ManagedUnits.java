@@ -35,8 +35,8 @@ public final class ManagedUnits implements Network {
   private final Stack stack;
   private final TechnologyLookup catalog;
   private final List<DeployedUnit> units = new ArrayList<>();
-  private final Map<String, DeployedUnit> byHost = new HashMap<>();
-  private final Map<String, DeployedUnit> byName = new HashMap<>();
+  private final Map<String, DeployedUnit> unitsByHost = new HashMap<>();
+  private final Map<String, DeployedUnit> unitsByName = new HashMap<>();
   private Optional<ResourceGraph> graph = Optional.empty();
 
   private ManagedUnits(Stack stack, TechnologyLookup catalog) {
@@ -50,7 +50,10 @@ public final class ManagedUnits implements Network {
         .map(it -> new UnitGroup("cloud", List.copyOf(it.units), List.of(), it));
   }
 
-  /** The graphs that the conversion has built. It is done with them, so one thread may go on. */
+  /**
+   * Returns the graphs that the conversion has built. The conversion does not use them again, so
+   * one other thread may.
+   */
   static IdentityHashMap<Stack, ResourceGraph> graphs(
       ParsedRepository repository, TechnologyLookup catalog) {
     IdentityHashMap<Stack, ResourceGraph> graphs = new IdentityHashMap<>();
@@ -76,10 +79,11 @@ public final class ManagedUnits implements Network {
     ManagedServiceCatalog services = ManagedServiceCatalog.shipped();
     return services.of(resource.type()).stream()
         .flatMap(
-            it ->
-                it.attribute("of").orElse(null) instanceof Expression.Literal type
+            description ->
+                // An alias names the type that it stands for in its attribute "of".
+                description.attribute("of").orElse(null) instanceof Expression.Literal type
                     ? services.of(type.value().partialText()).stream()
-                    : Stream.of(it))
+                    : Stream.of(description))
         .anyMatch(it -> it.attribute("runs").isPresent());
   }
 
@@ -92,8 +96,8 @@ public final class ManagedUnits implements Network {
         if (service.runsContainers()) {
           DeployedUnit unit = convert(service, names.of(service));
           units.add(unit);
-          byName.put(unit.name(), unit);
-          unit.aliases().forEach(host -> byHost.put(host.name(), unit));
+          unitsByName.put(unit.name(), unit);
+          unit.aliases().forEach(host -> unitsByHost.put(host.name(), unit));
         }
       }
     } catch (EvaluationBudget.Exceeded e) {
@@ -104,24 +108,28 @@ public final class ManagedUnits implements Network {
 
   private DeployedUnit convert(ManagedResource service, String name) {
     SourceLocation at = service.resource.at();
-    Value runs = service.read("runs").value();
+    Value containerFields = service.read("runs").value();
     List<ManagedContainer> containers =
-        (runs.items().isEmpty() ? List.of(Value.unknown(Span.at(at), "")) : runs.items())
+        // A service whose containers are not known gets one unknown container.
+        (containerFields.items().isEmpty()
+                ? List.of(Value.unknown(Span.at(at), ""))
+                : containerFields.items())
             .stream().map(fields -> new ManagedContainer(fields, name, at)).toList();
     // Beside an application, a product such as nginx or Redis only serves it.
-    ManagedContainer main =
+    ManagedContainer mainContainer =
         Collections.min(
             containers,
             Comparator.comparing((ManagedContainer it) -> !it.isEssential())
                 .thenComparing(it -> !it.name().equals(name))
                 .thenComparing(it -> it.product(catalog).isKnown()));
-    Orchestration orchestration = ManagedOrchestration.of(service, main, main.product(catalog));
+    Orchestration orchestration =
+        ManagedOrchestration.of(service, mainContainer, mainContainer.product(catalog));
     List<DeployedUnit> sidecars =
         containers.stream()
-            .filter(it -> !it.equals(main))
+            .filter(it -> !it.equals(mainContainer))
             .map(it -> unit(service, it, orchestration, List.of()))
             .toList();
-    return unit(service, main, orchestration, sidecars);
+    return unit(service, mainContainer, orchestration, sidecars);
   }
 
   private DeployedUnit unit(
@@ -167,7 +175,7 @@ public final class ManagedUnits implements Network {
   /** Components are found by their names, too. */
   @Override
   public Optional<DeployedUnit> unitAt(String host) {
-    return Optional.ofNullable(byHost.getOrDefault(host, byName.get(host)));
+    return Optional.ofNullable(unitsByHost.getOrDefault(host, unitsByName.get(host)));
   }
 
   @Override
@@ -179,9 +187,9 @@ public final class ManagedUnits implements Network {
   /** Instances are independent if a stock image gets all its settings here, and none joins them. */
   @Override
   public Discovery discovery(DeployedUnit unit) {
-    Discovery shown = Network.super.discovery(unit);
+    Discovery generalDiscovery = Network.super.discovery(unit);
     boolean areIndependent =
-        shown.joined().isEmpty()
+        generalDiscovery.joined().isEmpty()
             && unit.count().filter(count -> count.value() > 1).isPresent()
             && unit.product().isStateful()
             && unit.product().directness() == InferenceLevel.STATED
@@ -191,18 +199,20 @@ public final class ManagedUnits implements Network {
                 .allMatch(mount -> mount.isDurable() && mount.mayHoldStoreData());
     return areIndependent
         ? new Discovery(
-            shown.texts(),
+            generalDiscovery.texts(),
             Optional.of(ObservedValue.byDefault(Attributes.JOINED, false, unit.at())))
-        : shown;
+        : generalDiscovery;
   }
 
   private Optional<AddressedHost.Destination> destination(DeployedUnit client, Address address) {
     return Optional.of(
             unitAt(address.host())
                 .map(
-                    it ->
+                    targetUnit ->
                         new AddressedHost.Destination(
-                            it.name(), AddressedHost.Scope.REPOSITORY, Optional.of(it.product())))
+                            targetUnit.name(),
+                            AddressedHost.Scope.REPOSITORY,
+                            Optional.of(targetUnit.product())))
                 .orElseGet(() -> AddressedHost.Destination.external(address)))
         .filter(destination -> !destination.name().equals(client.name()));
   }

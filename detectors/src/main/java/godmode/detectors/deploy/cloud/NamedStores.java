@@ -25,10 +25,14 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the stores that a service reaches by a name instead of a reference: through a data source,
- * the name of a secret, or an output of another root module.
+ * the name of a secret, or an output of another root module. It follows "leads", which are values
+ * that may refer to a store. A "gap" is the part of a text that is unknown.
  */
 final class NamedStores {
-  /** Up to the name in {@code arn:aws:ssm:eu-west-1:1:parameter/shop/url}. */
+
+  /**
+   * Matches an ARN such as {@code arn:aws:ssm:eu-west-1:1:parameter/shop/url}; group 1 is the name.
+   */
   private static final Pattern ARN =
       Pattern.compile("^arn:(?:[^:]*+:){4}(?:parameter|secret)[:/]?([^:]*+).*");
 
@@ -54,7 +58,7 @@ final class NamedStores {
   private final List<Stack> stacks;
   private final IdentityHashMap<Stack, ResourceGraph> graphs;
   private final IdentityHashMap<Stack, Optional<Root>> roots = new IdentityHashMap<>();
-  private final IdentityHashMap<ManagedResource, String> names = new IdentityHashMap<>();
+  private final IdentityHashMap<ManagedResource, String> comparableNames = new IdentityHashMap<>();
 
   /** Takes the graphs that exist, and builds the others when a name may lead there. */
   NamedStores(List<Stack> stacks, IdentityHashMap<Stack, ResourceGraph> graphs) {
@@ -63,70 +67,74 @@ final class NamedStores {
   }
 
   /** Those that no reference within its own root module leads to. */
-  List<Found> usedBy(ManagedResource service, Root own) {
-    if (own.stack().state().kind() != StateHandling.Kind.CONFIGURATION) {
+  List<Found> usedBy(ManagedResource service, Root ownRoot) {
+    if (ownRoot.stack().state().kind() != StateHandling.Kind.CONFIGURATION) {
       return List.of();
     }
     Value uses = service.read("uses").value();
-    Set<ManagedResource> seen = new HashSet<>(own.graph().componentsBehind(uses));
-    Set<Value> followed = Collections.newSetFromMap(new IdentityHashMap<>());
-    Deque<Lead> open = new ArrayDeque<>(List.of(new Lead(own, uses)));
-    open.addAll(named(service.read("finds").value(), own));
-    Deque<Lead> possible = new ArrayDeque<>();
-    possible.add(new Lead(own, service.read("may_use").value(), true));
-    named(service.read("may_find").value(), own)
-        .forEach(it -> possible.add(new Lead(it.root(), it.value(), true)));
-    List<Found> found = new ArrayList<>();
-    while (!open.isEmpty() || !possible.isEmpty()) {
-      Lead lead = (open.isEmpty() ? possible : open).remove();
+    Set<ManagedResource> visitedResources = new HashSet<>(ownRoot.graph().componentsBehind(uses));
+    Set<Value> followedValues = Collections.newSetFromMap(new IdentityHashMap<>());
+    Deque<Lead> certainLeads = new ArrayDeque<>(List.of(new Lead(ownRoot, uses)));
+    certainLeads.addAll(leadsByName(service.read("finds").value(), ownRoot));
+    Deque<Lead> possibleLeads = new ArrayDeque<>();
+    possibleLeads.add(new Lead(ownRoot, service.read("may_use").value(), true));
+    leadsByName(service.read("may_find").value(), ownRoot)
+        .forEach(it -> possibleLeads.add(new Lead(it.root(), it.value(), true)));
+    List<Found> stores = new ArrayList<>();
+    while (!certainLeads.isEmpty() || !possibleLeads.isEmpty()) {
+      // Certain leads come first, so that a store which both kinds reach counts as certain.
+      Lead lead = (certainLeads.isEmpty() ? possibleLeads : certainLeads).remove();
       Consumer<Lead> follow =
-          it -> {
-            boolean isOnlyPossible = lead.isOnlyPossible() || it.isOnlyPossible();
-            (isOnlyPossible ? possible : open).add(new Lead(it.root(), it.value(), isOnlyPossible));
+          next -> {
+            boolean isOnlyPossible = lead.isOnlyPossible() || next.isOnlyPossible();
+            (isOnlyPossible ? possibleLeads : certainLeads)
+                .add(new Lead(next.root(), next.value(), isOnlyPossible));
           };
       Root root = lead.root();
-      if (!followed.add(lead.value())) {
+      if (!followedValues.add(lead.value())) {
         continue;
       }
       outputs(lead.value(), root).forEach(follow);
       for (ManagedResource resource : root.graph().behind(lead.value())) {
-        if (!seen.add(resource)) {
+        if (!visitedResources.add(resource)) {
           continue;
         }
         if (resource.is(Role.STORE)) {
-          found.add(new Found(resource, root.names().of(resource), lead.isOnlyPossible()));
+          stores.add(new Found(resource, root.names().of(resource), lead.isOnlyPossible()));
         } else if (resource.is(Role.CARRIER)) {
           outputs(resource.read("carries").value(), root).forEach(follow);
-          named(resource.read("finds").value(), root).forEach(follow);
+          leadsByName(resource.read("finds").value(), root).forEach(follow);
         }
       }
     }
-    return found;
+    return stores;
   }
 
   /** The resources that the objects of a {@code finds} attribute stand for. */
-  private List<Lead> named(Value finds, Root from) {
+  private List<Lead> leadsByName(Value finds, Root fromRoot) {
     if (finds.isList()) {
-      return finds.items().stream().flatMap(item -> named(item, from).stream()).toList();
+      return finds.items().stream().flatMap(item -> leadsByName(item, fromRoot).stream()).toList();
     }
-    Value written = finds.entries().get("name");
-    String name = written == null ? "" : comparable(written);
+    Value writtenName = finds.entries().get("name");
+    String name = writtenName == null ? "" : comparable(writtenName);
+    // A name with only unknown parts and punctuation would match too much.
     if (name.replace(Value.GAP, "").chars().noneMatch(Character::isLetterOrDigit)) {
       return List.of();
     }
     List<Lead> matches = new ArrayList<>();
-    for (Stack stack : around(from.stack())) {
-      if (name.contains(Value.GAP) && !areSiblings(stack, from.stack())) {
+    for (Stack stack : stacksRunningWith(fromRoot.stack())) {
+      // Unknown parts probably stand for the same value only in neighboring root modules.
+      if (name.contains(Value.GAP) && !areSiblings(stack, fromRoot.stack())) {
         continue;
       }
-      for (Root root : root(stack, from).stream().toList()) {
+      for (Root root : root(stack, fromRoot).stream().toList()) {
         finds.get("types", finds.span()).items().stream()
             .flatMap(type -> root.graph().ofType(type.partialText()).stream())
-            .filter(it -> name.equals(names.computeIfAbsent(it, NamedStores::nameOf)))
+            .filter(it -> name.equals(comparableNames.computeIfAbsent(it, NamedStores::nameOf)))
             .forEach(it -> matches.add(new Lead(root, it.handle())));
       }
     }
-    return nearest(matches, from.stack()).stream().toList();
+    return nearest(matches, fromRoot.stack()).stream().toList();
   }
 
   private static String nameOf(ManagedResource resource) {
@@ -141,31 +149,32 @@ final class NamedStores {
   }
 
   /** The outputs of other root modules that a value refers to. */
-  private List<Lead> outputs(Value value, Root from) {
-    List<Lead> found = new ArrayList<>();
+  private List<Lead> outputs(Value value, Root fromRoot) {
+    List<Lead> leads = new ArrayList<>();
     for (String reference : value.references()) {
-      int end = reference.lastIndexOf(StateHandling.Shared.OUTPUT);
-      if (end > 0) {
-        String output = reference.substring(end + StateHandling.Shared.OUTPUT.length());
-        String owner = reference.substring(0, end);
-        from.graph()
+      int outputMarker = reference.lastIndexOf(StateHandling.Shared.OUTPUT);
+      if (outputMarker > 0) {
+        String output = reference.substring(outputMarker + StateHandling.Shared.OUTPUT.length());
+        String owner = reference.substring(0, outputMarker);
+        fromRoot
+            .graph()
             .at(owner)
-            .flatMap(state -> output(state.read("state_name").value().text(), output, from))
-            .or(() -> unitOutput(owner, output, from))
-            .ifPresent(found::add);
+            .flatMap(state -> output(state.read("state_name").value().text(), output, fromRoot))
+            .or(() -> unitOutput(owner, output, fromRoot))
+            .ifPresent(leads::add);
       }
     }
-    return found;
+    return leads;
   }
 
   /**
    * All outputs of a Terragrunt unit whose module is not in the repository refer to that module.
    */
-  private Optional<Lead> unitOutput(String unit, String output, Root from) {
-    return around(from.stack()).stream()
+  private Optional<Lead> unitOutput(String unit, String output, Root fromRoot) {
+    return stacksRunningWith(fromRoot.stack()).stream()
         .filter(it -> unit.equals(StateHandling.Shared.UNIT + it.path()))
         .findFirst()
-        .flatMap(stack -> root(stack, from))
+        .flatMap(stack -> root(stack, fromRoot))
         .flatMap(
             root ->
                 Optional.ofNullable(root.stack().state().shared().outputs().get(output))
@@ -178,58 +187,61 @@ final class NamedStores {
   }
 
   /** A root module whose backend has that state comes before one whose backend names none. */
-  private Optional<Lead> output(Optional<String> state, String output, Root from) {
-    List<Lead> named = new ArrayList<>();
-    List<Lead> possible = new ArrayList<>();
-    for (Stack stack : around(from.stack())) {
+  private Optional<Lead> output(Optional<String> stateName, String output, Root fromRoot) {
+    List<Lead> withNamedState = new ArrayList<>();
+    List<Lead> withUnknownState = new ArrayList<>();
+    for (Stack stack : stacksRunningWith(fromRoot.stack())) {
       StateHandling.Shared shared = stack.state().shared();
       Value value = shared.outputs().get(output);
-      boolean isNamed = state.filter(shared.names()::contains).isPresent();
+      boolean isNamed = stateName.filter(shared.names()::contains).isPresent();
       if (value != null
-          && !stack.path().equals(from.stack().path())
-          && (isNamed || state.isEmpty() || shared.names().isEmpty())) {
-        root(stack, from).ifPresent(it -> (isNamed ? named : possible).add(new Lead(it, value)));
+          && !stack.path().equals(fromRoot.stack().path())
+          && (isNamed || stateName.isEmpty() || shared.names().isEmpty())) {
+        root(stack, fromRoot)
+            .ifPresent(
+                it -> (isNamed ? withNamedState : withUnknownState).add(new Lead(it, value)));
       }
     }
-    return nearest(named.isEmpty() ? possible : named, from.stack());
+    return nearest(withNamedState.isEmpty() ? withUnknownState : withNamedState, fromRoot.stack());
   }
 
   /** The root modules that can run with this one. */
-  private List<Stack> around(Stack own) {
+  private List<Stack> stacksRunningWith(Stack ownStack) {
     return stacks.stream()
         .filter(
-            it ->
-                it.environment().equals(own.environment())
-                    || (it.environment().equals(Environment.DEFAULT)
-                        && !it.path().equals(own.path())))
+            stack ->
+                stack.environment().equals(ownStack.environment())
+                    || (stack.environment().equals(Environment.DEFAULT)
+                        && !stack.path().equals(ownStack.path())))
         .toList();
   }
 
-  private static boolean areSiblings(Stack one, Stack other) {
-    return one.environment().equals(other.environment())
-        && RepositoryPath.folder(one.path()).equals(RepositoryPath.folder(other.path()));
+  private static boolean areSiblings(Stack stack, Stack otherStack) {
+    return stack.environment().equals(otherStack.environment())
+        && RepositoryPath.folder(stack.path()).equals(RepositoryPath.folder(otherStack.path()));
   }
 
   /** The one in the same environment and the nearest folder; none if two are equally near. */
-  private static Optional<Lead> nearest(List<Lead> leads, Stack own) {
+  private static Optional<Lead> nearest(List<Lead> leads, Stack ownStack) {
     Comparator<Lead> nearness =
-        Comparator.comparing((Lead it) -> it.root().stack().environment().equals(own.environment()))
-            .thenComparingInt(it -> sharedFolders(it.root().stack().path(), own.path()));
+        Comparator.comparing(
+                (Lead it) -> it.root().stack().environment().equals(ownStack.environment()))
+            .thenComparingInt(it -> sharedFolders(it.root().stack().path(), ownStack.path()));
     return leads.stream()
         .max(nearness)
         .filter(best -> leads.stream().filter(it -> nearness.compare(it, best) == 0).count() == 1);
   }
 
-  private static int sharedFolders(String one, String other) {
-    int difference = Arrays.mismatch(one.split("/", -1), other.split("/", -1));
-    return difference < 0 ? Integer.MAX_VALUE : difference;
+  private static int sharedFolders(String path, String otherPath) {
+    int firstDifference = Arrays.mismatch(path.split("/", -1), otherPath.split("/", -1));
+    return firstDifference < 0 ? Integer.MAX_VALUE : firstDifference;
   }
 
   /** Empty for a root module that is too large, which its own review reports. */
-  private Optional<Root> root(Stack stack, Root from) {
-    if (stack.path().equals(from.stack().path())
-        && stack.environment().equals(from.stack().environment())) {
-      return Optional.of(from);
+  private Optional<Root> root(Stack stack, Root fromRoot) {
+    if (stack.path().equals(fromRoot.stack().path())
+        && stack.environment().equals(fromRoot.stack().environment())) {
+      return Optional.of(fromRoot);
     }
     return roots.computeIfAbsent(
         stack,

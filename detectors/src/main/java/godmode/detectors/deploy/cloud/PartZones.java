@@ -16,7 +16,9 @@ final class PartZones {
   /** Names of zones, and the addresses of subnets whose zones are not written. */
   private final Set<String> places = new TreeSet<>();
 
-  private boolean areNamed = true;
+  private boolean areAllZonesNamed = true;
+
+  /** Whether the number of places is known. */
   private boolean isComplete = true;
 
   PartZones(List<Value> lists, ResourceGraph graph) {
@@ -26,15 +28,17 @@ final class PartZones {
     }
   }
 
-  private void add(Value item, boolean isAlone, ResourceGraph graph) {
+  private void add(Value item, boolean isOnlyItem, ResourceGraph graph) {
     List<ManagedResource> subnets =
         graph.referencedBy(item).stream().filter(it -> it.type().equals("aws_subnet")).toList();
     Optional<String> zone =
         subnets.size() == 1
             ? ofSubnet(subnets.get(0))
+            // An id such as subnet-0abc does not name a zone.
             : item.text().filter(it -> !it.startsWith("subnet-"));
-    areNamed &= zone.isPresent();
-    isComplete &= isAlone || item.isKnown() || subnets.size() == 1;
+    areAllZonesNamed &= zone.isPresent();
+    // A single item is one place, even if it is unknown.
+    isComplete &= isOnlyItem || item.isKnown() || subnets.size() == 1;
     places.add(
         zone.orElse(subnets.isEmpty() ? item.partialText() : subnets.get(0).resource.address()));
   }
@@ -57,13 +61,14 @@ final class PartZones {
     List<ObservedValue<?>> facts = new ArrayList<>();
     facts.add(ObservedValue.inferred(Attributes.ORCHESTRATOR, orchestrator, at));
     members.ifPresent(count -> facts.add(ObservedValue.inferred(Attributes.MEMBERS, count, at)));
-    int zones = Math.min(members.orElse(Integer.MAX_VALUE), places.size());
+    // There cannot be more occupied zones than members.
+    int zoneCount = Math.min(members.orElse(Integer.MAX_VALUE), places.size());
     if (members.equals(Optional.of(1))) {
       facts.add(ObservedValue.inferred(Attributes.ZONES, 1, at));
     } else if (isComplete) {
-      facts.add(ObservedValue.inferred(Attributes.ZONES, zones, at));
+      facts.add(ObservedValue.inferred(Attributes.ZONES, zoneCount, at));
     }
-    if (isComplete && areNamed) {
+    if (isComplete && areAllZonesNamed) {
       facts.add(ObservedValue.inferred(Attributes.ZONE_NAMES, String.join(",", places), at));
     }
     return facts;
