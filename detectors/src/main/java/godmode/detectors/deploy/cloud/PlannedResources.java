@@ -15,11 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** States the data holders that a Terraform plan deletes, and what it puts in their place. */
+/**
+ * Reports the resources with data (databases, disks, buckets) that a Terraform plan deletes, and
+ * the resources that it creates in their place.
+ */
 final class PlannedResources {
   private PlannedResources() {}
 
-  /** {@code graph} and {@code names} are those of the resources after the plan. */
+  /**
+   * Reports each planned deletion. {@code graph} and {@code names} describe the resources after the
+   * plan.
+   */
   static void state(
       Stack plan, ResourceGraph graph, ComponentNames names, EvidenceSink.Scoped out) {
     List<PlannedDeletion> deletions = plan.state().planned();
@@ -28,19 +34,20 @@ final class PlannedResources {
         graphOf(plan, deletions.stream().flatMap(it -> it.successor().stream()).toList());
     for (PlannedDeletion deletion : deletions) {
       String address = deletion.before().address();
-      ManagedResource old = before.at(address).orElseThrow();
+      ManagedResource deleted = before.at(address).orElseThrow();
+      // The owner is the component that has this address after the plan, if there is one.
       String owner =
           graph
               .at(address)
               .map(names::of)
               .filter(name -> !name.isEmpty())
-              .or(() -> old.argument("name").text())
+              .or(() -> deleted.argument("name").text())
               .orElse(address);
       Optional<DataHolder> successor =
           after.at(address).flatMap(it -> DataHolder.of(it, after.budget));
-      DataHolder.of(old, before.budget).filter(DataHolder::holdsData).stream()
-          .flatMap(it -> resources(plan, it, successor, deletion.causes()).stream())
-          .forEach(it -> out.stated(new Claim.ResourceSeen(owner, it), it.at()));
+      DataHolder.of(deleted, before.budget).filter(DataHolder::holdsData).stream()
+          .flatMap(holder -> resources(plan, holder, successor, deletion.causes()).stream())
+          .forEach(resource -> out.stated(new Claim.ResourceSeen(owner, resource), resource.at()));
     }
   }
 
@@ -50,37 +57,51 @@ final class PlannedResources {
         new Stack(plan.path(), plan.environment(), resources), ManagedServiceCatalog.shipped());
   }
 
+  /**
+   * The resource before the plan and its successor, if any.
+   *
+   * @param causes the arguments whose change forces the replacement
+   */
   private static List<Resource> resources(
-      Stack plan, DataHolder old, Optional<DataHolder> successor, List<String> causes) {
-    String address = old.resource.address();
-    ResourceId id = new ResourceId(old.type, plan.path(), address);
-    Deletion deletion = new DataHolderDeletion(old).of(Optional.empty());
-    List<String> steps = new DataHolderFields(old).replacementSteps();
+      Stack plan, DataHolder deleted, Optional<DataHolder> successor, List<String> causes) {
+    String address = deleted.resource.address();
+    ResourceId id = new ResourceId(deleted.type, plan.path(), address);
+    Deletion deletion = new DataHolderDeletion(deleted).of(Optional.empty());
+    List<String> steps = new DataHolderFields(deleted).replacementSteps();
     FieldRule rule = FieldRule.of(FieldRule.Behavior.REPLACE, "", steps);
     List<Field> oldFields = new ArrayList<>();
     List<Field> newFields = new ArrayList<>();
     List<Resource> resources = new ArrayList<>();
-    for (DataHolder next : successor.stream().toList()) {
+    for (DataHolder replacement : successor.stream().toList()) {
       for (String cause : causes) {
-        FieldValue from = valueOf(old, cause);
-        FieldValue to = valueOf(next, cause);
+        FieldValue oldValue = valueOf(deleted, cause);
+        FieldValue newValue = valueOf(replacement, cause);
         // The plan has decided that the values differ, also where it does not show them.
         boolean isShown =
-            from.isKnown() && !to.shown().isEmpty() && !to.compared().equals(from.compared());
-        var at = next.written(cause).stream().findFirst().orElse(next.nothing()).span().start();
-        oldFields.add(new Field(cause, isShown ? from : FieldValue.hidden("old"), rule, at));
-        newFields.add(new Field(cause, isShown ? to : FieldValue.hidden("new"), rule, at));
+            oldValue.isKnown()
+                && !newValue.shown().isEmpty()
+                && !newValue.compared().equals(oldValue.compared());
+        var location =
+            replacement.written(cause).stream()
+                .findFirst()
+                .orElse(replacement.nothing())
+                .span()
+                .start();
+        oldFields.add(
+            new Field(cause, isShown ? oldValue : FieldValue.hidden("old"), rule, location));
+        newFields.add(
+            new Field(cause, isShown ? newValue : FieldValue.hidden("new"), rule, location));
       }
       // A resource that is tainted, or named with -replace, has no argument as its cause.
       ResourceId newId = causes.isEmpty() ? new ResourceId("new", plan.path(), address) : id;
       String label = causes.isEmpty() ? "its replacement" : address;
       resources.add(
-          Resource.of(newId, label, Presence.AFTER_PLAN, next.resource.at())
+          Resource.of(newId, label, Presence.AFTER_PLAN, replacement.resource.at())
               .with(newFields)
               .holdingData(deletion, steps));
     }
     resources.add(
-        Resource.of(id, address, Presence.BEFORE_PLAN, old.resource.at())
+        Resource.of(id, address, Presence.BEFORE_PLAN, deleted.resource.at())
             .with(oldFields)
             .holdingData(deletion, steps));
     return resources;

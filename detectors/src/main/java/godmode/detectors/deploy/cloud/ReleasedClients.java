@@ -30,46 +30,60 @@ final class ReleasedClients {
       TechnologyLookup catalog,
       EvidenceSink.Scoped out) {
     for (ManagedResource release : graph.ofType("helm_release")) {
+      // The catalog's attribute "carries" holds the values that a resource passes on.
       Value values = release.read("carries").value();
       if (connections.storesBehind(values).isEmpty()) {
         continue;
       }
-      SourceLocation at = release.resource.at();
+      SourceLocation releaseLocation = release.resource.at();
       Optional<String> name = release.argument("name").text();
       for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
         if (!objects.environment().equals(stack.environment())) {
           continue;
         }
         List<String> clients = new ArrayList<>();
-        if (objects.release().filter(it -> isSame(it.at(), it.release(), at, name)).isPresent()) {
+        if (objects
+            .release()
+            .filter(it -> isSameRelease(it.at(), it.release(), releaseLocation, name))
+            .isPresent()) {
           clients.addAll(workloads(objects));
         }
         for (ExternalChart chart : objects.absent()) {
-          if (isSame(chart.at(), chart.release(), at, name)
+          // Only the release's own chart counts, as opposed to one of its dependencies.
+          if (isSameRelease(chart.at(), chart.release(), releaseLocation, name)
               && chart.key().equals(chart.name())
               && objects.objects().isEmpty()) {
             application(chart, catalog, out).ifPresent(clients::add);
           }
         }
-        clients.forEach(client -> connections.mayUse(client, values, at));
+        clients.forEach(client -> connections.mayUse(client, values, releaseLocation));
       }
     }
   }
 
-  private static boolean isSame(
-      SourceLocation place, String release, SourceLocation at, Optional<String> name) {
-    return place.file().equals(at.file())
-        && name.map(release::equals).orElse(place.line() == at.line());
+  /**
+   * Whether a Helm release is the one that a Terraform resource declares: by its name, or by its
+   * line if the name is computed.
+   */
+  private static boolean isSameRelease(
+      SourceLocation helmLocation,
+      String helmName,
+      SourceLocation resourceLocation,
+      Optional<String> resourceName) {
+    return helmLocation.file().equals(resourceLocation.file())
+        && resourceName
+            .map(helmName::equals)
+            .orElse(helmLocation.line() == resourceLocation.line());
   }
 
   /** The only workload, or else those with a variable that only Terraform knows. */
   private static List<String> workloads(KubernetesObjects objects) {
-    List<KubernetesObject> all =
+    List<KubernetesObject> workloads =
         objects.objects().stream()
             .filter(it -> it.kind().matches("Deployment|StatefulSet"))
             .toList();
-    return all.stream()
-        .filter(it -> all.size() == 1 || hasUnknownVariable(it))
+    return workloads.stream()
+        .filter(it -> workloads.size() == 1 || hasUnknownVariable(it))
         .map(KubernetesObject::name)
         .toList();
   }
@@ -85,10 +99,11 @@ final class ReleasedClients {
   /** A chart that is not in the repository and that the catalog lacks counts as one service. */
   private static Optional<String> application(
       ExternalChart chart, TechnologyLookup catalog, EvidenceSink.Scoped out) {
-    Optional<String> known = ChartServer.of(chart, catalog).map(it -> it.names().get(0));
-    if (known.isPresent() || ChartServer.isWithoutServers(chart, catalog)) {
-      return known;
+    Optional<String> serverName = ChartServer.of(chart, catalog).map(it -> it.names().get(0));
+    if (serverName.isPresent() || ChartServer.isWithoutServers(chart, catalog)) {
+      return serverName;
     }
+    // The name of a release can contain an unresolved expression.
     String name = chart.release().matches("[\\w.-]+") ? chart.release() : chart.name();
     out.inferred(
         new Claim.ComponentSeen(

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The resources of one stack, and the references between them. */
+/**
+ * The resources of one Terraform stack, and the references between them. A carrier is a resource
+ * that is no component and passes references on, such as a secret that holds an address.
+ */
 final class ResourceGraph {
   /** Evaluation steps for the description of one resource; real ones need a few hundred. */
   private static final long STEPS_PER_RESOURCE = 5_000;
@@ -29,7 +32,10 @@ final class ResourceGraph {
   private final Map<String, ManagedResource> byAddress = new LinkedHashMap<>();
   private final Map<String, List<ManagedResource>> byType = new HashMap<>();
 
-  /** Resources of a type by the addresses and the name in one of their arguments. */
+  /**
+   * For each resource type and argument, the resources by the addresses or the name in that
+   * argument.
+   */
   private final Map<List<String>, Map<String, List<ManagedResource>>> indexes = new HashMap<>();
 
   ResourceGraph(Stack stack, ManagedServiceCatalog catalog) {
@@ -54,7 +60,7 @@ final class ResourceGraph {
   }
 
   List<ManagedResource> all(Role role) {
-    return all().stream().filter(one -> one.is(role)).toList();
+    return all().stream().filter(resource -> resource.is(role)).toList();
   }
 
   Optional<ManagedResource> at(String address) {
@@ -67,34 +73,36 @@ final class ResourceGraph {
   }
 
   /**
-   * The one resource of a type that a value refers to or names. Null if it names none, or one of
-   * the provider's own, such as {@code default.postgres16}.
+   * The one resource of a type that a value refers to or names. The result is Terraform's null if
+   * the value names none, or one of the provider's own, such as {@code default.postgres16}.
    */
   Value linked(Value value, String type, Span at) {
     if (value.isNull() || value.partialText().matches("|default\\..*")) {
       return Value.nothing(at);
     }
-    List<ManagedResource> found =
-        referencedBy(value).stream().filter(one -> one.type().equals(type)).toList();
-    if (found.isEmpty() && value.text().isPresent()) {
-      found = withArgument(type, "name", one -> one.text().stream().toList(), value.partialText());
+    List<ManagedResource> matches =
+        referencedBy(value).stream().filter(resource -> resource.type().equals(type)).toList();
+    if (matches.isEmpty() && value.text().isPresent()) {
+      matches =
+          withArgument(type, "name", name -> name.text().stream().toList(), value.partialText());
     }
-    return found.size() == 1
-        ? found.get(0).handle()
+    return matches.size() == 1
+        ? matches.get(0).handle()
         : Value.unknown(at, "its " + type + " is not in the stack");
   }
 
   /** The resources of a type whose argument refers to or names a resource. */
   Value children(ManagedResource parent, String type, String argument, Span at) {
-    List<ManagedResource> found =
+    List<ManagedResource> children =
         new ArrayList<>(withArgument(type, argument, this::targets, parent.resource.address()));
     parent
         .argument("name")
         .text()
-        .ifPresent(name -> found.addAll(withArgument(type, argument, this::targets, name)));
-    found.remove(parent);
-    Value list = Value.list(at, found.stream().map(ManagedResource::handle).toList());
-    return found.stream().allMatch(one -> one.resource.isCertainWith(parent.resource))
+        .ifPresent(name -> children.addAll(withArgument(type, argument, this::targets, name)));
+    children.remove(parent);
+    Value list = Value.list(at, children.stream().map(ManagedResource::handle).toList());
+    // A child with a condition of its own may not be created.
+    return children.stream().allMatch(child -> child.resource.isCertainWith(parent.resource))
         ? list
         : Value.unknown(at, "the number of its " + type + " resources is unknown");
   }
@@ -104,20 +112,20 @@ final class ResourceGraph {
   }
 
   private List<ManagedResource> withArgument(
-      String type, String argument, Function<Value, Collection<String>> keys, String wanted) {
+      String type, String argument, Function<Value, Collection<String>> keysOf, String wantedKey) {
     Map<String, List<ManagedResource>> index = indexes.get(List.of(type, argument));
     if (index == null) {
       index = new HashMap<>();
       indexes.put(List.of(type, argument), index);
-      for (ManagedResource one : byType.getOrDefault(type, List.of())) {
-        for (String key : keys.apply(one.argument(argument))) {
-          index.computeIfAbsent(key, unused -> new ArrayList<>()).add(one);
+      for (ManagedResource resource : byType.getOrDefault(type, List.of())) {
+        for (String key : keysOf.apply(resource.argument(argument))) {
+          index.computeIfAbsent(key, unused -> new ArrayList<>()).add(resource);
         }
       }
     }
-    List<ManagedResource> found = index.getOrDefault(wanted, List.of());
-    budget.spend(found.size());
-    return found;
+    List<ManagedResource> matches = index.getOrDefault(wantedKey, List.of());
+    budget.spend(matches.size());
+    return matches;
   }
 
   /** The stores and services that a value refers to, directly or through carriers. */
@@ -125,16 +133,16 @@ final class ResourceGraph {
     return behind(value).stream().filter(ManagedResource::isComponent).toList();
   }
 
-  /** The same, with the carriers and other resources on the way. */
+  /** The resources that a value refers to, with those that carriers among them refer to. */
   Set<ManagedResource> behind(Value value) {
-    Set<ManagedResource> seen = new LinkedHashSet<>();
-    Deque<ManagedResource> open = new ArrayDeque<>(referencedBy(value));
-    while (!open.isEmpty()) {
-      ManagedResource next = open.remove();
-      if (seen.add(next) && !next.isComponent()) {
-        open.addAll(referencedBy(next.read("carries").value()));
+    Set<ManagedResource> visited = new LinkedHashSet<>();
+    Deque<ManagedResource> queue = new ArrayDeque<>(referencedBy(value));
+    while (!queue.isEmpty()) {
+      ManagedResource resource = queue.remove();
+      if (visited.add(resource) && !resource.isComponent()) {
+        queue.addAll(referencedBy(resource.read("carries").value()));
       }
     }
-    return seen;
+    return visited;
   }
 }

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds a NAT gateway or instance through which the subnets of several zones leave. */
+/**
+ * Finds a NAT gateway or instance through which the subnets of several zones reach the outside, so
+ * that the loss of its zone cuts them all off.
+ */
 final class SharedNat {
   private static final String NAT = "nat";
 
@@ -22,6 +25,7 @@ final class SharedNat {
    *
    * @param links the catalog's attribute for the routes
    * @param subnets the catalog's attribute for the subnets in which a workload takes them
+   * @param destination what the routes reach, as words for reports
    */
   private record Way(String links, String subnets, String destination) {}
 
@@ -33,21 +37,22 @@ final class SharedNat {
   private SharedNat() {}
 
   static void state(CloudWiring wiring) {
-    Set<ManagedResource> stated = new HashSet<>();
-    WAYS.forEach(way -> state(wiring, way, stated));
+    Set<ManagedResource> reportedNats = new HashSet<>();
+    WAYS.forEach(way -> state(wiring, way, reportedNats));
   }
 
-  private static void state(CloudWiring wiring, Way way, Set<ManagedResource> stated) {
+  private static void state(CloudWiring wiring, Way way, Set<ManagedResource> reportedNats) {
     TrafficLinks routes = new TrafficLinks(wiring.all(), way.links(), wiring.graph);
     Map<ManagedResource, Set<ManagedResource>> subnetsByNat = new HashMap<>();
-    Set<ManagedResource> used = new HashSet<>();
+    Set<ManagedResource> usedNats = new HashSet<>();
     for (ManagedResource subnet : wiring.graph.all()) {
       if (subnet.type().equals("aws_subnet")) {
-        List<ManagedResource> exits =
+        List<ManagedResource> subnetNats =
             routes.follow(List.of(subnet), it -> wiring.block(it, NAT).isPresent());
-        used.addAll(exits);
-        if (exits.size() == 1) {
-          subnetsByNat.computeIfAbsent(exits.get(0), unused -> new HashSet<>()).add(subnet);
+        usedNats.addAll(subnetNats);
+        // A subnet with several NATs does not depend on one of them.
+        if (subnetNats.size() == 1) {
+          subnetsByNat.computeIfAbsent(subnetNats.get(0), unused -> new HashSet<>()).add(subnet);
         }
       }
     }
@@ -55,25 +60,27 @@ final class SharedNat {
       Optional<WiredResource> nat =
           resource
               .block(NAT)
-              .filter(it -> it.managed().resource.isCertain() && !stated.contains(it.managed()));
+              .filter(
+                  it -> it.managed().resource.isCertain() && !reportedNats.contains(it.managed()));
       Set<ManagedResource> subnets = subnetsByNat.getOrDefault(resource.managed(), Set.of());
       if (nat.isPresent() && nat.get().value("is_shared").flag().orElse(false)) {
         // The subnets of a module are its outputs.
         state(wiring, way, nat.get(), Set.of(resource.managed()), resource.at());
-        stated.add(resource.managed());
-      } else if (nat.isPresent() && areInSeveralZones(subnets, used.size() == 1)) {
+        reportedNats.add(resource.managed());
+      } else if (nat.isPresent() && areInSeveralZones(subnets, usedNats.size() == 1)) {
         state(wiring, way, nat.get(), subnets, resource.managed().resource.at());
-        stated.add(resource.managed());
+        reportedNats.add(resource.managed());
       }
     }
   }
 
   /** Subnets whose zones are computed are taken to differ only where there is no other NAT. */
   private static boolean areInSeveralZones(Set<ManagedResource> subnets, boolean isOnlyNat) {
-    long written =
+    long literalZoneCount =
         subnets.stream().flatMap(it -> PartZones.ofSubnet(it).stream()).distinct().count();
-    long computed = subnets.stream().flatMap(it -> computedZone(it).stream()).distinct().count();
-    return written > 1 || (isOnlyNat && computed > 1);
+    long computedZoneCount =
+        subnets.stream().flatMap(it -> computedZone(it).stream()).distinct().count();
+    return literalZoneCount > 1 || (isOnlyNat && computedZoneCount > 1);
   }
 
   /** What tells a computed zone from others. Blocks that read the same variable may share one. */
@@ -82,9 +89,11 @@ final class SharedNat {
     return Optional.of(subnet.argument("availability_zone"))
         .filter(it -> !it.isKnown())
         .map(
-            it ->
-                it.reason().startsWith("var.") && !address.endsWith("]")
-                    ? it.reason() + it.partialText()
+            zone ->
+                // An address that ends with an index comes from count or for_each, which usually
+                // varies the zone.
+                zone.reason().startsWith("var.") && !address.endsWith("]")
+                    ? zone.reason() + zone.partialText()
                     : address);
   }
 

@@ -17,44 +17,52 @@ final class StateAddresses {
   /** Moves can form a cycle, and each module on the way doubles the implied ones. */
   private static final int ADDRESSES_MAX = 200;
 
+  /** Matches the key of an instance, such as {@code [0]} or {@code ["eu"]}. */
   private static final String KEY = "\\[(?:\"[^\"]*+\"|[^]]*+)]";
+
   private static final Pattern KEYS = Pattern.compile(KEY);
 
-  /** A module call or a resource, with its key as the second group. */
+  /**
+   * Matches one step of an address, such as {@code module.db} or {@code aws_db_instance.main[0]};
+   * group 1 is the name, and group 2 the key.
+   */
   private static final Pattern STEP = Pattern.compile("([\\w-]++\\.[\\w-]++)(" + KEY + ")?");
 
-  private final Map<String, List<Move>> byTarget = new HashMap<>();
+  private final Map<String, List<Move>> movesByTarget = new HashMap<>();
 
   StateAddresses(List<Move> moves) {
-    moves.forEach(move -> byTarget.computeIfAbsent(move.to(), it -> new ArrayList<>()).add(move));
+    moves.forEach(
+        move -> movesByTarget.computeIfAbsent(move.to(), unused -> new ArrayList<>()).add(move));
   }
 
-  /** The address itself, and all that written and implied moves lead to it. */
+  /** The address itself, and all former addresses that written and implied moves lead to it. */
   Set<String> leadingTo(String address) {
-    Set<String> found = new LinkedHashSet<>(List.of(address));
-    Deque<String> open = new ArrayDeque<>(found);
-    while (!open.isEmpty() && found.size() < ADDRESSES_MAX) {
-      predecessors(open.remove()).stream().filter(found::add).forEach(open::add);
+    Set<String> addresses = new LinkedHashSet<>(List.of(address));
+    Deque<String> queue = new ArrayDeque<>(addresses);
+    while (!queue.isEmpty() && addresses.size() < ADDRESSES_MAX) {
+      predecessors(queue.remove()).stream().filter(addresses::add).forEach(queue::add);
     }
-    return found;
+    return addresses;
   }
 
   private List<String> predecessors(String address) {
-    List<String> found = new ArrayList<>();
+    List<String> formerAddresses = new ArrayList<>();
     for (MatchResult step : STEP.matcher(address).results().toList()) {
+      // A move can name all instances of a block, or one of them by its key.
       for (int end : new int[] {step.end(1), step.end()}) {
-        for (Move move : byTarget.getOrDefault(address.substring(0, end), List.of())) {
-          found.add(move.from() + address.substring(end));
+        for (Move move : movesByTarget.getOrDefault(address.substring(0, end), List.of())) {
+          formerAddresses.add(move.from() + address.substring(end));
         }
       }
       // Adding or removing count keeps the first instance. Terraform implies this for resources,
       // and OpenTofu also for modules.
       if (step.group(2) == null || step.group(2).equals("[0]")) {
         String key = step.group(2) == null ? "[0]" : "";
-        found.add(address.substring(0, step.end(1)) + key + address.substring(step.end()));
+        formerAddresses.add(
+            address.substring(0, step.end(1)) + key + address.substring(step.end()));
       }
     }
-    return found;
+    return formerAddresses;
   }
 
   /** The address and those of the module instances and calls around it, the innermost last. */
@@ -74,7 +82,8 @@ final class StateAddresses {
 
   /** The resource type in an address; {@code module} if it is that of a module. */
   static String type(String address) {
-    String[] names = withoutKeys(address).split("\\.", -1);
-    return names.length < 2 ? "module" : names[names.length - 2];
+    String[] segments = withoutKeys(address).split("\\.", -1);
+    // An address ends with TYPE.NAME.
+    return segments.length < 2 ? "module" : segments[segments.length - 2];
   }
 }

@@ -13,56 +13,68 @@ import java.util.Set;
  * address, and whatever the security group of the store lets in.
  */
 final class StoreAccess {
-  private static final String GROUPS = "own_security_groups";
+
+  /** The catalog's name for the argument with a resource's own security groups. */
+  private static final String SECURITY_GROUPS = "own_security_groups";
 
   private StoreAccess() {}
 
   /**
+   * Reports the possible clients.
+   *
    * @param machines the groups of machines that get requests, with the names of their parts
    */
   static void state(CloudWiring wiring, Map<List<ManagedResource>, String> machines) {
-    Map<ManagedResource, String> clients = new LinkedHashMap<>();
-    Set<ManagedResource> used = new HashSet<>();
+    Map<ManagedResource, String> namesByClient = new LinkedHashMap<>();
+    Set<ManagedResource> usedStores = new HashSet<>();
     for (ManagedResource service : wiring.graph.all(ManagedServiceCatalog.Role.SERVICE)) {
-      clients.put(service, wiring.names.of(service));
-      used.addAll(wiring.graph.componentsBehind(service.read("uses").value()));
+      namesByClient.put(service, wiring.names.of(service));
+      usedStores.addAll(wiring.graph.componentsBehind(service.read("uses").value()));
     }
     machines.forEach(
-        (members, part) -> {
+        (members, partName) -> {
           ManagedResource machine = members.get(0);
-          clients.put(machine, part);
+          namesByClient.put(machine, partName);
           for (ManagedResource store :
               wiring.graph.componentsBehind(machine.argument("machine_settings"))) {
             if (store.is(ManagedServiceCatalog.Role.STORE)) {
-              used.add(store);
-              need(wiring, part, store, "its start-up data refers to the store", machine);
+              usedStores.add(store);
+              need(wiring, partName, store, "its start-up data refers to the store", machine);
             }
           }
         });
-    List<ManagedResource> unused =
+    List<ManagedResource> unusedStores =
         wiring.graph.all(ManagedServiceCatalog.Role.STORE).stream()
-            .filter(it -> !used.contains(it) && !groups(wiring, it).isEmpty())
+            .filter(it -> !usedStores.contains(it) && !groups(wiring, it).isEmpty())
             .toList();
-    if (!unused.isEmpty()) {
-      admitted(wiring, clients, unused);
+    if (!unusedStores.isEmpty()) {
+      addAdmittedClients(wiring, namesByClient, unusedStores);
     }
   }
 
-  /** A group that several clients share does not show which of them needs the access. */
-  private static void admitted(
-      CloudWiring wiring, Map<ManagedResource, String> clients, List<ManagedResource> stores) {
+  /**
+   * Reports the clients that the security group of a store lets in. A group that several clients
+   * share does not show which of them needs the access.
+   */
+  private static void addAdmittedClients(
+      CloudWiring wiring,
+      Map<ManagedResource, String> namesByClient,
+      List<ManagedResource> stores) {
     TrafficLinks admits = new TrafficLinks(wiring.all(), "admits", wiring.graph);
-    Map<ManagedResource, List<ManagedResource>> members = new LinkedHashMap<>();
-    for (ManagedResource client : clients.keySet()) {
+    Map<ManagedResource, List<ManagedResource>> clientsByGroup = new LinkedHashMap<>();
+    for (ManagedResource client : namesByClient.keySet()) {
       groups(wiring, client)
-          .forEach(it -> members.computeIfAbsent(it, unused -> new ArrayList<>()).add(client));
+          .forEach(
+              it -> clientsByGroup.computeIfAbsent(it, unused -> new ArrayList<>()).add(client));
     }
-    members.forEach(
-        (group, users) -> {
-          List<ManagedResource> reached = admits.follow(List.of(group), it -> !it.equals(group));
+    clientsByGroup.forEach(
+        (group, groupClients) -> {
+          List<ManagedResource> admittingGroups =
+              admits.follow(List.of(group), it -> !it.equals(group));
           for (ManagedResource store : stores) {
-            if (users.size() == 1 && !Collections.disjoint(reached, groups(wiring, store))) {
-              String client = clients.getOrDefault(users.get(0), "");
+            if (groupClients.size() == 1
+                && !Collections.disjoint(admittingGroups, groups(wiring, store))) {
+              String client = namesByClient.getOrDefault(groupClients.get(0), "");
               need(wiring, client, store, "the security group of the store lets it in", store);
             }
           }
@@ -70,7 +82,7 @@ final class StoreAccess {
   }
 
   private static List<ManagedResource> groups(CloudWiring wiring, ManagedResource resource) {
-    return wiring.graph.referencedBy(resource.argument(GROUPS));
+    return wiring.graph.referencedBy(resource.argument(SECURITY_GROUPS));
   }
 
   private static void need(

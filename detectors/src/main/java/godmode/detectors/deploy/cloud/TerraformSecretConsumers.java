@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 
 /** Connects workloads of manifests with stores whose addresses Terraform writes into Secrets. */
 final class TerraformSecretConsumers {
+
+  /** The contents of the Kubernetes Secrets that Terraform creates, by name. */
   private final Map<String, Value> secrets = new HashMap<>();
 
   /** What the ExternalSecrets of the current unit fetch, by the name of their Secret. */
-  private final Map<String, Value> fetched = new HashMap<>();
+  private final Map<String, Value> externalSecrets = new HashMap<>();
 
   private final ManagedConnections connections;
 
@@ -43,60 +45,68 @@ final class TerraformSecretConsumers {
           .text()
           .ifPresent(name -> consumers.secrets.put(name, resource.read("carries").value()));
     }
-    List<ManagedResource> kept =
+    // These secrets lie in a cloud's secret manager, from which an ExternalSecret can fetch them.
+    List<ManagedResource> remoteSecrets =
         graph.all().stream()
             .filter(it -> it.read("remote_key").value().text().isPresent())
             .toList();
-    if (consumers.secrets.isEmpty() && kept.isEmpty()) {
+    if (consumers.secrets.isEmpty() && remoteSecrets.isEmpty()) {
       return;
     }
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       if (List.of(stack.environment(), Environment.DEFAULT).contains(objects.environment())) {
-        consumers.fetched.clear();
+        consumers.externalSecrets.clear();
         objects.objects().stream()
             .filter(it -> it.kind().equals("ExternalSecret"))
-            .forEach(it -> consumers.fetch(it, kept));
+            .forEach(it -> consumers.fetch(it, remoteSecrets));
         for (KubernetesObject object : objects.objects()) {
-          PodSpecs.containers(object).forEach(one -> consumers.container(object.name(), one));
+          PodSpecs.containers(object)
+              .forEach(container -> consumers.connectContainer(object.name(), container));
         }
       }
     }
   }
 
-  private void fetch(KubernetesObject external, List<ManagedResource> kept) {
-    Set<String> keys =
+  private void fetch(KubernetesObject externalSecret, List<ManagedResource> remoteSecrets) {
+    Set<String> remoteKeys =
         Stream.of("spec.data", "spec.dataFrom")
-            .flatMap(path -> external.root().get(path).stream())
+            .flatMap(path -> externalSecret.root().get(path).stream())
             .flatMap(list -> list.items().stream())
             .flatMap(it -> it.text("remoteRef.key").or(() -> it.text("extract.key")).stream())
             .collect(Collectors.toSet());
-    List<Value> found =
-        kept.stream()
-            .filter(it -> keys.contains(it.read("remote_key").value().partialText()))
+    List<Value> fetchedSecrets =
+        remoteSecrets.stream()
+            .filter(it -> remoteKeys.contains(it.read("remote_key").value().partialText()))
             .map(ManagedResource::handle)
             .toList();
-    fetched.put(
-        external.root().text("spec.target.name").orElse(external.name()),
-        Value.list(Span.at(external.at()), found));
+    externalSecrets.put(
+        // Without a target name, the Secret is named like the ExternalSecret.
+        externalSecret.root().text("spec.target.name").orElse(externalSecret.name()),
+        Value.list(Span.at(externalSecret.at()), fetchedSecrets));
   }
 
-  private void container(String workload, ConfigNode container) {
+  private void connectContainer(String workload, ConfigNode container) {
+    // It is unknown which part of a fetched secret a variable gets, so the use is only possible.
     Stream.of("envFrom", "env")
         .flatMap(list -> container.at(list).stream())
         .flatMap(list -> list.items().stream())
         .forEach(
-            it ->
-                it.text("secretRef.name")
-                    .or(() -> it.text("valueFrom.secretKeyRef.name"))
-                    .map(fetched::get)
-                    .ifPresent(value -> connections.mayUse(workload, value, it.place())));
+            entry ->
+                entry
+                    .text("secretRef.name")
+                    .or(() -> entry.text("valueFrom.secretKeyRef.name"))
+                    .map(externalSecrets::get)
+                    .ifPresent(value -> connections.mayUse(workload, value, entry.place())));
     for (ConfigNode source : container.at("envFrom").map(ConfigNode::items).orElse(List.of())) {
-      secret(source, "secretRef").ifPresent(all -> connections.uses(workload, all, source.place()));
+      secret(source, "secretRef")
+          .ifPresent(contents -> connections.uses(workload, contents, source.place()));
     }
     for (ConfigNode variable : container.at("env").map(ConfigNode::items).orElse(List.of())) {
       String key = variable.text("valueFrom.secretKeyRef.key").orElse("");
       secret(variable, "valueFrom.secretKeyRef")
-          .ifPresent(all -> connections.uses(workload, all.get(key, all.span()), variable.place()));
+          .ifPresent(
+              contents ->
+                  connections.uses(workload, contents.get(key, contents.span()), variable.place()));
     }
   }
 

@@ -15,10 +15,12 @@ import java.util.function.Predicate;
 
 /** Which resources pass traffic on to which others, in one direction. */
 final class TrafficLinks {
-  private final Map<ManagedResource, Set<ManagedResource>> next = new HashMap<>();
+  private final Map<ManagedResource, Set<ManagedResource>> receiversBySender = new HashMap<>();
   private final ResourceGraph graph;
 
-  /** {@code attribute} holds objects with {@code from} and {@code to}. */
+  /**
+   * Reads the links from a catalog attribute that holds objects with {@code from} and {@code to}.
+   */
   TrafficLinks(Collection<WiredResource> resources, String attribute, ResourceGraph graph) {
     this.graph = graph;
     for (WiredResource resource : resources) {
@@ -30,22 +32,28 @@ final class TrafficLinks {
 
   void add(List<ManagedResource> senders, List<ManagedResource> receivers) {
     senders.forEach(
-        it -> next.computeIfAbsent(it, unused -> new LinkedHashSet<>()).addAll(receivers));
+        it ->
+            receiversBySender
+                .computeIfAbsent(it, unused -> new LinkedHashSet<>())
+                .addAll(receivers));
   }
 
-  /** The first resources on each way from these that are its end. */
+  /**
+   * Follows the links from some resources, and returns the first resource on each way that
+   * satisfies {@code isEnd}.
+   */
   List<ManagedResource> follow(List<ManagedResource> starts, Predicate<ManagedResource> isEnd) {
     List<ManagedResource> ends = new ArrayList<>();
-    Set<ManagedResource> seen = new HashSet<>();
-    Deque<ManagedResource> open = new ArrayDeque<>(starts);
-    while (!open.isEmpty()) {
+    Set<ManagedResource> visited = new HashSet<>();
+    Deque<ManagedResource> queue = new ArrayDeque<>(starts);
+    while (!queue.isEmpty()) {
       graph.budget.spend(1);
-      ManagedResource here = open.remove();
-      if (seen.add(here)) {
-        if (isEnd.test(here)) {
-          ends.add(here);
+      ManagedResource resource = queue.remove();
+      if (visited.add(resource)) {
+        if (isEnd.test(resource)) {
+          ends.add(resource);
         } else {
-          open.addAll(next.getOrDefault(here, Set.of()));
+          queue.addAll(receiversBySender.getOrDefault(resource, Set.of()));
         }
       }
     }

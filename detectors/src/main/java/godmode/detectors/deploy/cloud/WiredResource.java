@@ -17,9 +17,9 @@ record WiredResource(ManagedResource managed, Body description, ResourceGraph gr
         .or(() -> graph.catalog.wiring(managed.type()))
         .map(body -> new WiredResource(managed, body, graph))
         .filter(
-            it ->
-                it.description.attribute("when").isEmpty()
-                    || it.value("when").flag().orElse(false));
+            wired ->
+                wired.description.attribute("when").isEmpty()
+                    || wired.value("when").flag().orElse(false));
   }
 
   /** One of its blocks, such as {@code nat}. */
@@ -29,7 +29,7 @@ record WiredResource(ManagedResource managed, Body description, ResourceGraph gr
         .map(it -> new WiredResource(managed, it.body(), graph));
   }
 
-  /** Null if the description lacks the attribute. */
+  /** The value of an attribute of the description; Terraform's null if the description lacks it. */
   Value value(String attribute) {
     return read(attribute)
         .map(ManagedResource.Reading::value)

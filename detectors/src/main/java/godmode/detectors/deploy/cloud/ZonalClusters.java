@@ -27,40 +27,46 @@ import java.util.stream.Stream;
 final class ZonalClusters {
   private static final String CLUSTER = "cluster";
 
+  /**
+   * Matches the names of resources and charts that add nodes outside the node pools, such as {@code
+   * aws_autoscaling_group}.
+   */
   private static final Pattern OTHER_NODES = Pattern.compile("(?i)karpenter|autoscaling_?group");
 
   private ZonalClusters() {}
 
   static void state(CloudWiring wiring, Stack stack, ParsedRepository repository) {
-    Map<ManagedResource, List<Value>> pools = new LinkedHashMap<>();
-    Set<ManagedResource> open = new HashSet<>();
+    Map<ManagedResource, List<Value>> poolsByCluster = new LinkedHashMap<>();
+    Set<ManagedResource> clustersWithUnknownPools = new HashSet<>();
     for (WiredResource resource : wiring.all()) {
-      Value own = resource.value("pools");
-      if (!own.isKnown()) {
-        open.add(resource.managed());
+      Value declaredPools = resource.value("pools");
+      if (!declaredPools.isKnown()) {
+        clustersWithUnknownPools.add(resource.managed());
       }
-      for (Value pool : own.items()) {
+      for (Value pool : declaredPools.items()) {
         for (ManagedResource cluster : resource.ends(pool, "of")) {
-          pools.computeIfAbsent(cluster, unused -> new ArrayList<>()).add(pool);
+          poolsByCluster.computeIfAbsent(cluster, unused -> new ArrayList<>()).add(pool);
+          // A pool that may not be created leaves the number of nodes unknown.
           if (!resource.managed().resource.isCertainWith(cluster.resource)) {
-            open.add(cluster);
+            clustersWithUnknownPools.add(cluster);
           }
         }
       }
     }
-    pools.keySet().removeAll(open);
-    if (pools.isEmpty() || hasNodesWithoutPool(stack, repository)) {
+    poolsByCluster.keySet().removeAll(clustersWithUnknownPools);
+    if (poolsByCluster.isEmpty() || hasNodesWithoutPool(stack, repository)) {
       return;
     }
-    pools.forEach(
-        (resource, own) ->
+    poolsByCluster.forEach(
+        (resource, clusterPools) ->
             wiring
                 .block(resource, CLUSTER)
                 .filter(cluster -> !cluster.value("fix").isNull())
-                .flatMap(cluster -> part(wiring, cluster, own))
+                .flatMap(cluster -> part(wiring, cluster, clusterPools))
                 .ifPresent(
                     part -> {
                       wiring.state(part, resource.resource.at());
+                      // With several clusters, it is unknown on which one a workload runs.
                       if (isOnlyCluster(stack, repository)) {
                         stateWorkloads(part.name(), wiring.out, repository);
                       }
@@ -82,8 +88,10 @@ final class ZonalClusters {
       CloudWiring wiring, WiredResource cluster, List<Value> pools) {
     PartZones zones = new PartZones(field(pools, "zones"), wiring.graph);
     // Some providers count the nodes of each zone, so a count says little without the zones.
-    boolean countsAll = zones.isOne() || !cluster.value("counts_per_zone").flag().orElse(false);
-    Optional<Integer> nodes = PartZones.sum(field(pools, "members")).filter(unused -> countsAll);
+    boolean isCountComplete =
+        zones.isOne() || !cluster.value("counts_per_zone").flag().orElse(false);
+    Optional<Integer> nodes =
+        PartZones.sum(field(pools, "members")).filter(unused -> isCountComplete);
     if (!zones.isOne() && !nodes.equals(Optional.of(1))) {
       return Optional.empty();
     }
@@ -100,11 +108,17 @@ final class ZonalClusters {
     return objects.stream().map(it -> it.get(name, it.span())).toList();
   }
 
-  /** The default environment ties nothing together, so there every cluster counts. */
+  /**
+   * Whether the stack's environment has exactly one cluster. The default environment ties nothing
+   * together, so there the clusters of all environments count.
+   */
   private static boolean isOnlyCluster(Stack stack, ParsedRepository repository) {
-    Environment own = stack.source().environment();
+    Environment environment = stack.source().environment();
     return repository.of(Stack.class).stream()
-            .filter(it -> own.equals(Environment.DEFAULT) || it.source().environment().equals(own))
+            .filter(
+                it ->
+                    environment.equals(Environment.DEFAULT)
+                        || it.source().environment().equals(environment))
             .flatMap(it -> it.resources().stream())
             .flatMap(it -> ManagedServiceCatalog.shipped().wiring(it.type()).stream())
             .filter(it -> !it.blocks(CLUSTER).isEmpty())
@@ -114,10 +128,10 @@ final class ZonalClusters {
 
   /** A need has an effect only where the workload and the cluster are in one deployment. */
   private static void stateWorkloads(
-      String cluster, EvidenceSink.Scoped stack, ParsedRepository repository) {
+      String cluster, EvidenceSink.Scoped stackSink, ParsedRepository repository) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
-      if (objects.environment().equals(stack.source().environment())) {
-        EvidenceSink.Scoped out = stack.sink().of(stack.detector(), objects.source());
+      if (objects.environment().equals(stackSink.source().environment())) {
+        EvidenceSink.Scoped out = stackSink.sink().of(stackSink.detector(), objects.source());
         objects.objects().stream()
             .filter(KubernetesObject::mayRun)
             .forEach(it -> out.inferred(runsOn(it.name(), cluster), it.at()));

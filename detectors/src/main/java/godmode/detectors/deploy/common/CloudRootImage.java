@@ -16,10 +16,12 @@ import java.util.stream.Collectors;
 
 /** Finds the cloud services that run the root Dockerfile, when no name ties them to its module. */
 public final class CloudRootImage {
-  private final Set<SourceLocation> images;
 
-  private CloudRootImage(Set<SourceLocation> images) {
-    this.images = images;
+  /** The places where units name the image that the root Dockerfile builds. */
+  private final Set<SourceLocation> imageLocations;
+
+  private CloudRootImage(Set<SourceLocation> imageLocations) {
+    this.imageLocations = imageLocations;
   }
 
   /** The shared instance for a repository. */
@@ -30,7 +32,9 @@ public final class CloudRootImage {
 
   /** The id of the root module, if the unit runs it. */
   public Optional<String> moduleOf(DeployedUnit unit) {
-    return images.contains(unit.image().at()) ? Optional.of(Module.id("")) : Optional.empty();
+    return imageLocations.contains(unit.image().at())
+        ? Optional.of(Module.id(""))
+        : Optional.empty();
   }
 
   /** The places of the only image in the cloud that is neither a product nor another module. */
@@ -60,7 +64,9 @@ public final class CloudRootImage {
 
   /** An image whose name is known only after deployment is taken to belong to its unit alone. */
   private static String imageName(DeployedUnit unit) {
+    // Drops the registry and the path, as in "registry.example/shop/api".
     String name = unit.image().repository().replaceFirst(".*/", "");
+    // Other characters come from an unresolved expression.
     return name.matches("[\\w.-]+") ? name : unit.name();
   }
 }

@@ -47,6 +47,7 @@ public final class ClusterMembershipDetector extends UnitDetector {
     Network.Discovery discovery = group.network().discovery(unit);
     discovery.joined().ifPresent(joined -> report(group, unit, joined, sink));
     for (RawSetting setting : unit.settings()) {
+      // Bitnami's image marks an arbiter with this variable.
       if (setting.key().equals("MONGODB_REPLICA_SET_MODE") && setting.value().equals("arbiter")) {
         infer(group, unit, ObservedValue.byDefault(Attributes.ARBITERS, 1, setting.at()), sink);
       }
@@ -61,22 +62,24 @@ public final class ClusterMembershipDetector extends UnitDetector {
 
   /** The Sentinels of one server are a cluster, unless they are sidecars of other units. */
   private void sentinels(UnitGroup group, Sentinels.Watch watch, EvidenceSink sink) {
-    List<DeployedUnit> apart =
+    List<DeployedUnit> standaloneSentinels =
         watch.sentinels().stream()
             .filter(
+                // A sidecar has the name of its unit, but another image.
                 sentinel ->
                     group
                         .named(sentinel.name())
                         .filter(it -> it.image().equals(sentinel.image()))
                         .isPresent())
             .toList();
-    if (apart.size() > 1) {
-      apart.forEach(it -> join(group, it, new Membership("redis", apart, it.at()), sink));
+    if (standaloneSentinels.size() > 1) {
+      standaloneSentinels.forEach(
+          it -> join(group, it, new Membership("redis", standaloneSentinels, it.at()), sink));
     }
   }
 
   private void join(UnitGroup group, DeployedUnit unit, Membership cluster, EvidenceSink sink) {
-    ClusterSeen seen = new ClusterSeen(cluster.technology(), cluster.names());
-    group.sinks(id(), sink, unit).forEach(out -> out.stated(seen, cluster.at()));
+    ClusterSeen claim = new ClusterSeen(cluster.technology(), cluster.names());
+    group.sinks(id(), sink, unit).forEach(out -> out.stated(claim, cluster.at()));
   }
 }

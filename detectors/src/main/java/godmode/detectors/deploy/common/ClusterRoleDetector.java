@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Units that play different roles in one cluster, and what scripts create clusters with. */
+/**
+ * Reports units that play different roles in one cluster, and the shards and options with which
+ * scripts create clusters.
+ */
 @AutoService(Detector.class)
 public final class ClusterRoleDetector extends UnitDetector {
   /** Where the servers of one cluster are looked for. */
@@ -31,23 +34,25 @@ public final class ClusterRoleDetector extends UnitDetector {
 
   @Override
   void detect(UnitGroup group, EvidenceSink sink) {
-    Map<Scope, List<ClusterRoles.Server>> servers = new LinkedHashMap<>();
+    Map<Scope, List<ClusterRoles.Server>> serversByScope = new LinkedHashMap<>();
     for (DeployedUnit unit : group.servers()) {
       for (ClusterRoles.Server server : UnitRoles.server(unit).stream().toList()) {
         for (EvidenceSink.Scoped out : group.sinks(id(), sink, unit)) {
-          servers
+          serversByScope
               .computeIfAbsent(new Scope(out, unit.namespace()), unused -> new ArrayList<>())
               .add(server);
         }
       }
     }
-    if (!servers.isEmpty()) {
+    if (!serversByScope.isEmpty()) {
       Set<String> arbiters = UnitRoles.arbiters(group);
-      servers.forEach((scope, together) -> ClusterRoles.state(together, arbiters, scope.out()));
+      serversByScope.forEach(
+          (scope, scopeServers) -> ClusterRoles.state(scopeServers, arbiters, scope.out()));
     }
-    shards(group, sink);
+    reportShards(group, sink);
     group.units().stream()
         .flatMap(unit -> unit.scripts().stream())
+        // Matches both rs.initiate and replSetInitiate.
         .filter(script -> script.value().contains("nitiate"))
         .forEach(script -> replicaSetOptions(group, script, sink));
   }
@@ -58,14 +63,15 @@ public final class ClusterRoleDetector extends UnitDetector {
     for (DeployedUnit member :
         facts.peers().stream().flatMap(host -> group.named(host).stream()).toList()) {
       facts.values().stream()
+          // Only the options that no rule covers are reported here.
           .filter(fact -> fact.attribute().name().startsWith("unmodelled-"))
           .forEach(fact -> report(group, member, fact, sink));
     }
   }
 
   /** The shards of the Redis Clusters that scripts or images create, on each of their members. */
-  private void shards(UnitGroup group, EvidenceSink sink) {
-    Set<String> reported = new HashSet<>();
+  private void reportShards(UnitGroup group, EvidenceSink sink) {
+    Set<String> reportedMembers = new HashSet<>();
     for (DeployedUnit creator : group.units()) {
       for (RedisShards shards :
           RedisShards.createdBy(creator.scripts(), creator.settings()).stream().toList()) {
@@ -73,7 +79,7 @@ public final class ClusterRoleDetector extends UnitDetector {
             shards.hosts().stream().flatMap(host -> group.named(host).stream()).toList();
         // A server whose hosts are written in a way that is not understood lists itself.
         for (DeployedUnit member : members.isEmpty() ? List.of(creator) : members) {
-          if (member.product().isRedis() && !member.isJob() && reported.add(member.name())) {
+          if (member.product().isRedis() && !member.isJob() && reportedMembers.add(member.name())) {
             shards.facts().forEach(fact -> report(group, member, fact, sink));
           }
         }

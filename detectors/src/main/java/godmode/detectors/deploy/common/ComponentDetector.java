@@ -54,23 +54,25 @@ public final class ComponentDetector implements Detector {
   }
 
   private static void component(DeployedUnit unit, EvidenceSink.Scoped out) {
+    // A job that runs a product's image, such as a migration, is no server of that product.
     ContainerProduct product =
         unit.isJob() && !unit.product().isJob() ? ContainerProduct.job(unit.at()) : unit.product();
-    ComponentSeen seen = seen(unit, product);
+    ComponentSeen claim = seen(unit, product);
     if (!unit.isCertain()) {
-      out.inferred(seen, unit.at());
+      out.inferred(claim, unit.at());
     } else if (product.directness() == InferenceLevel.INFERRED) {
+      // The unit certainly exists, and only its product is a guess.
       out.stated(seen(unit, ContainerProduct.unknown(unit.at())), unit.at());
-      product.places().forEach(place -> out.inferred(seen, place));
+      product.places().forEach(place -> out.inferred(claim, place));
     } else {
-      Set<String> lines = new HashSet<>();
+      Set<String> citedPlaces = new HashSet<>();
       // The line of the image is cited where the defaults of the product are, too.
       Stream.concat(
               Stream.of(unit.at()),
               product.places().stream()
-                  .map(at -> at.equals(unit.image().at()) ? unit.defaultsAt() : at))
-          .filter(place -> lines.add(place.toString()))
-          .forEach(place -> out.stated(seen, place));
+                  .map(place -> place.equals(unit.image().at()) ? unit.defaultsAt() : place))
+          .filter(place -> citedPlaces.add(place.toString()))
+          .forEach(place -> out.stated(claim, place));
     }
   }
 
@@ -82,7 +84,12 @@ public final class ComponentDetector implements Detector {
         ExistenceEvidenceKind.DEPLOYED);
   }
 
-  /** The image of a product shows its version; any other may be named after a module. */
+  /** x */
+
+  /**
+   * Reports what an image shows. That of a product shows its version; any other may be named after
+   * a module.
+   */
   private static void image(
       DeployedUnit unit, Function<String, Optional<String>> moduleOf, EvidenceSink.Scoped out) {
     DeployedUnit.Image image = unit.image();
@@ -91,6 +98,7 @@ public final class ComponentDetector implements Detector {
     }
     if (unit.technology().isPresent() && unit.product().directness() == InferenceLevel.STATED) {
       VersionFromImageTag.of(image.reference())
+          // The tag of an image that is built here is no version of the product.
           .filter(version -> !image.isBuilt())
           .map(version -> ObservedValue.stated(Attributes.VERSION, version, image.at()))
           .ifPresent(version -> out.attribute(unit.name(), version));
@@ -99,9 +107,10 @@ public final class ComponentDetector implements Detector {
     String name = ProductFromNames.imageName(image.reference());
     Stream.of(image.repository(), name)
         .distinct()
-        .filter(other -> !other.isEmpty() && !other.equals(unit.name()) && !other.contains("$"))
-        .filter(other -> unit.technology().isEmpty())
-        .forEach(other -> out.stated(new CalledAlso(unit.name(), other), image.at()));
+        // A dollar sign marks an unresolved variable.
+        .filter(alias -> !alias.isEmpty() && !alias.equals(unit.name()) && !alias.contains("$"))
+        .filter(alias -> unit.technology().isEmpty())
+        .forEach(alias -> out.stated(new CalledAlso(unit.name(), alias), image.at()));
     if (!image.isBuilt()) {
       moduleOf.apply(name).ifPresent(id -> out.stated(new SameAs(unit.name(), id), image.at()));
     }

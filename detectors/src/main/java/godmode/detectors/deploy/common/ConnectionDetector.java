@@ -31,10 +31,17 @@ import java.util.regex.Pattern;
 /** Reports the addresses in the variables, options and mounted files of units as connections. */
 @AutoService(Detector.class)
 public final class ConnectionDetector extends UnitDetector {
-  /** What is addressed under such a name passes messages on, be it a cache: Celery on Redis. */
+
+  /**
+   * Matches setting names such as {@code CELERY_BROKER_URL}. A store that is addressed under such a
+   * name carries messages, even if it is a cache such as Redis.
+   */
   private static final Pattern QUEUE = Pattern.compile("(?i)(^|_)(broker|queue)(_|$)");
 
-  /** Names of what speaks the protocol of a store and holds no data. */
+  /**
+   * Matches the names of servers that speak the protocol of a store and hold no data, such as
+   * {@code pgbouncer}.
+   */
   private static final Pattern PROXY = Pattern.compile("proxy|bouncer|pool|router|tunnel|relay");
 
   @Override
@@ -45,9 +52,9 @@ public final class ConnectionDetector extends UnitDetector {
   @Override
   void detect(UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit client : group.units()) {
-      List<AddressedHost> all = group.network().addressedBy(client);
+      List<AddressedHost> addressedHosts = group.network().addressedBy(client);
       Set<List<?>> reported = new HashSet<>();
-      for (AddressedHost host : all) {
+      for (AddressedHost host : addressedHosts) {
         Optional<DeployedUnit> server = group.named(host.name());
         // The members of one cluster name each other.
         boolean isPeer =
@@ -56,18 +63,20 @@ public final class ConnectionDetector extends UnitDetector {
         if (isPeer || server.filter(DeployedUnit::isJob).isPresent()) {
           continue;
         }
-        boolean isUnproven = group.network().isUnproven(client, host, all);
+        boolean isUnproven = group.network().isUnproven(client, host, addressedHosts);
         Optional<String> namespace = group.network().namespace(host);
         if (reported.add(List.of(host.name(), namespace, kind(client, host), isUnproven))) {
-          ConnectionSeen connection = connection(group.network(), client, host, all);
-          for (EvidenceSink.Scoped proven : group.sinks(id(), sink, client)) {
-            EvidenceSink.Scoped out = isUnproven ? proven.possible() : proven;
+          ConnectionSeen connection = connection(group.network(), client, host, addressedHosts);
+          for (EvidenceSink.Scoped provenSink : group.sinks(id(), sink, client)) {
+            EvidenceSink.Scoped out = isUnproven ? provenSink.possible() : provenSink;
             namespace.ifPresent(
-                it ->
-                    proven.stated(
-                        new Claim.NamespaceAddressed(host.name(), it), host.setting().at()));
+                namespaceName ->
+                    provenSink.stated(
+                        new Claim.NamespaceAddressed(host.name(), namespaceName),
+                        host.setting().at()));
             server.ifPresent(
-                it -> host.technology().ifPresent(spoken -> unknownServer(it, spoken, out)));
+                serverUnit ->
+                    host.technology().ifPresent(spoken -> unknownServer(serverUnit, spoken, out)));
             if (host.isInferred()) {
               out.inferred(connection, host.setting().at());
             } else {
@@ -87,7 +96,10 @@ public final class ConnectionDetector extends UnitDetector {
   }
 
   private static ConnectionSeen connection(
-      Network network, DeployedUnit client, AddressedHost host, List<AddressedHost> all) {
+      Network network,
+      DeployedUnit client,
+      AddressedHost host,
+      List<AddressedHost> addressedHosts) {
     ConnectionKind kind = kind(client, host);
     RawSetting setting = host.setting();
     List<ObservedValue<?>> properties = new ArrayList<>();
@@ -96,9 +108,10 @@ public final class ConnectionDetector extends UnitDetector {
       database(client, host).ifPresent(properties::add);
     }
     network
-        .knownMembers(host, all)
+        .knownMembers(host, addressedHosts)
         .map(count -> ObservedValue.stated(Attributes.KNOWN_MEMBERS, count, setting.at()))
         .ifPresent(properties::add);
+    // Only a client that writes must find the primary; a monitoring exporter does not.
     if ((kind == ConnectionKind.DATA || kind == ConnectionKind.PUBLISH)
         && client.technology().filter(Technology::isMonitoringOnly).isEmpty()) {
       host.technology()
@@ -106,12 +119,16 @@ public final class ConnectionDetector extends UnitDetector {
           .flatMap(
               store ->
                   ClientFailover.of(
-                      store, setting, client.settings(), network.endpoint(client, host, all)))
+                      store,
+                      setting,
+                      client.settings(),
+                      network.endpoint(client, host, addressedHosts)))
           .ifPresent(properties::add);
     }
     // "https" and "sink:http" speak HTTP.
     String protocol =
         host.technology()
+            // A route passes HTTP on, whatever product its target is.
             .filter(technology -> kind != ConnectionKind.ROUTE)
             .map(Technology::id)
             .orElseGet(() -> host.address().scheme().replaceFirst("^http.*|.*https?$", "http"));
@@ -123,7 +140,10 @@ public final class ConnectionDetector extends UnitDetector {
     String database = host.address().database();
     return database.isEmpty()
         ? DatabaseNames.beside(host.setting(), client.settings())
-            .map(named -> ObservedValue.stated(Attributes.DATABASE, named.value(), named.at()))
+            .map(
+                nameSetting ->
+                    ObservedValue.stated(
+                        Attributes.DATABASE, nameSetting.value(), nameSetting.at()))
         : Optional.of(ObservedValue.stated(Attributes.DATABASE, database, host.setting().at()));
   }
 
@@ -132,10 +152,10 @@ public final class ConnectionDetector extends UnitDetector {
    * stated, because the defaults of that product need not hold for it.
    */
   private static void unknownServer(
-      DeployedUnit server, Technology spoken, EvidenceSink.Scoped out) {
+      DeployedUnit server, Technology addressedProduct, EvidenceSink.Scoped out) {
     if (server.product().isKnown()
         || server.image().isBuilt()
-        || !spoken.type().keepsState()
+        || !addressedProduct.type().keepsState()
         || PROXY.matcher(server.name() + " " + server.image().reference()).find()) {
       return;
     }
@@ -143,7 +163,7 @@ public final class ConnectionDetector extends UnitDetector {
       out.inferred(
           new ComponentSeen(
               server.name(),
-              Optional.of(spoken.type()),
+              Optional.of(addressedProduct.type()),
               Optional.empty(),
               ExistenceEvidenceKind.DEPLOYED),
           server.at());
@@ -152,7 +172,7 @@ public final class ConnectionDetector extends UnitDetector {
           new Unreadable(
               server.name()
                   + " is addressed as "
-                  + spoken.name()
+                  + addressedProduct.name()
                   + ", but its image is unknown; declare it in the design record"),
           server.at());
     }

@@ -23,6 +23,7 @@ public final class DataDirectoryDetector extends UnitDetector {
   @Override
   void detect(UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit unit : group.servers()) {
+      // An image that is built here may keep its data anywhere.
       if (unit.product().isStateful() && !unit.image().isBuilt()) {
         facts(unit).forEach(fact -> state(group, unit, fact, sink));
       }

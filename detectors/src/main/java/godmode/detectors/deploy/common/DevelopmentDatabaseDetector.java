@@ -21,6 +21,11 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class DevelopmentDatabaseDetector extends UnitDetector {
+
+  /**
+   * Matches the settings that select a database, such as {@code KC_DB_URL} and {@code
+   * --db=postgres}.
+   */
   private static final Pattern DATABASE_SETTING = Pattern.compile("(?i)(kc_|--)db([-_=].*)?");
 
   @Override
@@ -42,13 +47,17 @@ public final class DevelopmentDatabaseDetector extends UnitDetector {
     }
   }
 
-  /** Any mount may hold its data, its configuration or a realm to import. */
+  /**
+   * Whether a unit is a Keycloak that certainly starts without data. Any mount may hold its data,
+   * its configuration or a realm to import.
+   */
   private static boolean startsEmpty(DeployedUnit unit) {
     List<String> words = unit.command().tokens();
     return unit.image().repository().equals("keycloak/keycloak")
         && words.contains("start-dev")
         && !words.contains("--import-realm")
         && unit.mounts().isEmpty()
+        // Variables that are imported from elsewhere may select a database.
         && !unit.variables().hasImports()
         && Stream.concat(words.stream(), unit.variables().values().keySet().stream())
             .noneMatch(DATABASE_SETTING.asMatchPredicate())

@@ -14,7 +14,9 @@ import godmode.detectors.deploy.unit.UnitGroup;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Reports how long its platform lets each unit stop. */
+/**
+ * Reports each unit's grace period: how long its platform waits for it to stop before it kills it.
+ */
 @AutoService(Detector.class)
 public final class GracePeriodDetector extends UnitDetector {
   @Override
@@ -38,12 +40,12 @@ public final class GracePeriodDetector extends UnitDetector {
   /** Compose always has a grace period, so there a missing one is one that cannot be read. */
   private static Optional<Limit> limit(DeployedUnit unit) {
     boolean isCompose = unit.runsOn(Orchestrator.COMPOSE) || unit.runsOn(Orchestrator.SWARM);
-    Optional<ObservedValue<?>> grace = unit.orchestration().update().shutdownGrace();
-    Limit.Value value = grace.map(GracePeriodDetector::value).orElse(Limit.Value.UNKNOWN);
+    Optional<ObservedValue<?>> gracePeriod = unit.orchestration().update().shutdownGrace();
+    Limit.Value value = gracePeriod.map(GracePeriodDetector::value).orElse(Limit.Value.UNKNOWN);
     if (!value.isKnown() && !isCompose) {
       return Optional.empty();
     }
-    SourceLocation at = grace.map(ObservedValue::at).orElse(unit.at());
+    SourceLocation at = gracePeriod.map(ObservedValue::at).orElse(unit.at());
     String name =
         unit.runsOn(Orchestrator.KUBERNETES) ? "terminationGracePeriodSeconds" : "the stop timeout";
     Limit.Setting setting =
@@ -61,11 +63,11 @@ public final class GracePeriodDetector extends UnitDetector {
             setting));
   }
 
-  private static Limit.Value value(ObservedValue<?> grace) {
-    if (!(grace.value() instanceof Duration time)) {
+  private static Limit.Value value(ObservedValue<?> gracePeriod) {
+    if (!(gracePeriod.value() instanceof Duration time)) {
       return Limit.Value.UNKNOWN;
     }
-    return grace.directness() == InferenceLevel.STATED
+    return gracePeriod.directness() == InferenceLevel.STATED
         ? Limit.Value.written(time)
         : Limit.Value.byDefault(time);
   }

@@ -32,6 +32,7 @@ public final class HaproxyWriteRoutingDetector extends UnitDetector {
     for (DeployedUnit proxy : group.servers()) {
       if (proxy.product().runs("haproxy")) {
         proxy.files().get().stream()
+            // Matches configuration files such as "haproxy.cfg".
             .filter(file -> file.name().toLowerCase(Locale.ROOT).matches(".*\\.(cfg|conf)"))
             .flatMap(file -> HaproxyConfiguration.read(file.text().get(), file.at()).stream())
             .filter(section -> !section.isForReads())
@@ -43,15 +44,16 @@ public final class HaproxyWriteRoutingDetector extends UnitDetector {
   private void route(UnitGroup group, DeployedUnit proxy, Section section, EvidenceSink sink) {
     List<DeployedUnit> servers =
         section.servers().stream().flatMap(host -> group.named(host).stream()).toList();
+    // Nothing is concluded if one of the servers is unknown.
     if (servers.size() == section.servers().size() && haveOnePrimary(servers)) {
-      boolean byRole = section.asksForRole();
-      WriteRouting routing = byRole ? WriteRouting.ROLE : WriteRouting.LIVENESS;
+      boolean checksRole = section.asksForRole();
+      WriteRouting routing = checksRole ? WriteRouting.ROLE : WriteRouting.LIVENESS;
       SourceLocation at = section.at();
       report(group, proxy, ObservedValue.stated(Attributes.WRITES_ROUTED_BY, routing, at), sink);
       report(
           group,
           servers.get(0),
-          ObservedValue.stated(Attributes.FOLLOWS_PRIMARY, byRole, at),
+          ObservedValue.stated(Attributes.FOLLOWS_PRIMARY, checksRole, at),
           sink);
     }
   }
@@ -61,7 +63,8 @@ public final class HaproxyWriteRoutingDetector extends UnitDetector {
     DeployedUnit first = servers.get(0);
     boolean areSeveral =
         servers.stream().anyMatch(other -> !other.name().equals(first.name()))
-            || (servers.size() > 1 && first.count().filter(n -> n.value() > 1).isPresent());
+            // One name can stand for several replicas.
+            || (servers.size() > 1 && first.count().filter(count -> count.value() > 1).isPresent());
     return areSeveral
         && first
             .technology()

@@ -23,7 +23,11 @@ import java.util.stream.Collectors;
  */
 @AutoService(Detector.class)
 public final class LifecycleDetector extends UnitDetector {
-  /** A command that only looks at files, processes or ports succeeds during a recovery. */
+
+  /**
+   * Matches a command that only looks at files, processes or ports, such as {@code sh -c pgrep
+   * mongod}. It succeeds during a recovery.
+   */
   private static final Pattern IGNORES_SERVER =
       Pattern.compile(
           "(\\S*sh -c )?(\\S*/)?(ls|true|cat|echo|test|stat|pgrep|pidof|ps|nc -z)( [^|;&$`]*)?");
@@ -60,7 +64,7 @@ public final class LifecycleDetector extends UnitDetector {
     probes.holdsBackTraffic().ifPresent(facts::add);
     if (unit.product().isStateful()) {
       livenessDeadline(probes).ifPresent(facts::add);
-      probes.liveness().flatMap(LifecycleDetector::hastyCommand).ifPresent(facts::add);
+      probes.liveness().flatMap(LifecycleDetector::commandWithShortTimeout).ifPresent(facts::add);
     }
     if (unit.holdsState()) {
       unit.orchestration().update().stoppedAtOnce().ifPresent(facts::add);
@@ -90,10 +94,15 @@ public final class LifecycleDetector extends UnitDetector {
     return IGNORES_SERVER.matcher(command.strip()).matches();
   }
 
-  /** The program of a probe that has one second. */
-  private static Optional<ObservedValue<String>> hastyCommand(Probes.Probe probe) {
+  /** x */
+
+  /**
+   * The program that a probe runs with a timeout of one second, which is the default of Kubernetes.
+   */
+  private static Optional<ObservedValue<String>> commandWithShortTimeout(Probes.Probe probe) {
     return probe.command().stream()
         .filter(word -> probe.timeout().equals(Duration.ofSeconds(1)))
+        // Skips the shell and its options, as in "/bin/sh -c".
         .filter(word -> !word.written().matches("(.*/)?(ba)?sh|-\\w*"))
         .findFirst()
         .map(

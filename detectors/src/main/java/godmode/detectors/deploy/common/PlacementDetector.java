@@ -44,6 +44,7 @@ public final class PlacementDetector extends UnitDetector {
     }
     placement
         .budget()
+        // A budget that is only a default is not reported for a stateless unit.
         .filter(budget -> unit.holdsState() || budget.directness() == InferenceLevel.STATED)
         .ifPresent(facts::add);
     if (placement.mayMove() && unit.product().isStateful()) {
@@ -52,7 +53,10 @@ public final class PlacementDetector extends UnitDetector {
     return facts;
   }
 
-  /** Another durable volume may be the one that holds the data. */
+  /**
+   * The folder of a node in which a store keeps its data. Empty if it has another durable volume,
+   * which may be the one that holds the data.
+   */
   private static Optional<ObservedValue<String>> strandedFolder(DeployedUnit store) {
     List<Mount> volumes =
         store.mounts().stream()

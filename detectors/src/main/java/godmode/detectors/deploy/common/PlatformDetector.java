@@ -20,13 +20,13 @@ public final class PlatformDetector extends UnitDetector {
   @Override
   void detect(UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit unit : group.running()) {
-      Orchestration how = unit.orchestration();
+      Orchestration orchestration = unit.orchestration();
       report(
           group,
           unit,
-          ObservedValue.stated(Attributes.ORCHESTRATOR, how.orchestrator(), unit.at()),
+          ObservedValue.stated(Attributes.ORCHESTRATOR, orchestration.orchestrator(), unit.at()),
           sink);
-      how.otherFacts().forEach(fact -> report(group, unit, fact, sink));
+      orchestration.otherFacts().forEach(fact -> report(group, unit, fact, sink));
     }
   }
 }

@@ -15,15 +15,24 @@ import java.util.stream.Collectors;
 /** Finds readiness probes whose command asks another unit. */
 @AutoService(Detector.class)
 public final class ProbeCommandDetector implements Detector {
-  /** A host after an option, in a URL, or as the argument of netcat. */
+
+  /**
+   * Matches a host (group 1) after an option, in a URL, or as the argument of netcat: {@code -h
+   * db}, {@code http://api} or {@code nc -z db}.
+   */
   private static final Pattern HOST =
       Pattern.compile(
           "(?:\\s-h\\s*|\\s--host[=\\s]|://(?:[^/@\\s]*@)?|\\bnc(?:\\s+-\\w+(?:\\s+\\d+)?)*\\s+)([a-z][\\w.-]*)");
 
+  /** Matches {@code $HOST}, {@code $(HOST)} and the form with braces; group 1 is the name. */
   private static final Pattern VARIABLE = Pattern.compile("\\$[({]?(\\w+)[)}]?");
 
-  /** After these, the failure of one command need not be that of the script. */
-  private static final Pattern GOES_ON = Pattern.compile("\\|\\|(?!\\s*exit [1-9])|[;\\n]\\s*\\S");
+  /**
+   * Matches a fallback such as {@code || true}, or a further command after a semicolon or a line
+   * break. The failure of one command is then not always that of the script.
+   */
+  private static final Pattern CONTINUES_AFTER_FAILURE =
+      Pattern.compile("\\|\\|(?!\\s*exit [1-9])|[;\\n]\\s*\\S");
 
   @Override
   public String id() {
@@ -34,7 +43,7 @@ public final class ProbeCommandDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (ReadinessProbe probe : ReadinessProbe.all(repository, catalog)) {
       String command = command(probe);
-      if (GOES_ON.matcher(command).find()) {
+      if (CONTINUES_AFTER_FAILURE.matcher(command).find()) {
         continue;
       }
       HOST.matcher(command)
@@ -50,14 +59,16 @@ public final class ProbeCommandDetector implements Detector {
     }
   }
 
+  /** The command of a probe with the unit's variables filled in, and without quotes. */
   private static String command(ReadinessProbe probe) {
-    String written =
+    String rawCommand =
         probe.check().command().stream().map(ConfigNode::written).collect(Collectors.joining(" "));
     Map<String, String> values = probe.unit().variables().values();
     return VARIABLE
-        .matcher(written)
+        .matcher(rawCommand)
         .replaceAll(
-            name -> Matcher.quoteReplacement(values.getOrDefault(name.group(1), name.group())))
+            variable ->
+                Matcher.quoteReplacement(values.getOrDefault(variable.group(1), variable.group())))
         .replaceAll("[\"']", "");
   }
 }

@@ -25,21 +25,24 @@ public final class ProxyNeedDetector extends UnitDetector {
   void detect(UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit proxy : group.servers()) {
       if (proxy.technology().filter(it -> it.id().equals("oauth2-proxy")).isPresent()) {
+        // The only reason for oauth2-proxy to address a cache is its session store.
         group.network().addressedBy(proxy).stream()
             .filter(it -> it.type().equals(Optional.of(ComponentType.CACHE)))
             .forEach(it -> report(group, proxy, it, "keeps its sessions in", sink));
       }
       if (proxy.product().type().equals(Optional.of(ComponentType.LOAD_BALANCER))) {
         List<AddressedHost> targets = group.network().addressedBy(proxy);
+        // A proxy only reports to monitoring, and only looks its targets up in a coordinator or a
+        // registry.
         if (targets.stream().map(AddressedHost::name).distinct().count() == 1
             && targets
                 .get(0)
                 .type()
                 .filter(
-                    it ->
-                        it.observes()
-                            || it == ComponentType.COORDINATION
-                            || it == ComponentType.DISCOVERY)
+                    type ->
+                        type.observes()
+                            || type == ComponentType.COORDINATION
+                            || type == ComponentType.DISCOVERY)
                 .isEmpty()) {
           report(group, proxy, targets.get(0), "passes everything on to", sink);
         }

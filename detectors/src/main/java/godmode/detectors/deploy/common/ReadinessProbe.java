@@ -20,20 +20,26 @@ import java.util.Optional;
 
 /** A check that takes the instances of a stateless unit out of their Service while it fails. */
 public record ReadinessProbe(UnitGroup group, DeployedUnit unit, Probes.Probe check) {
-  /** Those of Kubernetes. Compose goes on sending requests to an unhealthy container. */
+
+  /**
+   * The readiness probes of Kubernetes workloads. Compose continues to send requests to an
+   * unhealthy container.
+   */
   public static List<ReadinessProbe> all(ParsedRepository repository, TechnologyLookup catalog) {
-    List<ReadinessProbe> found = new ArrayList<>();
+    List<ReadinessProbe> readinessProbes = new ArrayList<>();
     for (UnitGroup group : UnitGroups.of(repository, catalog)) {
       for (DeployedUnit unit : group.servers()) {
         Probes probes = unit.orchestration().probes();
         if (unit.runsOn(Orchestrator.KUBERNETES)
             && probes.holdsBackTraffic().isPresent()
             && !unit.product().isStateful()) {
-          probes.readiness().ifPresent(check -> found.add(new ReadinessProbe(group, unit, check)));
+          probes
+              .readiness()
+              .ifPresent(check -> readinessProbes.add(new ReadinessProbe(group, unit, check)));
         }
       }
     }
-    return found;
+    return readinessProbes;
   }
 
   /** The path that it requests, without a query and a last slash; empty if it sends no request. */
@@ -41,6 +47,7 @@ public record ReadinessProbe(UnitGroup group, DeployedUnit unit, Probes.Probe ch
     return check
         .path()
         .flatMap(ConfigNode::text)
+        // Turns "health/?full=1" into "/health".
         .map(path -> ("/" + path).replaceAll("^/+", "/").replaceFirst("/*(\\?.*)?$", ""))
         .orElse("");
   }
@@ -54,6 +61,7 @@ public record ReadinessProbe(UnitGroup group, DeployedUnit unit, Probes.Probe ch
   public static Optional<String> moduleOf(
       DeployedUnit unit, ParsedRepository repository, TechnologyLookup catalog) {
     Modules modules = Modules.of(repository);
+    // Drops the registry and the path of the image.
     String image = unit.image().repository().replaceFirst(".*/", "");
     return ModuleNames.of(modules, repository)
         .owner(unit.name())

@@ -32,9 +32,10 @@ public final class RubySchedulerDetector implements Detector {
   private static List<ObservedValue<?>> scheduler(Module module, ParsedRepository repository) {
     for (SourceFile file : ModuleCode.filesOf(module, repository)) {
       String text = file.name().endsWith(".rb") ? file.text().orElse("") : "";
-      int start = text.indexOf("Rufus::Scheduler.new");
-      if (start >= 0 && text.contains(LIBRARY)) {
-        SourceLocation at = ModuleCode.place(file, text, start);
+      int schedulerOffset = text.indexOf("Rufus::Scheduler.new");
+      if (schedulerOffset >= 0 && text.contains(LIBRARY)) {
+        SourceLocation at = ModuleCode.place(file, text, schedulerOffset);
+        // A lock in the module may already keep the jobs on one instance.
         return ModuleCode.mayGuardSchedule(module, repository)
             ? List.of()
             : List.of(ObservedValue.inferred(Attributes.EMBEDDED_SCHEDULER, LIBRARY, at));

@@ -43,10 +43,12 @@ public final class SchedulerAndListenerDetector extends UnitDetector {
     DeployedUnit.Command command = unit.command();
     List<String> words = command.tokens();
     EmbeddedSchedulers.in(words)
-        .map(what -> ObservedValue.stated(Attributes.EMBEDDED_SCHEDULER, what, command.at()))
+        .map(
+            scheduler ->
+                ObservedValue.stated(Attributes.EMBEDDED_SCHEDULER, scheduler, command.at()))
         .ifPresent(facts::add);
     EmbeddedSchedulers.processes(words)
-        .map(number -> ObservedValue.stated(Attributes.PROCESSES, number, command.at()))
+        .map(processCount -> ObservedValue.stated(Attributes.PROCESSES, processCount, command.at()))
         .ifPresent(facts::add);
     ConnectionLimits.pool(settings).ifPresent(facts::add);
     facts.addAll(CeleryRedisQueues.in(settings));
@@ -71,7 +73,8 @@ public final class SchedulerAndListenerDetector extends UnitDetector {
     return unit.memoryLimit()
         .flatMap(
             limit ->
-                MemorySizes.own(unit.settings()).map(own -> List.<ObservedValue<?>>of(limit, own)))
+                MemorySizes.own(unit.settings())
+                    .map(reserved -> List.<ObservedValue<?>>of(limit, reserved)))
         .orElse(List.of());
   }
 }

@@ -46,38 +46,40 @@ public final class SentinelsDetector extends UnitDetector {
     SourceLocation at = cited.count().map(ObservedValue::at).orElse(cited.at());
     List<Integer> counts =
         sentinels.stream().flatMap(it -> it.count().stream()).map(ObservedValue::value).toList();
+    // The sum is known only if the count of each unit is.
     if (counts.size() == sentinels.size()) {
       int sum = counts.stream().mapToInt(Integer::intValue).sum();
       state(group, server, ObservedValue.stated(Attributes.SENTINELS, sum, at), sink);
     } else {
-      Claim unknown =
+      Claim unreadClaim =
           new AttributeUnread(
               server.name(), Attributes.SENTINELS, "the files do not fix how many Sentinels run");
-      group.sinks(id(), sink, server).forEach(out -> out.stated(unknown, at));
+      group.sinks(id(), sink, server).forEach(out -> out.stated(unreadClaim, at));
     }
   }
 
   private void quorum(UnitGroup group, Sentinels.Watch watch, EvidenceSink sink) {
-    boolean mayBeSet = false;
+    boolean mayBeConfigured = false;
     for (DeployedUnit sentinel : watch.sentinels()) {
       FactsFromSettings facts = ServerSettingsReader.of("redis", sentinel.settings());
       for (ObservedValue<?> fact : facts.values()) {
         if (fact.attribute().equals(Attributes.SENTINEL_QUORUM)) {
           state(group, watch.server(), fact, sink);
-          mayBeSet = true;
+          mayBeConfigured = true;
         }
       }
-      mayBeSet |=
+      // A setting that could not be read may be the quorum, so the image's default is not assumed.
+      mayBeConfigured |=
           facts.gaps().stream().anyMatch(gap -> gap.attribute().equals(Attributes.SENTINEL_QUORUM))
               || sentinel.settings().stream().anyMatch(RawSetting::isUnread);
     }
     DeployedUnit.Image image = watch.sentinels().get(0).image();
-    OptionalInt standard = ServerExecutables.defaultQuorum(image.reference());
-    if (!mayBeSet && standard.isPresent()) {
+    OptionalInt defaultQuorum = ServerExecutables.defaultQuorum(image.reference());
+    if (!mayBeConfigured && defaultQuorum.isPresent()) {
       infer(
           group,
           watch.server(),
-          ObservedValue.byDefault(Attributes.SENTINEL_QUORUM, standard.getAsInt(), image.at()),
+          ObservedValue.byDefault(Attributes.SENTINEL_QUORUM, defaultQuorum.getAsInt(), image.at()),
           sink);
     }
   }

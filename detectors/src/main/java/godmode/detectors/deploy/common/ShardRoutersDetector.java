@@ -18,8 +18,12 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class ShardRoutersDetector extends UnitDetector {
+
+  /** Matches {@code --configdb cfg/host:27019}; group 1 is the name of the replica set. */
   private static final Pattern CONFIG_SET = Pattern.compile("--configdb[= ]+([^/\\s]+)/");
-  private static final Pattern PART = Pattern.compile("--(shardsvr|configsvr)\\b");
+
+  /** Matches the options that make a server a shard or a config server. */
+  private static final Pattern CLUSTER_ROLE_OPTION = Pattern.compile("--(shardsvr|configsvr)\\b");
 
   @Override
   public String id() {
@@ -39,18 +43,18 @@ public final class ShardRoutersDetector extends UnitDetector {
 
   /** The name of the replica set that holds the metadata of a router's cluster. */
   private static String configSet(DeployedUnit router) {
-    Matcher set = CONFIG_SET.matcher(String.join(" ", router.command().words()));
-    return set.find() ? set.group(1) : "";
+    Matcher matcher = CONFIG_SET.matcher(String.join(" ", router.command().words()));
+    return matcher.find() ? matcher.group(1) : "";
   }
 
   private void connect(DeployedUnit router, UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit part : group.servers()) {
       if (part.product().runs("mongodb")
-          && part.command().words().stream().anyMatch(PART.asPredicate())) {
-        ConnectionSeen seen =
+          && part.command().words().stream().anyMatch(CLUSTER_ROLE_OPTION.asPredicate())) {
+        ConnectionSeen connection =
             new ConnectionSeen(
                 router.name(), part.name(), ConnectionKind.DATA, "mongodb", List.of());
-        group.sinks(id(), sink, router).forEach(out -> out.inferred(seen, router.at()));
+        group.sinks(id(), sink, router).forEach(out -> out.inferred(connection, router.at()));
       }
     }
   }

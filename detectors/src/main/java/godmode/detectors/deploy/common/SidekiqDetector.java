@@ -29,21 +29,23 @@ public final class SidekiqDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     Modules modules = Modules.of(repository);
-    List<Module> users =
+    List<Module> sidekiqModules =
         modules.all().stream().filter(it -> SidekiqWorker.gem(it).isPresent()).toList();
-    for (Module module : users) {
+    for (Module module : sidekiqModules) {
       if (modules.isStartable(module.folder())) {
         Evidence.Source source =
             new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT);
         report(SidekiqWorker.of(module.id(), module, repository), sink.of(id(), source));
       }
     }
+    // A published image does not name its source, so a worker is matched only if one module uses
+    // Sidekiq.
     // A published image does not name its source, so there must be no choice.
-    if (users.size() == 1) {
+    if (sidekiqModules.size() == 1) {
       for (UnitGroup group : UnitGroups.of(repository, catalog)) {
         for (DeployedUnit unit : group.servers()) {
           if (startsSidekiq(unit.command())) {
-            Handler worker = SidekiqWorker.of(unit.name(), users.get(0), repository);
+            Handler worker = SidekiqWorker.of(unit.name(), sidekiqModules.get(0), repository);
             group.sinks(id(), sink, unit).forEach(out -> report(worker, out));
           }
         }

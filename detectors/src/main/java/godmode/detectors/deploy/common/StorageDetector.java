@@ -45,6 +45,8 @@ public final class StorageDetector extends UnitDetector {
         isStore
             ? onDisk(unit)
             : unit.dataMount()
+                // An application with an external database keeps only scratch files on a temporary
+                // volume.
                 .filter(
                     mount ->
                         mount.isDurable()
@@ -61,7 +63,7 @@ public final class StorageDetector extends UnitDetector {
     List<Mount> mounts = store.mounts();
     List<Volume> volumes = mounts.stream().flatMap(mount -> mount.storage().stream()).toList();
     List<Mount> candidates = mounts.stream().filter(Mount::mayHoldStoreData).toList();
-    Optional<Volume> likely =
+    Optional<Volume> likelyDataVolume =
         candidates.stream()
             .filter(DataMounts::isLikelyForData)
             .flatMap(mount -> mount.storage().stream())
@@ -72,11 +74,12 @@ public final class StorageDetector extends UnitDetector {
             ImageDirectories.candidates(store, volumes.stream().map(Volume::path).toList()),
             ImageDirectories.mayBeMoved(store, mounts),
             volumes,
-            likely,
+            likelyDataVolume,
             store.at());
     if (storage.filter(StorageKindResolver::isDurable).isPresent()) {
       return storage;
     }
+    // A volume that cannot be read may be durable.
     if (first(Mount.Kind.UNREADABLE, candidates).isPresent()) {
       return Optional.empty();
     }

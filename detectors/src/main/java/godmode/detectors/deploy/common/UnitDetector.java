@@ -9,7 +9,10 @@ import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.UnitGroup;
 import godmode.formats.ParsedRepository;
 
-/** A detector for the units of every platform. Its evidence has the platform before its id. */
+/**
+ * A detector for the units (containers, workloads, cloud services) of every platform. Its evidence
+ * is labeled with the platform, followed by the detector's id.
+ */
 abstract class UnitDetector implements Detector {
   @Override
   public final void detect(
