@@ -35,7 +35,10 @@ public final class UnitServerDetector extends UnitDetector {
   /** The fact of an image whose settings move only a part of its data. */
   private static final String DATA_SETTINGS = "data-settings";
 
-  /** The names under which configuration files give the data directory. */
+  /**
+   * Matches the settings that give the data directory, such as {@code dir}, {@code datadir} or
+   * {@code log.dirs}.
+   */
   private static final Pattern DIRECTORY_SETTING =
       Pattern.compile("(?i)dir|data_?dir(ectory)?|(storage\\.)?dbpath|path\\.data|log\\.dirs?");
 
@@ -46,7 +49,7 @@ public final class UnitServerDetector extends UnitDetector {
 
   @Override
   void detect(UnitGroup group, EvidenceSink sink) {
-    Map<String, List<DeployedUnit>> byVolume =
+    Map<String, List<DeployedUnit>> unitsByVolume =
         group.units().stream()
             // Each pod names its own volumes, so the equal name in another server shares nothing.
             .filter(unit -> unit.isJob() || !unit.runsOn(Orchestrator.KUBERNETES))
@@ -58,9 +61,9 @@ public final class UnitServerDetector extends UnitDetector {
     for (DeployedUnit unit : group.servers()) {
       Optional<Technology> product = unit.technology().filter(it -> unit.product().isStateful());
       if (product.isPresent()) {
-        Server server = server(unit, product.get(), byVolume);
+        Server server = server(unit, product.get(), unitsByVolume);
         Claim claim = new Claim.ServerSeen(unit.name(), server);
-        group.sinks(id(), sink, unit).forEach(out -> out.stated(claim, server.at()));
+        group.sinks(id(), sink, unit).forEach(unitSink -> unitSink.stated(claim, server.at()));
       }
     }
   }
@@ -70,28 +73,33 @@ public final class UnitServerDetector extends UnitDetector {
   }
 
   private static Server server(
-      DeployedUnit unit, Technology product, Map<String, List<DeployedUnit>> byVolume) {
+      DeployedUnit unit, Technology product, Map<String, List<DeployedUnit>> unitsByVolume) {
     ServerFacts facts = new ServerFacts(product);
     DeployedUnit.Image image = unit.image();
     SourceLocation at = image.base().map(ConfigNode::place).orElse(image.at());
     facts.image(
         image.isBuilt() ? image.base().map(ConfigNode::written).orElse("") : image.reference(), at);
     unit.hostname()
-        .ifPresent(it -> facts.put(Server.HOSTNAME, shortName(it.written()), it.place()));
+        .ifPresent(
+            hostname ->
+                facts.put(Server.HOSTNAME, shortName(hostname.written()), hostname.place()));
+    // A container that shares a volume with the server may convert its data to a new version.
     facts.migrator(
         Stream.concat(
                 Stream.of(unit),
-                volumes(unit).flatMap(volume -> byVolume.getOrDefault(volume, List.of()).stream()))
+                volumes(unit)
+                    .flatMap(volume -> unitsByVolume.getOrDefault(volume, List.of()).stream()))
             .flatMap(DeployedUnit::withSidecars)
             .flatMap(UnitServerDetector::whatItRuns),
         at);
     if (unit.variables().hasImports()) {
       facts.put(Server.IMPORTS, FieldValue.of("true"), at);
     }
-    place(unit, facts);
+    addDataDirectory(unit, facts);
     return facts.with(unit.settings(), at);
   }
 
+  /** The host name without its domain; unknown if it contains a variable or a template. */
   private static FieldValue shortName(String host) {
     return host.contains("$") || host.contains("{")
         ? FieldValue.unknown(host)
@@ -107,40 +115,45 @@ public final class UnitServerDetector extends UnitDetector {
   }
 
   /** Adds the data directory, in the container and in the volume. */
-  private static void place(DeployedUnit unit, ServerFacts facts) {
-    List<String> written =
+  private static void addDataDirectory(DeployedUnit unit, ServerFacts facts) {
+    List<String> configuredPaths =
         unit.settings().stream()
             .filter(it -> DIRECTORY_SETTING.matcher(it.key()).matches())
             .map(RawSetting::value)
             .toList();
-    facts.put(Server.FOLDER, FieldValue.unknown(written.toString()), unit.image().at());
+    // The folder stays unknown unless the steps below can determine it.
+    facts.put(Server.FOLDER, FieldValue.unknown(configuredPaths.toString()), unit.image().at());
     String image = unit.image().isBuilt() ? "" : unit.image().reference();
-    Optional<DataDirectory> found =
+    Optional<DataDirectory> dataDirectory =
         DataDirectory.of(image, variables(unit), unit.command().tokens());
-    if (found.isEmpty()) {
+    if (dataDirectory.isEmpty()) {
       return;
     }
-    DataDirectory directory = found.get();
-    boolean isDefault = found.equals(DataDirectory.of(image, Map.of(), List.of()));
+    DataDirectory directory = dataDirectory.get();
+    boolean isDefault = dataDirectory.equals(DataDirectory.of(image, Map.of(), List.of()));
     String path = path(directory, isDefault, facts);
-    boolean isSetElsewhere = written.stream().anyMatch(it -> !(path + "/").startsWith(it));
+    boolean isSetElsewhere = configuredPaths.stream().anyMatch(it -> !(path + "/").startsWith(it));
+    // The path is unreliable if a setting contradicts the default, or if it moves only a part of
+    // the data.
     if (isDefault ? isSetElsewhere : !facts.text(DATA_SETTINGS).isEmpty()) {
       return;
     }
+    // Each new container then gets another directory, so it finds no old data on the volume.
     if (directory.isNamedAfterContainer() && !unit.hasStableHostname()) {
       facts.put(Server.FOLDER, FieldValue.UNSET, unit.image().at());
       return;
     }
     facts.put(Server.DIRECTORY, FieldValue.of(path), unit.image().at());
-    List<Mount> holding =
+    List<Mount> candidateMounts =
         unit.mounts().stream().filter(it -> it.isDurable() && directory.isIn(it.path())).toList();
     Optional<Mount> innermost =
-        holding.stream()
-            .filter(it -> (path + "/").startsWith(it.path() + "/"))
-            .max(Comparator.comparingInt(it -> it.path().length()));
+        candidateMounts.stream()
+            .filter(mount -> (path + "/").startsWith(mount.path() + "/"))
+            .max(Comparator.comparingInt(mount -> mount.path().length()));
     if (innermost.isPresent()) {
       facts.put(Server.FOLDER, folder(innermost.get(), path), innermost.get().at());
-    } else if (holding.isEmpty() && !ImageDirectories.mayBeMoved(unit, unit.mounts())) {
+    } else if (candidateMounts.isEmpty() && !ImageDirectories.mayBeMoved(unit, unit.mounts())) {
+      // No volume holds the directory, and nothing suggests that it is somewhere else.
       facts.put(Server.FOLDER, FieldValue.UNSET, unit.image().at());
     }
   }
@@ -154,6 +167,7 @@ public final class UnitServerDetector extends UnitDetector {
     return values;
   }
 
+  /** The data directory relative to the root of the volume; unknown if it contains a variable. */
   private static FieldValue folder(Mount mount, String directory) {
     String folder =
         Stream.of((mount.subPath() + directory.substring(mount.path().length())).split("/", -1))
@@ -165,9 +179,9 @@ public final class UnitServerDetector extends UnitDetector {
   }
 
   private static String path(DataDirectory directory, boolean isDefault, ServerFacts facts) {
-    String below = isDefault ? facts.text(DATA_FOLDER) : "";
+    String subfolder = isDefault ? facts.text(DATA_FOLDER) : "";
     String host = facts.text(Server.HOSTNAME);
     String path = host.isEmpty() ? directory.path() : directory.path().replace("$HOSTNAME", host);
-    return below.isEmpty() ? path : path + "/" + below;
+    return subfolder.isEmpty() ? path : path + "/" + subfolder;
   }
 }

@@ -25,8 +25,8 @@ import java.util.Set;
  */
 @AutoService(Detector.class)
 public final class VoterCountDetector extends UnitDetector {
-  private static final Set<String> JETSTREAM = Set.of("jetstream", "js");
-  private static final Set<String> CLUSTERING = Set.of("cluster", "cluster_name", "routes");
+  private static final Set<String> JETSTREAM_KEYS = Set.of("jetstream", "js");
+  private static final Set<String> CLUSTER_KEYS = Set.of("cluster", "cluster_name", "routes");
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1");
 
   /**
@@ -55,7 +55,7 @@ public final class VoterCountDetector extends UnitDetector {
     boolean countsNats = group.platform().equals("kubernetes");
     Map<Electorate, List<Voter>> electorates = new LinkedHashMap<>();
     for (DeployedUnit unit : group.servers()) {
-      vote(unit)
+      votingSetting(unit)
           .filter(setting -> countsNats || !unit.product().runs("nats"))
           .ifPresent(
               setting ->
@@ -68,28 +68,34 @@ public final class VoterCountDetector extends UnitDetector {
           if (electorate.peers().isEmpty()) {
             voters.stream()
                 .filter(voter -> isWholeCluster(voter.unit(), voters.size() == 1))
-                .forEach(voter -> count(group, List.of(voter), sink));
+                .forEach(voter -> reportVoterCount(group, List.of(voter), sink));
           } else if (LOOPBACK.containsAll(electorate.peers())) {
             // The same loopback address is another server in each container.
-            voters.forEach(voter -> count(group, List.of(voter), sink));
+            voters.forEach(voter -> reportVoterCount(group, List.of(voter), sink));
           } else {
-            count(group, voters, sink);
+            reportVoterCount(group, voters, sink);
           }
         });
   }
 
-  private static Optional<RawSetting> vote(DeployedUnit unit) {
+  /** The setting that makes a unit's instances vote, if they do. */
+  private static Optional<RawSetting> votingSetting(DeployedUnit unit) {
     if (unit.product().runs("kafka")) {
       return unit.settings().stream()
           .filter(
-              it -> it.key().toUpperCase(Locale.ROOT).replace('.', '_').endsWith("PROCESS_ROLES"))
+              setting ->
+                  setting
+                      .key()
+                      .toUpperCase(Locale.ROOT)
+                      .replace('.', '_')
+                      .endsWith("PROCESS_ROLES"))
           .findFirst()
           .filter(roles -> roles.value().contains("controller"));
     }
     // JetStream servers elect a metadata leader by a majority of all of them.
     return unit.product().runs("nats")
-            && unit.settings().stream().map(RawSetting::key).anyMatch(CLUSTERING::contains)
-        ? unit.settings().stream().filter(it -> JETSTREAM.contains(it.key())).findFirst()
+            && unit.settings().stream().map(RawSetting::key).anyMatch(CLUSTER_KEYS::contains)
+        ? unit.settings().stream().filter(it -> JETSTREAM_KEYS.contains(it.key())).findFirst()
         : Optional.empty();
   }
 
@@ -101,28 +107,31 @@ public final class VoterCountDetector extends UnitDetector {
   }
 
   /** Without a list of voters, single instances may or may not belong to one cluster. */
-  private static boolean isWholeCluster(DeployedUnit unit, boolean isOnlyOne) {
-    return writtenCount(unit).filter(count -> isOnlyOne || count.value() > 1).isPresent();
+  private static boolean isWholeCluster(DeployedUnit unit, boolean isOnlyVotingUnit) {
+    return writtenCount(unit).filter(count -> isOnlyVotingUnit || count.value() > 1).isPresent();
   }
 
   private static Optional<ObservedValue<Integer>> writtenCount(DeployedUnit unit) {
     return unit.count().filter(count -> count.directness() == InferenceLevel.STATED);
   }
 
-  /** The instances of these units vote together. */
-  private void count(UnitGroup group, List<Voter> voters, EvidenceSink sink) {
+  /**
+   * Reports the sum of the instances of these units, which vote together, as the voters of each.
+   */
+  private void reportVoterCount(UnitGroup group, List<Voter> voters, EvidenceSink sink) {
     List<Integer> counts =
         voters.stream()
             .flatMap(it -> it.unit().count().stream())
             .map(ObservedValue::value)
             .toList();
-    int sum = counts.stream().mapToInt(Integer::intValue).sum();
-    if (sum == 0 || counts.size() < voters.size()) {
+    int voterCount = counts.stream().mapToInt(Integer::intValue).sum();
+    // A partial sum would be wrong if the size of one unit is unknown.
+    if (voterCount == 0 || counts.size() < voters.size()) {
       return;
     }
     for (Voter voter : voters) {
       SourceLocation at = writtenCount(voter.unit()).map(ObservedValue::at).orElse(voter.at());
-      infer(group, voter.unit(), ObservedValue.byDefault(Attributes.VOTERS, sum, at), sink);
+      infer(group, voter.unit(), ObservedValue.byDefault(Attributes.VOTERS, voterCount, at), sink);
     }
   }
 }

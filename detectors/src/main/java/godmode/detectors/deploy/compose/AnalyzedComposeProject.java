@@ -39,20 +39,24 @@ import java.util.stream.Stream;
 
 /** The detectors' view of a Compose project: its containers, their products and their names. */
 final class AnalyzedComposeProject {
-  private static final Pattern NUMBERED = Pattern.compile("(.+)[-_]\\d+");
+
+  /** Matches {@code shop-db-1} or {@code shop_db_1}. Group 1 is the name without the number. */
+  private static final Pattern NUMBERED_NAME = Pattern.compile("(.+)[-_]\\d+");
 
   private static final Set<String> HOST_ITSELF =
       Set.of("localhost", "127.0.0.1", "0.0.0.0", "host.docker.internal");
 
   private final ComposeProject files;
   private final Map<String, Container> containers = new LinkedHashMap<>();
-  private final Map<String, ContainerProduct> identities = new LinkedHashMap<>();
+  private final Map<String, ContainerProduct> productsByContainer = new LinkedHashMap<>();
+
+  /** The services that answer to each further host name, such as a container name or an alias. */
   private final Map<String, Set<String>> ownersByName = new TreeMap<>();
 
-  /** So many containers that share a file are not just a service and its worker. */
-  private static final int EVERYBODY = 3;
+  /** A file that this many containers share is not just that of a service and its worker. */
+  private static final int MIN_SHARERS_OF_COMMON_FILE = 3;
 
-  private final Map<String, Integer> containersByFile = new HashMap<>();
+  private final Map<String, Integer> containerCountsByFile = new HashMap<>();
   private final SettingMentionSearch mentions;
   private final ComposeNetwork network;
   private Map<String, DeployedUnit> unitsByName = Map.of();
@@ -66,10 +70,10 @@ final class AnalyzedComposeProject {
 
   /** Every project of the repository. */
   static List<AnalyzedComposeProject> of(ParsedRepository repository, TechnologyLookup catalog) {
-    return repository.derived(AnalyzedComposeProject.class, () -> all(repository, catalog));
+    return repository.derived(AnalyzedComposeProject.class, () -> analyzeAll(repository, catalog));
   }
 
-  private static List<AnalyzedComposeProject> all(
+  private static List<AnalyzedComposeProject> analyzeAll(
       ParsedRepository repository, TechnologyLookup catalog) {
     List<AnalyzedComposeProject> projects = new ArrayList<>();
     for (ComposeProject files : repository.of(ComposeProject.class)) {
@@ -81,7 +85,7 @@ final class AnalyzedComposeProject {
                   Container.of(service, files, repository, catalog)
                       .ifPresent(container -> project.containers.put(service.name(), container)));
       project.countFiles();
-      project.nameAll();
+      project.collectHostNames();
       project.identifyAll(catalog);
       project.unitsByName = ComposeUnits.byName(project, project.network, repository);
       projects.add(project);
@@ -89,7 +93,7 @@ final class AnalyzedComposeProject {
     return projects;
   }
 
-  private void nameAll() {
+  private void collectHostNames() {
     for (Container container : containers.values()) {
       Set<String> names = new TreeSet<>();
       container.service().containerName().flatMap(ConfigNode::text).ifPresent(names::add);
@@ -101,53 +105,57 @@ final class AnalyzedComposeProject {
           .flatMap(ConfigNode::text)
           .stream()
           .flatMap(hosts -> Stream.of(hosts.split("\\s*,\\s*", -1)))
-          .filter(host -> host.contains(".")) // nginx-proxy leads there
+          .filter(host -> host.contains(".")) // nginx-proxy routes such a domain to this container.
           .forEach(names::add);
-      names.forEach(name -> own(name, container.name()));
+      names.forEach(name -> addHostName(name, container.name()));
       for (ComposeLink link : container.service().links()) {
         if (containers.containsKey(link.service())) {
-          own(link.alias(), link.service());
+          addHostName(link.alias(), link.service());
         }
       }
     }
   }
 
-  private void own(String name, String service) {
+  private void addHostName(String name, String service) {
+    // A name with an unresolved variable cannot be matched with an address.
     if (!name.isBlank() && !name.contains("$")) {
       ownersByName.computeIfAbsent(name, unused -> new TreeSet<>()).add(service);
     }
   }
 
   private void identifyAll(TechnologyLookup catalog) {
-    ContainerProductIdentifier identification =
+    ContainerProductIdentifier identifier =
         new ContainerProductIdentifier(catalog, containers.values());
-    Set<String> awaited = new TreeSet<>();
+    Set<String> awaitedToComplete = new TreeSet<>();
     for (Container container : containers.values()) {
       container.service().dependsOn().stream()
-          .filter(other -> other.condition().equals("service_completed_successfully"))
-          .forEach(other -> awaited.add(other.service()));
+          .filter(dependency -> dependency.condition().equals("service_completed_successfully"))
+          .forEach(dependency -> awaitedToComplete.add(dependency.service()));
     }
     for (Container container : containers.values()) {
-      identities.put(
-          container.name(), identification.of(container, awaited.contains(container.name())));
+      productsByContainer.put(
+          container.name(), identifier.of(container, awaitedToComplete.contains(container.name())));
     }
     identifyByClients();
     containers.values().forEach(this::refineWebServer);
   }
 
-  /** What clients with a driver address is what the driver is for. */
+  /**
+   * Identifies an unknown image by its clients: the target of {@code jdbc:postgresql://…} is
+   * PostgreSQL.
+   */
   private void identifyByClients() {
     for (Container client : containers.values()) {
       for (AddressedHost target : network.addressedBy(client)) {
-        Optional<Container> there = named(target.name());
+        Optional<Container> server = named(target.name());
         Optional<Technology> technology =
             target.technology().filter(AnalyzedComposeProject::hasDriver);
-        if (there.isPresent()
+        if (server.isPresent()
             && technology.isPresent()
-            && there.get().isPulled()
-            && !identity(there.get()).isKnown()) {
-          identities.put(
-              there.get().name(),
+            && server.get().isPulled()
+            && !identity(server.get()).isKnown()) {
+          productsByContainer.put(
+              server.get().name(),
               ContainerProduct.inferred(technology.get(), target.setting().at()));
         }
       }
@@ -162,20 +170,20 @@ final class AnalyzedComposeProject {
     };
   }
 
-  /** A web server in front of other services is where users come in. */
+  /** Treats a published web server in front of the repository's own services as a gateway. */
   private void refineWebServer(Container container) {
     ContainerProduct identity = identity(container);
-    boolean web = identity.type().filter(ComponentType.WEB_SERVER::equals).isPresent();
-    boolean published = !container.service().ports().isEmpty();
-    boolean linked =
+    boolean isWebServer = identity.type().filter(ComponentType.WEB_SERVER::equals).isPresent();
+    boolean publishesPort = !container.service().ports().isEmpty();
+    boolean frontsOwnCode =
         Stream.concat(
                 container.service().links().stream()
                     .flatMap(link -> named(link.service()).stream()),
                 network.addressedBy(container).stream()
                     .flatMap(target -> named(target.name()).stream()))
             .anyMatch(this::isOwnCode);
-    if (web && published && linked) {
-      identities.put(
+    if (isWebServer && publishesPort && frontsOwnCode) {
+      productsByContainer.put(
           container.name(),
           new ContainerProduct(
               Optional.of(ComponentType.GATEWAY),
@@ -190,19 +198,22 @@ final class AnalyzedComposeProject {
   }
 
   /**
-   * Whether a container has a setting only because several are given one file: its sources do not
-   * mention the variable, or the file holds the addresses of everybody, its own included.
+   * Whether a container has a setting only because several containers are given one file: its
+   * sources do not mention the variable, or the file holds the addresses of all, its own included.
    */
   boolean isForOthers(Container container, RawSetting setting) {
     String file = setting.at().file();
-    int given = files.files().contains(file) ? 1 : containersByFile.getOrDefault(file, 1);
-    if (given < 2) {
+    // A setting in the Compose file itself is written for this container.
+    int sharerCount =
+        files.files().contains(file) ? 1 : containerCountsByFile.getOrDefault(file, 1);
+    if (sharerCount < 2) {
       return false;
     }
-    boolean variable = container.service().environment().containsKey(setting.key());
-    if (!variable) {
-      return given >= EVERYBODY && isAddressed(container, file);
+    boolean isVariable = container.service().environment().containsKey(setting.key());
+    if (!isVariable) {
+      return sharerCount >= MIN_SHARERS_OF_COMMON_FILE && isAddressed(container, file);
     }
+    // Spring and similar frameworks bind variables that the sources never mention by name.
     return technology(container).isPresent()
         ? !isOfProduct(container, setting.key())
         : !setting.key().startsWith("SPRING_")
@@ -214,7 +225,9 @@ final class AnalyzedComposeProject {
   private boolean isOfProduct(Container container, String key) {
     return technology(container)
         .filter(it -> it.type().keepsState())
-        .map(it -> key.toLowerCase(Locale.ROOT).startsWith(it.id().replaceFirst("-.*", "")))
+        .map(
+            product ->
+                key.toLowerCase(Locale.ROOT).startsWith(product.id().replaceFirst("-.*", "")))
         .orElse(true);
   }
 
@@ -230,7 +243,7 @@ final class AnalyzedComposeProject {
   /** Whether a file that a container is given holds the address of that container, too. */
   private boolean isAddressed(Container container, String file) {
     return container.settings().stream()
-        .filter(one -> one.at().file().equals(file))
+        .filter(setting -> setting.at().file().equals(file))
         .flatMap(one -> AddressParser.in(one.value()).stream())
         .anyMatch(address -> named(address.host()).filter(container::equals).isPresent());
   }
@@ -240,7 +253,7 @@ final class AnalyzedComposeProject {
       container.settings().stream()
           .map(setting -> setting.at().file())
           .distinct()
-          .forEach(file -> containersByFile.merge(file, 1, Integer::sum));
+          .forEach(file -> containerCountsByFile.merge(file, 1, Integer::sum));
     }
   }
 
@@ -263,7 +276,7 @@ final class AnalyzedComposeProject {
   }
 
   ContainerProduct identity(Container container) {
-    return Optional.ofNullable(identities.get(container.name()))
+    return Optional.ofNullable(productsByContainer.get(container.name()))
         .orElseGet(() -> ContainerProduct.unknown(container.at()));
   }
 
@@ -279,6 +292,7 @@ final class AnalyzedComposeProject {
     }
     Set<String> owners = ownersByName.getOrDefault(host, Collections.emptySet());
     if (owners.isEmpty()) {
+      // A host of digits and dots, such as 10.5.0.2, is an IPv4 address.
       return host.matches("[\\d.]{7,15}") ? withAddress(host) : replica(host);
     }
     return owners.size() == 1
@@ -301,27 +315,27 @@ final class AnalyzedComposeProject {
 
   /** Compose calls the containers of a service {@code project-service-1}, and so on. */
   private Optional<Container> replica(String host) {
-    Matcher numbered = NUMBERED.matcher(host);
+    Matcher numbered = NUMBERED_NAME.matcher(host);
     if (!numbered.matches()) {
       return Optional.empty();
     }
     String name = numbered.group(1);
     return Stream.of(files.name() + "-", files.name() + "_")
         .filter(name::startsWith)
-        .map(project -> containers.get(name.substring(project.length())))
+        .map(prefix -> containers.get(name.substring(prefix.length())))
         .filter(Objects::nonNull)
         .findFirst();
   }
 
   /** The one container at an address as the host sees it: by name, or by a port it publishes. */
   Optional<Container> listening(String address) {
-    String bare = address.replaceFirst("^[a-z]+://", "");
-    String host = bare.replaceFirst(":.*$", "");
-    String port = bare.substring(Math.min(bare.length(), host.length() + 1));
+    String hostAndPort = address.replaceFirst("^[a-z]+://", "");
+    String host = hostAndPort.replaceFirst(":.*$", "");
+    String port = hostAndPort.substring(Math.min(hostAndPort.length(), host.length() + 1));
     if (!HOST_ITSELF.contains(host)) {
       return named(host);
     }
-    List<Container> publishing =
+    List<Container> publishers =
         containers.values().stream()
             .filter(
                 container ->
@@ -330,7 +344,7 @@ final class AnalyzedComposeProject {
                         .flatMap(Optional::stream)
                         .anyMatch(published -> String.valueOf(published).equals(port)))
             .toList();
-    return publishing.size() == 1 ? Optional.of(publishing.get(0)) : Optional.empty();
+    return publishers.size() == 1 ? Optional.of(publishers.get(0)) : Optional.empty();
   }
 
   /** Further names of a container that mean it and nothing else in the project. */
@@ -338,9 +352,9 @@ final class AnalyzedComposeProject {
     List<String> names = new ArrayList<>();
     ownersByName.forEach(
         (name, owners) -> {
-          boolean onlyHere = owners.equals(Set.of(container.name()));
-          boolean taken = files.service(name).isPresent();
-          if (onlyHere && !taken) {
+          boolean isUnambiguous = owners.equals(Set.of(container.name()));
+          boolean isServiceName = files.service(name).isPresent();
+          if (isUnambiguous && !isServiceName) {
             names.add(name);
           }
         });
@@ -348,14 +362,14 @@ final class AnalyzedComposeProject {
   }
 
   /**
-   * Who speaks of a container: the project in its environment; of a container behind profiles, the
-   * project in the environments named after them.
+   * The sinks for evidence about a container: one for the project's environment or, if the
+   * container is behind profiles, one for each of them.
    */
   List<EvidenceSink.Scoped> evidenceSinks(String detector, EvidenceSink sink, Container container) {
     return sources(container).stream().map(source -> sink.of(detector, source)).toList();
   }
 
-  /** Everyone who speaks of a container of the project. */
+  /** The sources of evidence for all containers of the project. */
   List<Evidence.Source> sources() {
     return containers.values().stream()
         .flatMap(container -> sources(container).stream())
@@ -369,11 +383,11 @@ final class AnalyzedComposeProject {
             ? List.of(Environment.named(files.environment()))
             : container.service().profiles().stream().map(Environment::named).distinct().toList();
     return environments.stream()
-        .map(where -> new Evidence.Source(unit(), SourceFileKind.COMPOSE, where))
+        .map(environment -> new Evidence.Source(unit(), SourceFileKind.COMPOSE, environment))
         .toList();
   }
 
-  /** Tells the project from its variants in the same folder. */
+  /** An id that distinguishes the project from its variants in the same folder. */
   private String unit() {
     return "compose:" + String.join("+", files.files());
   }

@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** States what the code of a module shows, for the module and the services built from it. */
+/**
+ * Reports facts about the code of a module, both for the module and for the Compose services that
+ * are built from it.
+ */
 public final class BuiltModules {
-  private static final String OF_MODULE = "module-code";
-  private static final String OF_SERVICE = "compose-workloads";
+  private static final String MODULE_DETECTOR_ID = "module-code";
+  private static final String SERVICE_DETECTOR_ID = "compose-workloads";
 
   private BuiltModules() {}
 
@@ -29,36 +32,38 @@ public final class BuiltModules {
       Function<Module, List<ObservedValue<?>>> factsOf,
       EvidenceSink sink) {
     Modules modules = Modules.of(repository);
-    Map<String, List<ObservedValue<?>>> byFolder = new HashMap<>();
-    Function<Module, List<ObservedValue<?>>> once =
-        module -> byFolder.computeIfAbsent(module.folder(), unused -> factsOf.apply(module));
+    Map<String, List<ObservedValue<?>>> factsByFolder = new HashMap<>();
+    Function<Module, List<ObservedValue<?>>> cachedFactsOf =
+        module -> factsByFolder.computeIfAbsent(module.folder(), unused -> factsOf.apply(module));
     for (AnalyzedComposeProject project : AnalyzedComposeProject.of(repository, catalog)) {
       for (Container container : project.containers()) {
         List<ObservedValue<?>> facts =
             container
                 .service()
                 .build()
+                // A job built from the module runs another command, such as a migration, and not
+                // its service.
                 .filter(build -> !project.identity(container).isJob())
                 .flatMap(
                     build ->
                         modules
                             .builtInto(build)
                             .or(() -> build.context().text().flatMap(modules::in)))
-                .map(once)
+                .map(cachedFactsOf)
                 .orElse(List.of());
         project
-            .evidenceSinks(OF_SERVICE, sink, container)
-            .forEach(out -> state(container.name(), facts, out));
+            .evidenceSinks(SERVICE_DETECTOR_ID, sink, container)
+            .forEach(containerSink -> state(container.name(), facts, containerSink));
       }
     }
     for (Module module : modules.startable()) {
       Evidence.Source source =
           new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT);
-      state(module.id(), once.apply(module), sink.of(OF_MODULE, source));
+      state(module.id(), cachedFactsOf.apply(module), sink.of(MODULE_DETECTOR_ID, source));
     }
   }
 
-  private static void state(String owner, List<ObservedValue<?>> facts, EvidenceSink.Scoped out) {
-    facts.forEach(fact -> out.stated(new Claim.AttributeSeen(owner, fact), fact.at()));
+  private static void state(String owner, List<ObservedValue<?>> facts, EvidenceSink.Scoped sink) {
+    facts.forEach(fact -> sink.stated(new Claim.AttributeSeen(owner, fact), fact.at()));
   }
 }

@@ -35,42 +35,46 @@ public final class ComposeConnectionDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (AnalyzedComposeProject project : AnalyzedComposeProject.of(repository, catalog)) {
       for (Container container : project.containers()) {
-        for (EvidenceSink.Scoped out : project.evidenceSinks(id(), sink, container)) {
-          log(container, project, out);
-          startOrder(container, project, out);
-          user(container, project, out);
+        for (EvidenceSink.Scoped containerSink : project.evidenceSinks(id(), sink, container)) {
+          reportLogTarget(container, project, containerSink);
+          reportStartOrder(container, project, containerSink);
+          reportUserAccess(container, project, containerSink);
         }
       }
     }
   }
 
-  private static void startOrder(
-      Container from, AnalyzedComposeProject project, EvidenceSink.Scoped out) {
-    Set<String> once = new HashSet<>();
+  private static void reportStartOrder(
+      Container from, AnalyzedComposeProject project, EvidenceSink.Scoped containerSink) {
+    Set<String> reportedServices = new HashSet<>();
     for (ComposeLink link : from.service().links()) {
-      dependency(from, link.service(), link.place(), project, once, out);
+      reportDependency(
+          from, link.service(), link.place(), project, reportedServices, containerSink);
     }
-    for (ComposeDependency other : from.service().dependsOn()) {
-      dependency(from, other.service(), other.place(), project, once, out);
+    for (ComposeDependency dependency : from.service().dependsOn()) {
+      reportDependency(
+          from, dependency.service(), dependency.place(), project, reportedServices, containerSink);
     }
   }
 
-  private static void dependency(
+  private static void reportDependency(
       Container from,
-      String other,
+      String serviceName,
       SourceLocation at,
       AnalyzedComposeProject project,
-      Set<String> once,
-      EvidenceSink.Scoped out) {
-    boolean counts =
+      Set<String> reportedServices,
+      EvidenceSink.Scoped containerSink) {
+    // Waiting for a job to finish is no dependency at run time.
+    boolean isOtherServer =
         project
-            .named(other)
-            .filter(there -> !there.name().equals(from.name()))
-            .filter(there -> !project.identity(there).isJob())
+            .named(serviceName)
+            .filter(target -> !target.name().equals(from.name()))
+            .filter(target -> !project.identity(target).isJob())
             .isPresent();
-    if (counts && once.add(other)) {
-      out.stated(
-          new ConnectionSeen(from.name(), other, ConnectionKind.DEPENDENCY, "", List.of()), at);
+    if (isOtherServer && reportedServices.add(serviceName)) {
+      containerSink.stated(
+          new ConnectionSeen(from.name(), serviceName, ConnectionKind.DEPENDENCY, "", List.of()),
+          at);
     }
   }
 
@@ -78,34 +82,41 @@ public final class ComposeConnectionDetector implements Detector {
    * A logging driver with an address. The Docker daemon opens the connection, so {@code localhost}
    * is a port that another container publishes; fluentd's is 24224 by default.
    */
-  private static void log(Container from, AnalyzedComposeProject project, EvidenceSink.Scoped out) {
+  private static void reportLogTarget(
+      Container from, AnalyzedComposeProject project, EvidenceSink.Scoped containerSink) {
     Optional<ConfigNode> driver = from.service().tree().get("logging.driver");
-    Optional<ConfigNode> written =
+    Optional<ConfigNode> configuredAddress =
         Stream.of("fluentd-address", "gelf-address", "syslog-address")
             .flatMap(
                 key ->
-                    from.service().tree().get("logging.options").flatMap(o -> o.at(key)).stream())
+                    from
+                        .service()
+                        .tree()
+                        .get("logging.options")
+                        .flatMap(options -> options.at(key))
+                        .stream())
             .findFirst();
-    String standard =
+    String defaultAddress =
         driver.filter(name -> name.written().equals("fluentd")).isPresent()
             ? "localhost:24224"
             : "";
-    String address = written.map(ConfigNode::written).orElse(standard);
-    SourceLocation at = written.or(() -> driver).map(ConfigNode::place).orElse(from.at());
+    String address = configuredAddress.map(ConfigNode::written).orElse(defaultAddress);
+    SourceLocation at = configuredAddress.or(() -> driver).map(ConfigNode::place).orElse(from.at());
     project
         .listening(address)
-        .filter(there -> !there.name().equals(from.name()))
+        .filter(target -> !target.name().equals(from.name()))
         .ifPresent(
-            there -> {
+            target -> {
               String protocol = driver.map(ConfigNode::written).orElse("");
-              out.stated(
+              containerSink.stated(
                   new ConnectionSeen(
-                      from.name(), there.name(), ConnectionKind.LOG, protocol, List.of()),
+                      from.name(), target.name(), ConnectionKind.LOG, protocol, List.of()),
                   at);
-              if (project.technology(there).isEmpty()) {
-                out.inferred(
+              // An unknown image that receives the logs of others is a log collector.
+              if (project.technology(target).isEmpty()) {
+                containerSink.inferred(
                     new ComponentSeen(
-                        there.name(),
+                        target.name(),
                         Optional.of(ComponentType.LOGGING),
                         Optional.of(protocol).filter("fluentd"::equals),
                         ExistenceEvidenceKind.DEPLOYED),
@@ -114,17 +125,18 @@ public final class ComposeConnectionDetector implements Detector {
             });
   }
 
-  private static void user(
-      Container container, AnalyzedComposeProject project, EvidenceSink.Scoped out) {
+  private static void reportUserAccess(
+      Container container, AnalyzedComposeProject project, EvidenceSink.Scoped containerSink) {
     if (project.identity(container).isJob()) {
       return;
     }
+    // Users are assumed to reach a container that publishes a TCP port.
     container.service().ports().stream()
         .filter(port -> port.protocol().equals("tcp"))
         .findFirst()
         .ifPresent(
             port ->
-                out.stated(
+                containerSink.stated(
                     new ConnectionSeen(
                         "actor:user", container.name(), ConnectionKind.USER, "", List.of()),
                     port.place()));

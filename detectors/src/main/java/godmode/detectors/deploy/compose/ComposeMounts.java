@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 
 /** Converts the volumes, configs and memory file systems of a Compose service to mounts. */
 final class ComposeMounts {
-  private static final Pattern REMOTE =
+
+  /** Matches the volume drivers and file systems that keep data off the node. */
+  private static final Pattern NETWORK_DRIVER =
       Pattern.compile("nfs|cifs|rexray|cloudstor|gluster|ceph|rbd|portworx|pxd|ebs");
 
   private ComposeMounts() {}
@@ -31,6 +33,7 @@ final class ComposeMounts {
             volume -> mounts.add(mount(volume, project).withSubPath(subPath(volume, service))));
     for (ConfigNode tmpfs : service.tree().at("tmpfs").stream().toList()) {
       for (ConfigNode folder : tmpfs.isSequence() ? tmpfs.items() : List.of(tmpfs)) {
+        // An entry may carry options after a colon: /run:size=64m.
         String path = folder.written().replaceFirst(":.*$", "");
         // Memory inside a volume is for scratch files; the data around it stays on the volume.
         if (mounts.stream().noneMatch(other -> (path + "/").startsWith(other.path() + "/"))) {
@@ -47,6 +50,7 @@ final class ComposeMounts {
               Optional.empty(),
               config.place()));
     }
+    // The volumes of another container may be mounted anywhere.
     service
         .tree()
         .at("volumes_from")
@@ -65,17 +69,19 @@ final class ComposeMounts {
 
   /** Whether a mount shows that a program keeps data, whatever it is. */
   static boolean isForData(Mount mount) {
-    boolean isState =
+    // Programs keep their state in /var/lib, but /var/lib/docker is mounted by monitoring agents.
+    boolean isInStateFolder =
         mount.path().startsWith("/var/lib/") && !mount.path().startsWith("/var/lib/docker");
     return mount.kind() == Mount.Kind.VOLUME
         && !mount.source().isEmpty()
         && mount.mayHoldStoreData()
-        && (isState
+        && (isInStateFolder
             || Stream.of(mount.path(), mount.source())
                 .anyMatch(text -> new Folder(text, mount.source(), mount.at()).isForData()));
   }
 
   private static Mount mount(ComposeMount mount, ComposeProject project) {
+    // Removes trailing slashes, but keeps the root path.
     String path = mount.target().replaceFirst("(?<=.)/+$", "");
     Mount.Kind kind =
         switch (mount.type()) {
@@ -85,16 +91,18 @@ final class ComposeMounts {
         };
     Volume volume = new Volume(path, storage(mount, project), mount.place());
     // A volume that is declared without a driver or options is created on each node.
-    Optional<ConfigNode> local =
+    Optional<ConfigNode> nodeLocalVolume =
         project.volumes().stream()
             .filter(it -> kind == Mount.Kind.VOLUME && it.key().equals(mount.source()))
             .filter(it -> it.value().entries().isEmpty())
             .map(it -> ConfigNode.scalar(mount.place(), mount.source(), false))
             .findFirst();
-    return new Mount(path, mount.source(), "", kind, Optional.of(volume), local, mount.place());
+    return new Mount(
+        path, mount.source(), "", kind, Optional.of(volume), nodeLocalVolume, mount.place());
   }
 
   private static Storage storage(ComposeMount mount, ComposeProject project) {
+    // An anonymous volume is not found again by a new container.
     if (mount.type().equals("tmpfs") || mount.source().isEmpty()) {
       return Storage.CONTAINER;
     }
@@ -108,6 +116,6 @@ final class ComposeMounts {
             .collect(Collectors.joining(" "));
     return driver.contains("tmpfs")
         ? Storage.CONTAINER
-        : REMOTE.matcher(driver).find() ? Storage.NETWORK : Storage.NODE;
+        : NETWORK_DRIVER.matcher(driver).find() ? Storage.NETWORK : Storage.NODE;
   }
 }

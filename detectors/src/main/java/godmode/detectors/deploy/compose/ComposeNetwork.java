@@ -17,15 +17,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves the addresses of one Compose project: services, aliases and published ports. */
 final class ComposeNetwork implements Network {
-  /** Variables that end up in a page: its browser reaches the ports that containers publish. */
-  private static final Pattern BROWSER =
+
+  /**
+   * Matches the prefixes of variables that are built into a web page, such as {@code VITE_}. The
+   * browser reaches the ports that containers publish.
+   */
+  private static final Pattern BROWSER_VARIABLE_PREFIX =
       Pattern.compile("(REACT_APP|VITE|NEXT_PUBLIC|VUE_APP|NUXT_PUBLIC|EXPO_PUBLIC|PUBLIC)_");
 
   private final AnalyzedComposeProject project;
   private final ParsedRepository repository;
   private final TechnologyLookup catalog;
-  private @Nullable SharedVariableBlocks shared;
-  private @Nullable List<List<String>> clusters;
+  private @Nullable SharedVariableBlocks sharedVariables;
+  private @Nullable List<List<String>> clusterMemberNames;
 
   ComposeNetwork(
       AnalyzedComposeProject project, ParsedRepository repository, TechnologyLookup catalog) {
@@ -52,57 +56,60 @@ final class ComposeNetwork implements Network {
 
   private Optional<AddressedHost.Destination> destination(
       Container client, RawSetting setting, Address address) {
-    boolean isOnHost = address.isLocal() && BROWSER.matcher(setting.key()).lookingAt();
-    Optional<Container> there =
+    boolean isUsedByBrowser =
+        address.isLocal() && BROWSER_VARIABLE_PREFIX.matcher(setting.key()).lookingAt();
+    Optional<Container> target =
         project
             .named(address.host())
             .or(
                 () ->
-                    isOnHost || address.host().equals("host.docker.internal")
+                    isUsedByBrowser || address.host().equals("host.docker.internal")
                         ? project.listening("localhost:" + address.port())
                         : Optional.empty());
-    if (there.filter(it -> it.name().equals(client.name())).isPresent()
+    // Neither its own address nor a setting that is meant for others shows a connection.
+    if (target.filter(it -> it.name().equals(client.name())).isPresent()
         || project.isForOthers(client, setting)) {
       return Optional.empty();
     }
     return Optional.of(
-        there
+        target
             .map(
-                it ->
+                server ->
                     new AddressedHost.Destination(
-                        it.name(),
+                        server.name(),
                         AddressedHost.Scope.REPOSITORY,
-                        Optional.of(project.identity(it))))
+                        Optional.of(project.identity(server))))
             .orElseGet(() -> AddressedHost.Destination.external(address)));
   }
 
   @Override
   public synchronized boolean isUnproven(
-      DeployedUnit client, AddressedHost host, List<AddressedHost> all) {
-    if (shared == null) {
-      shared = new SharedVariableBlocks(project, repository);
+      DeployedUnit client, AddressedHost host, List<AddressedHost> clientHosts) {
+    if (sharedVariables == null) {
+      sharedVariables = new SharedVariableBlocks(project, repository);
     }
-    return shared.isOnlyVisible(container(client), host)
-        || shared.isIgnored(container(client), host, all);
+    return sharedVariables.isOnlyVisible(container(client), host)
+        || sharedVariables.isIgnored(container(client), host, clientHosts);
   }
 
   @Override
-  public synchronized Optional<Integer> knownMembers(AddressedHost host, List<AddressedHost> all) {
-    if (clusters == null) {
+  public synchronized Optional<Integer> knownMembers(
+      AddressedHost host, List<AddressedHost> clientHosts) {
+    if (clusterMemberNames == null) {
       UnitGroup group = project.group();
-      clusters =
+      clusterMemberNames =
           group.units().stream()
               .flatMap(unit -> Membership.shownBy(unit, group).stream())
               .map(Membership::names)
               .toList();
     }
-    return clusters.stream()
+    return clusterMemberNames.stream()
         .filter(members -> members.contains(host.name()))
         .findFirst()
         .map(
             members ->
                 (int)
-                    all.stream()
+                    clientHosts.stream()
                         .map(AddressedHost::name)
                         .filter(members::contains)
                         .distinct()
@@ -112,8 +119,8 @@ final class ComposeNetwork implements Network {
   /** A ready-made product may find the primary by means that its settings do not show. */
   @Override
   public ClientFailover.Endpoint endpoint(
-      DeployedUnit client, AddressedHost host, List<AddressedHost> all) {
-    return client.technology().isEmpty() && knownMembers(host, all).equals(Optional.of(1))
+      DeployedUnit client, AddressedHost host, List<AddressedHost> clientHosts) {
+    return client.technology().isEmpty() && knownMembers(host, clientHosts).equals(Optional.of(1))
         ? ClientFailover.Endpoint.ONE_MEMBER
         : ClientFailover.Endpoint.UNKNOWN;
   }

@@ -30,9 +30,14 @@ final class ComposeOrchestration {
   private static final List<String> SWARM_ONLY =
       List.of("placement", "update_config", "rollback_config", "endpoint_mode");
 
+  /**
+   * Matches one part of a duration such as {@code 1m30s}. Group 1 is the number, and group 2 the
+   * unit.
+   */
   private static final Pattern DURATION_PART =
       Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(us|ms|s|m|h)");
-  private static final Map<String, Double> MILLISECONDS =
+
+  private static final Map<String, Double> MILLISECONDS_BY_UNIT =
       Map.of("us", 0.001, "ms", 1.0, "s", 1e3, "m", 6e4, "h", 36e5);
 
   private final boolean isSwarm;
@@ -60,6 +65,7 @@ final class ComposeOrchestration {
     if (container.service().isGlobal()) {
       facts.add(ObservedValue.stated(Attributes.CONTROLLER, Controller.EACH_NODE, container.at()));
     }
+    // A database that cannot replicate is corrupted by two containers on one volume.
     if (UnreplicatedImages.isAlone(container.image())) {
       facts.addAll(sharedVolume(container));
     }
@@ -80,14 +86,14 @@ final class ComposeOrchestration {
           service.tree().get("deploy.mode").map(ConfigNode::place).orElse(container.at()));
     }
     InstanceCount count = InstanceCount.written(service.replicas(), container.at());
-    Optional<ObservedValue<Integer>> several = count.fixed().filter(it -> it.value() > 1);
+    Optional<ObservedValue<Integer>> countAboveOne = count.fixed().filter(it -> it.value() > 1);
     // "Compose does not scale a service beyond one container if the Compose file specifies a
     // container_name" (Compose Specification, 05-services.md)
-    return several.isPresent() && service.containerName().isPresent()
+    return countAboveOne.isPresent() && service.containerName().isPresent()
         ? InstanceCount.unknown(
             "%d containers cannot share the container_name %s: Compose refuses this"
-                .formatted(several.get().value(), service.containerName().get().written()),
-            several.get().at())
+                .formatted(countAboveOne.get().value(), service.containerName().get().written()),
+            countAboveOne.get().at())
         : count;
   }
 
@@ -98,16 +104,20 @@ final class ComposeOrchestration {
     Optional<ConfigNode> order = tree.get("deploy.update_config.order");
     boolean overlaps = order.filter(it -> it.written().equals("start-first")).isPresent();
     Optional<ConfigNode> parallelism = tree.get("deploy.update_config.parallelism");
-    Optional<Long> batch =
+    Optional<Long> batchSize =
         parallelism.isEmpty() ? Optional.of(isSwarm ? 1L : 0L) : parallelism.get().number();
-    Optional<Integer> stopped =
+    Optional<Integer> stoppedAtOnce =
         overlaps
             ? Optional.of(0)
-            : batch.flatMap(
+            : batchSize.flatMap(
                 size ->
                     count
                         .fixed()
-                        .map(all -> size <= 0 ? all.value() : (int) Math.min(size, all.value())));
+                        .map(
+                            replicas ->
+                                size <= 0
+                                    ? replicas.value()
+                                    : (int) Math.min(size, replicas.value())));
     Optional<ConfigNode> grace = tree.at("stop_grace_period");
     return new UpdatePolicy(
         Optional.of(
@@ -116,7 +126,9 @@ final class ComposeOrchestration {
                 overlaps ? UpdateOrder.OVERLAP : UpdateOrder.STOP_FIRST,
                 order,
                 at)),
-        stopped.map(number -> observed(Attributes.STOPPED_PER_UPDATE, number, parallelism, at)),
+        stoppedAtOnce.map(
+            number -> observed(Attributes.STOPPED_PER_UPDATE, number, parallelism, at)),
+        // Docker kills a container 10 seconds after it is asked to stop, by default.
         duration(grace, 10).map(time -> observed(Attributes.SHUTDOWN_GRACE, time, grace, at)));
   }
 
@@ -154,7 +166,8 @@ final class ComposeOrchestration {
             check
                 .at("retries")
                 .flatMap(ConfigNode::number)
-                .filter(n -> n > 0 && n < 1_000_000)
+                // The upper bound only keeps absurd values out of later arithmetic.
+                .filter(retries -> retries > 0 && retries < 1_000_000)
                 .orElse(3L),
             check.place()));
   }
@@ -165,13 +178,16 @@ final class ComposeOrchestration {
       return Optional.of(Duration.ofSeconds(defaultSeconds));
     }
     Matcher parts = DURATION_PART.matcher(field.get().written());
-    double total =
+    double totalMillis =
         parts
             .results()
             .mapToDouble(
-                it -> Double.parseDouble(it.group(1)) * MILLISECONDS.getOrDefault(it.group(2), 0.0))
+                part ->
+                    Double.parseDouble(part.group(1))
+                        * MILLISECONDS_BY_UNIT.getOrDefault(part.group(2), 0.0))
             .sum();
-    return Optional.of(Duration.ofMillis(Math.round(total)))
+    return Optional.of(Duration.ofMillis(Math.round(totalMillis)))
+        // The text is a valid duration only if nothing is left besides its parts.
         .filter(it -> parts.replaceAll("").isEmpty());
   }
 
@@ -184,17 +200,18 @@ final class ComposeOrchestration {
     Optional<ComposeMount> volume =
         container.service().volumes().stream()
             .filter(mount -> mount.type().equals("volume") && !mount.source().isEmpty())
+            // A template such as data-{{.Task.Slot}} gives each task a volume of its own.
             .filter(mount -> !mount.source().contains("{"))
             .findFirst();
-    boolean spread =
+    boolean isOnePerNode =
         container.service().isGlobal()
             || tree.get("deploy.placement.max_replicas_per_node").isPresent();
     Optional<ConfigNode> order = tree.get("deploy.update_config.order");
-    boolean several =
+    boolean hasSeveralReplicas =
         container.service().replicas().stream()
-            .anyMatch(number -> number.number().filter(n -> n > 1).isPresent());
-    boolean overlaps = order.filter(o -> o.written().equals("start-first")).isPresent();
-    if (volume.isEmpty() || spread || !(several || overlaps)) {
+            .anyMatch(number -> number.number().filter(replicas -> replicas > 1).isPresent());
+    boolean overlaps = order.filter(value -> value.written().equals("start-first")).isPresent();
+    if (volume.isEmpty() || isOnePerNode || !(hasSeveralReplicas || overlaps)) {
       return List.of();
     }
     SourceLocation at = volume.get().place();
@@ -206,6 +223,10 @@ final class ComposeOrchestration {
             order.map(ConfigNode::place).orElse(at)));
   }
 
+  /**
+   * Whether a crashed container is restarted. Swarm does so by default and ignores {@code restart};
+   * Compose does not by default.
+   */
   private ObservedValue<Boolean> restarts(Container container) {
     ConfigNode tree = container.service().tree();
     return tree.get("deploy.restart_policy.condition")

@@ -30,13 +30,14 @@ public final class ComposeStartDetector implements Detector {
     ComposeInvocationFinder invocations = new ComposeInvocationFinder(repository.snapshot());
     for (AnalyzedComposeProject project : projects) {
       String file = project.files().files().get(0);
+      // A project without stores may get them from another file that is started with it.
       boolean needsStores =
           projects.size() > 1
               && project.containers().stream()
                   .noneMatch(
-                      it ->
+                      container ->
                           project
-                              .identity(it)
+                              .identity(container)
                               .type()
                               .filter(ComponentType::keepsState)
                               .isPresent());
@@ -44,26 +45,34 @@ public final class ComposeStartDetector implements Detector {
           new Claim.ComposeStart(
               isFragment(project.files(), repository.of(ComposeProject.class)),
               needsStores ? invocations.filesWith(file) : List.of());
+      // The claim is about the project, so the sinks of one container are enough.
       project.containers().stream()
           .filter(it -> it.service().startsByDefault())
           .limit(1)
-          .flatMap(it -> project.evidenceSinks(id(), sink, it).stream())
-          .forEach(out -> out.inferred(start, SourceLocation.startOf(file)));
+          .flatMap(container -> project.evidenceSinks(id(), sink, container).stream())
+          .forEach(containerSink -> containerSink.inferred(start, SourceLocation.startOf(file)));
     }
   }
 
-  private static boolean isFragment(ComposeProject project, List<ComposeProject> all) {
+  /**
+   * Whether a project only modifies another: it is an override file, half of its services or more
+   * have no image, or it repeats a few services of a main file.
+   */
+  private static boolean isFragment(ComposeProject project, List<ComposeProject> allProjects) {
     List<ComposeService> services = project.services();
     return project.files().stream().allMatch(it -> RepositoryPath.name(it).contains(".override."))
         || 2 * services.stream().filter(ComposeStartDetector::isPartial).count() >= services.size()
-        || all.stream().anyMatch(base -> changesFewServices(project, base));
+        || allProjects.stream().anyMatch(base -> changesFewServices(project, base));
   }
 
   private static boolean isPartial(ComposeService service) {
     return service.image().isEmpty() && service.build().isEmpty();
   }
 
-  /** A file that is named for no stage, and repeats a few services of the main file above it. */
+  /**
+   * Whether a project is named for no stage, and only repeats at most a third of the services of
+   * the main file in or above its folder.
+   */
   private static boolean changesFewServices(ComposeProject project, ComposeProject base) {
     return base.environment().equals(Environment.DEFAULT.name())
         && (base.folder().isEmpty() || (project.folder() + "/").startsWith(base.folder() + "/"))

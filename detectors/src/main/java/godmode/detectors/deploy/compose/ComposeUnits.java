@@ -37,13 +37,14 @@ public final class ComposeUnits {
   /** The units of a project, in the order of its files. */
   static Map<String, DeployedUnit> byName(
       AnalyzedComposeProject project, ComposeNetwork network, ParsedRepository repository) {
-    Map<String, Set<Integer>> ports = usedPorts(project, network);
-    FilesVisibleToContainer visible = new FilesVisibleToContainer(project, repository.snapshot());
+    Map<String, Set<Integer>> usedPortsByServer = usedPorts(project, network);
+    FilesVisibleToContainer visibleFiles =
+        new FilesVisibleToContainer(project, repository.snapshot());
     ComposeOrchestration orchestration = new ComposeOrchestration(project);
     Modules modules = Modules.of(repository);
     Map<String, DeployedUnit> units = new LinkedHashMap<>();
     for (Container container : project.containers()) {
-      Set<Integer> used = ports.getOrDefault(container.name(), Set.of());
+      Set<Integer> usedPorts = usedPortsByServer.getOrDefault(container.name(), Set.of());
       units.put(
           container.name(),
           unit(
@@ -51,8 +52,8 @@ public final class ComposeUnits {
               project,
               aliases(container, project, modules),
               orchestration.of(container),
-              visible,
-              used));
+              visibleFiles,
+              usedPorts));
     }
     return units;
   }
@@ -62,7 +63,7 @@ public final class ComposeUnits {
       AnalyzedComposeProject project,
       List<DeployedUnit.Alias> aliases,
       Orchestration orchestration,
-      FilesVisibleToContainer visible,
+      FilesVisibleToContainer visibleFiles,
       Set<Integer> usedPorts) {
     ComposeService service = container.service();
     Map<String, String> variables = new TreeMap<>();
@@ -90,10 +91,11 @@ public final class ComposeUnits {
             variables, /* isComplete= */ true, service.tree().at("env_file").isPresent()),
         container.settings(),
         container.scripts(),
-        () -> files(container, visible),
+        () -> files(container, visibleFiles),
         mounts,
         mounts.stream().filter(ComposeMounts::isForData).findFirst(),
         new DeployedUnit.ClientPorts(usedPorts, /* areUsed= */ true),
+        // The host name is stable if it is set, or if the container uses the host's network.
         service.hostname().flatMap(ConfigNode::text).isPresent() || isOnHost(container),
         service.hostname(),
         /* initContainers= */ List.of(),
@@ -114,6 +116,7 @@ public final class ComposeUnits {
         .forEach(name -> aliases.add(new DeployedUnit.Alias(name, container.at())));
     for (ComposeBuild build : container.service().build().stream().toList()) {
       ConfigNode context = build.context();
+      // A context with a colon is a URL or a Git address, and no folder of the repository.
       if (context.isScalar() && !context.written().contains(":")) {
         String folder = modules.builtInto(build).map(Module::folder).orElse(context.written());
         aliases.add(new DeployedUnit.Alias(Module.id(folder), context.place()));
@@ -122,9 +125,10 @@ public final class ComposeUnits {
     return aliases;
   }
 
-  private static List<ProvidedFile> files(Container container, FilesVisibleToContainer visible) {
+  private static List<ProvidedFile> files(
+      Container container, FilesVisibleToContainer visibleFiles) {
     return Stream.concat(
-            visible.of(container).stream().map(ProvidedFile::of),
+            visibleFiles.of(container).stream().map(ProvidedFile::of),
             container.files().written().stream().map(it -> ProvidedFile.of(it.target(), it.text())))
         .toList();
   }
@@ -143,7 +147,7 @@ public final class ComposeUnits {
             Collectors.groupingBy(
                 AddressedHost::name,
                 Collectors.mapping(
-                    it -> Integer.valueOf(it.address().port()), Collectors.toSet())));
+                    target -> Integer.valueOf(target.address().port()), Collectors.toSet())));
   }
 
   private static boolean isOnHost(Container container) {

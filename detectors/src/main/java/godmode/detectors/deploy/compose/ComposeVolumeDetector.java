@@ -32,7 +32,7 @@ public final class ComposeVolumeDetector implements Detector {
   /** Compose deletes volumes only with {@code down --volumes}. */
   private static final Deletion KEPT = Deletion.of(Deletion.Fate.of(Deletion.Outcome.KEPT, ""));
 
-  private static final List<String> KEEP_PROJECT =
+  private static final List<String> STEPS_TO_KEEP_PROJECT_NAME =
       List.of(
           "Keep the old project name with a top-level 'name:', or set the volume's 'name:' to its"
               + " old full name, which 'docker volume ls' shows.");
@@ -77,6 +77,7 @@ public final class ComposeVolumeDetector implements Detector {
   }
 
   private static Resource folder(Mount mount, ComposeProject project) {
+    // Removes trailing slashes, but keeps the root path.
     String source = mount.source().replaceFirst("(?<=.)/+$", "");
     String path =
         source.startsWith(".")
@@ -96,33 +97,38 @@ public final class ComposeVolumeDetector implements Detector {
   }
 
   private static Resource volume(Mount mount, ComposeProject project) {
-    Optional<ConfigNode> declared =
+    Optional<ConfigNode> declaration =
         project.volumes().stream()
             .filter(entry -> entry.key().equals(mount.source()))
             .map(ConfigNode.Entry::value)
             .findFirst();
-    Optional<String> ownName =
-        declared
+    Optional<String> explicitName =
+        declaration
             .flatMap(it -> it.at("name").or(() -> it.at("external.name")))
             .map(ConfigNode::written);
     boolean isExternal =
-        declared
+        declaration
             .flatMap(it -> it.at("external"))
             .filter(it -> !it.written().equals("false"))
             .isPresent();
-    Optional<String> device = declared.flatMap(it -> it.text("driver_opts.device"));
+    Optional<String> device = declaration.flatMap(it -> it.text("driver_opts.device"));
     if (device.isPresent()) {
       // Such a volume is only a name for a folder or a share. A login is no part of its identity.
       String location = device.get().replaceFirst("//[^/]*@", "//");
       return folder(
           new Mount(mount.path(), location, Mount.Kind.BIND, mount.storage(), mount.at()), project);
     }
-    if (ownName.isEmpty() && !isExternal) {
+    if (explicitName.isEmpty() && !isExternal) {
       return inProject(
-          project.name(), placeThatNames(project, mount), mount.source(), Presence.DECLARED, mount);
+          project.name(),
+          namingFolderField(project, mount),
+          mount.source(),
+          Presence.DECLARED,
+          mount);
     }
-    String name = ownName.orElse(mount.source());
+    String name = explicitName.orElse(mount.source());
     Presence presence = isExternal || name.contains("$") ? Presence.REFERENCED : Presence.DECLARED;
+    // An explicit PROJECT_KEY is the same volume that Compose would create in that project.
     if (name.endsWith("_" + mount.source())) {
       String prefix = name.substring(0, name.length() - mount.source().length() - 1);
       return inProject(prefix, Optional.empty(), mount.source(), presence, mount);
@@ -140,18 +146,18 @@ public final class ComposeVolumeDetector implements Detector {
   }
 
   /**
-   * Where the file of a project lies that has the name of its folder. A move to or from the root
-   * renames it although one name is unknown, because a clone is rarely named like its own
-   * subfolder.
+   * A field that tells whether a project that is named after its folder is at the root. A move to
+   * or from the root renames the project, although one name is unknown, because a clone is rarely
+   * named like its own subfolder.
    */
-  private static Optional<Field> placeThatNames(ComposeProject project, Mount mount) {
+  private static Optional<Field> namingFolderField(ComposeProject project, Mount mount) {
     FieldRule rule =
         new FieldRule(
             FieldRule.Behavior.REPLACE,
             FieldRule.Trigger.MODIFICATION,
             /* isKeptWhenUnset= */ false,
             "",
-            KEEP_PROJECT);
+            STEPS_TO_KEEP_PROJECT_NAME);
     FieldValue place = FieldValue.of(project.folder().isEmpty() ? "the root" : "a subfolder");
     return project.isNamedAfterFolder()
         ? Optional.of(new Field("the folder that names the project", place, rule, mount.at()))
@@ -164,25 +170,31 @@ public final class ComposeVolumeDetector implements Detector {
    * unknown.
    */
   private static Resource inProject(
-      String project, Optional<Field> place, String key, Presence presence, Mount mount) {
-    boolean isKnown = !project.isEmpty() && !project.contains("$");
-    Field projectName =
+      String projectName,
+      Optional<Field> namingFolder,
+      String key,
+      Presence presence,
+      Mount mount) {
+    boolean isKnown = !projectName.isEmpty() && !projectName.contains("$");
+    Field projectNameField =
         new Field(
             "the project name",
-            isKnown ? FieldValue.of(project) : FieldValue.unknown(project),
+            isKnown ? FieldValue.of(projectName) : FieldValue.unknown(projectName),
             new FieldRule(
                 FieldRule.Behavior.REPLACE,
                 FieldRule.Trigger.ANY,
                 /* isKeptWhenUnset= */ true,
                 "",
-                KEEP_PROJECT),
+                STEPS_TO_KEEP_PROJECT_NAME),
             mount.at());
     return Resource.of(new ResourceId(VOLUME, "", key), "the volume " + key, presence, mount.at())
-        .with(Stream.concat(Stream.of(projectName), place.stream()).toList())
+        .with(Stream.concat(Stream.of(projectNameField), namingFolder.stream()).toList())
         .holdingData(
             KEPT,
             stepsToKeep(
-                isKnown ? project + "_" + key : "its full name, which 'docker volume ls' shows"));
+                isKnown
+                    ? projectName + "_" + key
+                    : "its full name, which 'docker volume ls' shows"));
   }
 
   private static List<String> stepsToKeep(String oldName) {

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 /**
  * One service of a Compose project that runs a container.
  *
- * @param files what it finds in its container
- * @param dockerfile what its image is built from, where the repository has that
- * @param settings options of the command line, then variables, then files
+ * @param files the files that are mounted or copied into the container
+ * @param dockerfile the Dockerfile of its image, if the repository has it
+ * @param settings options of the command line, then variables, then the settings in files
  * @param scripts its command, its health check and the scripts that it is given
  */
 record Container(
@@ -50,6 +50,7 @@ record Container(
     }
     Optional<Dockerfile> dockerfile = service.build().flatMap(build -> dockerfile(build, snapshot));
     boolean isStore = isStore(dockerfile.flatMap(Dockerfile::base).or(service::image), catalog);
+    // Only for a store are mounted folders and copied files searched for settings.
     MountedFiles mounted =
         isStore
             ? MountedFiles.of(service, project).withFolders(repository)
@@ -81,19 +82,23 @@ record Container(
 
   private static Optional<Dockerfile> dockerfile(ComposeBuild build, RepositorySnapshot snapshot) {
     Optional<SourceFile> file = build.dockerfile().flatMap(snapshot::file);
-    return file.map(found -> DockerfileReader.read(found, build.target(), build.arguments()));
+    return file.map(
+        sourceFile -> DockerfileReader.read(sourceFile, build.target(), build.arguments()));
   }
 
   String name() {
     return service.name();
   }
 
-  /** A program binds a variable such as {@code AIRFLOW__CELERY__BROKER_URL} without naming it. */
+  /**
+   * Whether a variable begins with a word of the service's name and two underscores. A program
+   * binds one such as {@code AIRFLOW__CELERY__BROKER_URL} without naming it.
+   */
   boolean isPrefixOf(String variable) {
-    int end = variable.indexOf("__");
-    return end > 0
+    int prefixEnd = variable.indexOf("__");
+    return prefixEnd > 0
         && Stream.of(name().split("[-_.]", -1))
-            .anyMatch(variable.substring(0, end)::equalsIgnoreCase);
+            .anyMatch(variable.substring(0, prefixEnd)::equalsIgnoreCase);
   }
 
   SourceLocation at() {
@@ -116,21 +121,22 @@ record Container(
 
   /** The words of entrypoint and command; those of the Dockerfile where the file has none. */
   List<String> words() {
-    List<String> written =
+    List<String> composeWords =
         ServiceSettings.effectiveCommand(service, dockerfile).stream()
             .flatMap(
-                it ->
-                    it.isSequence()
-                        ? it.items().stream().map(ConfigNode::written)
-                        : ShellWords.ofCommand(it.written()).stream())
+                command ->
+                    command.isSequence()
+                        ? command.items().stream().map(ConfigNode::written)
+                        : ShellWords.ofCommand(command.written()).stream())
             .toList();
-    if (!written.isEmpty() || dockerfile.isEmpty()) {
-      return written;
+    if (!composeWords.isEmpty() || dockerfile.isEmpty()) {
+      return composeWords;
     }
     List<String> words = new ArrayList<>();
     Stream.of(dockerfile.get().entrypoint(), dockerfile.get().command())
         .flatMap(Optional::stream)
         .map(ConfigNode::written)
+        // Splits both the shell form and the exec form, ["redis-server", "--port"].
         .forEach(text -> words.addAll(List.of(text.split("[\\s\\[\\],\"]+", -1))));
     return words.stream().filter(word -> !word.isEmpty()).toList();
   }
@@ -140,18 +146,23 @@ record Container(
     return String.join(" ", words());
   }
 
-  /** The same with the words that a shell drops, which still show what the container is for. */
+  /**
+   * Like {@link #commandText}, but with the words that a shell drops, which still show what the
+   * container is for.
+   */
   String intendedCommand() {
-    List<String> written =
+    List<String> composeWords =
         Stream.concat(service.entrypointWords().stream(), service.commandWords().stream()).toList();
-    return written.isEmpty() ? commandText() : String.join(" ", written);
+    return composeWords.isEmpty() ? commandText() : String.join(" ", composeWords);
   }
 
   /** The ports it listens on, as far as they are written. */
   TreeSet<Integer> ports() {
     TreeSet<Integer> ports = new TreeSet<>();
     service.ports().stream().map(ComposePort::target).forEach(ports::add);
-    Stream.concat(service.expose().stream(), dockerfile.stream().flatMap(d -> d.exposed().stream()))
+    Stream.concat(
+            service.expose().stream(), dockerfile.stream().flatMap(file -> file.exposed().stream()))
+        // A port may name its protocol: 53/udp.
         .map(port -> port.written().replaceFirst("/.*$", ""))
         .filter(port -> port.matches("\\d{1,5}"))
         .forEach(port -> ports.add(Integer.parseInt(port)));

@@ -31,7 +31,7 @@ import java.util.Set;
 final class ContainerProductIdentifier {
 
   /** Names that nothing else has; a {@code payment-gateway} is a service. */
-  private static final Set<String> GATEWAYS =
+  private static final Set<String> GATEWAY_NAMES =
       Set.of(
           "gateway",
           "api-gateway",
@@ -48,34 +48,40 @@ final class ContainerProductIdentifier {
   private final TechnologyLookup catalog;
 
   /** The images that are given a variable, by the place where it is written. */
-  private final Map<SourceLocation, Set<String>> receivers = new HashMap<>();
+  private final Map<SourceLocation, Set<String>> imagesByVariableLocation = new HashMap<>();
 
   ContainerProductIdentifier(TechnologyLookup catalog, Collection<Container> containers) {
     this.catalog = catalog;
     for (Container container : containers) {
       for (ConfigNode value : container.service().environment().values()) {
-        receivers.computeIfAbsent(value.place(), unused -> new HashSet<>()).add(container.image());
+        imagesByVariableLocation
+            .computeIfAbsent(value.place(), unused -> new HashSet<>())
+            .add(container.image());
       }
     }
   }
 
   ContainerProduct of(Container container, boolean isWaitedFor) {
-    ContainerProductHints hints = signs(container);
+    ContainerProductHints hints = hintsOf(container);
     Optional<Base> base = base(container);
     ContainerProduct product =
         base.flatMap(
-                from ->
-                    ProductResolver.role(from.technology, hints, catalog)
+                baseImage ->
+                    ProductResolver.role(baseImage.technology, hints, catalog)
                         .map(
-                            it ->
+                            technology ->
                                 ContainerProduct.stated(
-                                    it.type(), it, container.imageAt(), from.at)))
+                                    technology.type(),
+                                    technology,
+                                    container.imageAt(),
+                                    baseImage.at)))
             .orElseGet(() -> ProductResolver.of(hints, catalog));
-    Optional<Technology> image =
+    Optional<Technology> statedTechnology =
         product.technology().filter(it -> product.directness() == InferenceLevel.STATED);
-    if (OneOffContainers.isJob(container, image, isWaitedFor)) {
+    if (OneOffContainers.isJob(container, statedTechnology, isWaitedFor)) {
       return ContainerProduct.job(container.at());
     }
+    // A Sentinel uses the image of Redis, but coordinates instead of storing data.
     if ((product.runs("redis")
             || product.runs("valkey")
             || ServerExecutables.isSentinel(container.words()))
@@ -96,17 +102,17 @@ final class ContainerProductIdentifier {
             command.isEmpty() ? List.of() : List.of(command), container.name());
   }
 
-  private ContainerProductHints signs(Container container) {
+  private ContainerProductHints hintsOf(Container container) {
     ComposeService service = container.service();
     List<RawSetting> variables = new ArrayList<>();
-    Set<String> shared = new HashSet<>();
+    Set<String> sharedVariableNames = new HashSet<>();
     service
         .environment()
         .forEach(
             (name, value) -> {
               variables.add(new RawSetting(name, value.written(), value.place()));
               if (isForSeveralImages(value)) {
-                shared.add(name);
+                sharedVariableNames.add(name);
               }
             });
     return new ContainerProductHints(
@@ -121,7 +127,7 @@ final class ContainerProductIdentifier {
             .orElse(container.imageAt()),
         service.entrypoint().isPresent(),
         variables,
-        shared,
+        sharedVariableNames,
         container.ports(),
         service.volumes().stream().map(ComposeMount::target).toList(),
         container.dockerfile().flatMap(Dockerfile::base).isPresent());
@@ -131,8 +137,8 @@ final class ContainerProductIdentifier {
   private record Base(Technology technology, SourceLocation at) {}
 
   private Optional<Base> base(Container container) {
-    Optional<ConfigNode> from = container.dockerfile().flatMap(file -> file.base());
-    return from.flatMap(
+    Optional<ConfigNode> baseImage = container.dockerfile().flatMap(file -> file.base());
+    return baseImage.flatMap(
         image ->
             catalog
                 .byImage(image.written())
@@ -140,7 +146,10 @@ final class ContainerProductIdentifier {
                 .map(technology -> new Base(technology, image.place())));
   }
 
-  /** What own code is put into: its presence says nothing about what the container is for. */
+  /**
+   * Whether the technology only hosts first-party code, so that it says nothing about the
+   * container's purpose.
+   */
   private static boolean isRuntime(Technology technology) {
     return technology.type() == ComponentType.SERVICE
         || technology.type() == ComponentType.JOB
@@ -149,12 +158,12 @@ final class ContainerProductIdentifier {
 
   /** A file or an anchor that different programs share has the variables of them all. */
   private boolean isForSeveralImages(ConfigNode value) {
-    return receivers.getOrDefault(value.place(), Set.of()).size() > 1;
+    return imagesByVariableLocation.getOrDefault(value.place(), Set.of()).size() > 1;
   }
 
-  /** An image of its own that is called a gateway and published is one. */
+  /** Takes an unknown container for a gateway if it has such a name and publishes a port. */
   private static Optional<ContainerProduct> byGatewayName(Container container) {
-    return GATEWAYS.contains(container.name().toLowerCase(Locale.ROOT))
+    return GATEWAY_NAMES.contains(container.name().toLowerCase(Locale.ROOT))
             && !container.service().ports().isEmpty()
         ? Optional.of(
             ContainerProduct.inferred(ComponentType.GATEWAY, Optional.empty(), container.at()))

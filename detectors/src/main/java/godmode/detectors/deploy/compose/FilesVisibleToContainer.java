@@ -14,7 +14,13 @@ import java.util.TreeMap;
  * context that several services share is attributed to none of them.
  */
 final class FilesVisibleToContainer {
-  private static final int FILES_MAX = 2000;
+
+  /** Bounds the work for a container that mounts a large folder. */
+  private static final int MAX_FILES = 2000;
+
+  /**
+   * The character that sorts directly after the slash, and so ends the range of a folder's paths.
+   */
   private static final char AFTER_SLASH = '/' + 1;
 
   private final AnalyzedComposeProject project;
@@ -32,29 +38,30 @@ final class FilesVisibleToContainer {
       if (mount.type().equals("bind")) {
         String folder = mount.folder() + "/";
         ServiceSettings.path(folder, mount.source())
-            .filter(p -> !p.isEmpty())
+            // A mount of the whole repository says nothing about which files the container uses.
+            .filter(path -> !path.isEmpty())
             .ifPresent(roots::add);
       }
     }
-    folder(container).filter(this::isOfOne).ifPresent(roots::add);
-    TreeMap<String, SourceFile> found = new TreeMap<>();
+    folder(container).filter(this::isBuiltByOneService).ifPresent(roots::add);
+    TreeMap<String, SourceFile> filesByPath = new TreeMap<>();
     for (String root : roots) {
-      below(root).forEach(file -> found.put(file.path(), file));
+      below(root).forEach(file -> filesByPath.put(file.path(), file));
     }
-    return found.values().stream().limit(FILES_MAX).toList();
+    return filesByPath.values().stream().limit(MAX_FILES).toList();
   }
 
   /** The file at a path, or those in the folder; all files are sorted by their paths. */
   private List<SourceFile> below(String root) {
     List<SourceFile> files = snapshot.files();
-    int at = first(root);
-    return at < files.size() && files.get(at).path().equals(root)
-        ? List.of(files.get(at))
-        : files.subList(first(root + "/"), first(root + AFTER_SLASH));
+    int index = lowerBound(root);
+    return index < files.size() && files.get(index).path().equals(root)
+        ? List.of(files.get(index))
+        : files.subList(lowerBound(root + "/"), lowerBound(root + AFTER_SLASH));
   }
 
-  /** Where the first file is that does not come before a path. */
-  private int first(String path) {
+  /** The index of the first file that does not sort before a path. */
+  private int lowerBound(String path) {
     int from = 0;
     int to = snapshot.files().size();
     while (from < to) {
@@ -68,7 +75,7 @@ final class FilesVisibleToContainer {
     return from;
   }
 
-  private boolean isOfOne(String folder) {
+  private boolean isBuiltByOneService(String folder) {
     return project.containers().stream()
             .flatMap(container -> folder(container).stream())
             .filter(other -> other.equals(folder))

@@ -24,14 +24,19 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class MonitoringAgentsDetector implements Detector {
-  private static final Pattern DOCKER =
+
+  /** Matches {@code /var/run/docker.sock}, its folder, and {@code /var/lib/docker/containers}. */
+  private static final Pattern DOCKER_MOUNT =
       Pattern.compile("(/var)?/run(/docker\\.sock)?/?|/var/lib/docker(/containers)?/?");
 
-  /** Watchers of metrics, and of logs. Prometheus and Grafana are told whom to watch. */
-  private static final Set<String> METRICS =
+  /**
+   * Agents that find all containers on their own. Prometheus and Grafana have configured targets
+   * instead.
+   */
+  private static final Set<String> METRICS_AGENTS =
       Set.of("cadvisor", "weave-scope", "datadog", "netdata", "sysdig");
 
-  private static final Set<String> LOGS =
+  private static final Set<String> LOG_AGENTS =
       Set.of("filebeat", "logspout", "promtail", "fluent-bit", "vector");
 
   @Override
@@ -44,11 +49,14 @@ public final class MonitoringAgentsDetector implements Detector {
     for (AnalyzedComposeProject project : AnalyzedComposeProject.of(repository, catalog)) {
       for (Container watcher : project.containers()) {
         String technology = project.technology(watcher).map(Technology::id).orElse("");
-        Optional<ComposeMount> mount = mount(watcher);
-        if (mount.isEmpty() && LOGS.contains(technology)) {
-          project.evidenceSinks(id(), sink, watcher).forEach(out -> shared(project, watcher, out));
+        Optional<ComposeMount> dockerMount = dockerMountOf(watcher);
+        if (dockerMount.isEmpty() && LOG_AGENTS.contains(technology)) {
+          project
+              .evidenceSinks(id(), sink, watcher)
+              .forEach(watcherSink -> reportSharedVolumes(project, watcher, watcherSink));
         }
-        if (mount.isEmpty() || !(METRICS.contains(technology) || LOGS.contains(technology))) {
+        if (dockerMount.isEmpty()
+            || !(METRICS_AGENTS.contains(technology) || LOG_AGENTS.contains(technology))) {
           continue;
         }
         List<Container> watched =
@@ -56,47 +64,48 @@ public final class MonitoringAgentsDetector implements Detector {
                 .filter(other -> !other.equals(watcher))
                 .filter(other -> !project.identity(other).isJob())
                 .toList();
-        for (EvidenceSink.Scoped out : project.evidenceSinks(id(), sink, watcher)) {
+        for (EvidenceSink.Scoped watcherSink : project.evidenceSinks(id(), sink, watcher)) {
           for (Container other : watched) {
-            boolean logs = LOGS.contains(technology);
-            out.inferred(
+            boolean collectsLogs = LOG_AGENTS.contains(technology);
+            // Logs flow to the collector, whereas metrics are pulled by the agent.
+            watcherSink.inferred(
                 new ConnectionSeen(
-                    logs ? other.name() : watcher.name(),
-                    logs ? watcher.name() : other.name(),
-                    logs ? ConnectionKind.LOG : ConnectionKind.METRICS,
+                    collectsLogs ? other.name() : watcher.name(),
+                    collectsLogs ? watcher.name() : other.name(),
+                    collectsLogs ? ConnectionKind.LOG : ConnectionKind.METRICS,
                     "",
                     List.of()),
-                mount.get().place());
+                dockerMount.get().place());
           }
         }
       }
     }
   }
 
-  /** Who writes into a volume that a collector of logs reads. */
-  private static void shared(
-      AnalyzedComposeProject project, Container watcher, EvidenceSink.Scoped out) {
-    for (ComposeMount read : watcher.service().volumes()) {
+  /** Connects each container that shares a volume with a log collector to that collector. */
+  private static void reportSharedVolumes(
+      AnalyzedComposeProject project, Container watcher, EvidenceSink.Scoped watcherSink) {
+    for (ComposeMount watcherMount : watcher.service().volumes()) {
       for (Container other : project.containers()) {
-        if (other.equals(watcher) || read.source().isEmpty()) {
+        if (other.equals(watcher) || watcherMount.source().isEmpty()) {
           continue;
         }
         other.service().volumes().stream()
-            .filter(written -> written.source().equals(read.source()))
+            .filter(otherMount -> otherMount.source().equals(watcherMount.source()))
             .findFirst()
             .ifPresent(
-                written ->
-                    out.inferred(
+                otherMount ->
+                    watcherSink.inferred(
                         new ConnectionSeen(
                             other.name(), watcher.name(), ConnectionKind.LOG, "", List.of()),
-                        written.place()));
+                        otherMount.place()));
       }
     }
   }
 
-  private static Optional<ComposeMount> mount(Container container) {
+  private static Optional<ComposeMount> dockerMountOf(Container container) {
     return container.service().volumes().stream()
-        .filter(mount -> DOCKER.matcher(mount.source()).matches())
+        .filter(mount -> DOCKER_MOUNT.matcher(mount.source()).matches())
         .findFirst();
   }
 }

@@ -22,17 +22,24 @@ import java.util.regex.Pattern;
  * @param written configs that are defined inline in the Compose file
  */
 record MountedFiles(List<ComposeMount> mounts, List<Written> written) {
-  private static final int FILES_MAX = 20;
+  private static final int MAX_FILES_PER_FOLDER = 20;
 
-  /** Folders from which servers load their settings. */
-  private static final Pattern IS_LOADED = Pattern.compile(".*/(etc|conf|config|conf\\.d)(/.*)?");
+  /**
+   * Matches the folders from which servers load their settings, such as {@code /etc/mysql/conf.d}.
+   */
+  private static final Pattern SETTINGS_FOLDER =
+      Pattern.compile(".*/(etc|conf|config|conf\\.d)(/.*)?");
 
+  /**
+   * Matches {@code COPY --chown=redis redis.conf /etc/redis/}. Group 1 is the only source, and
+   * group 2 the target.
+   */
   private static final Pattern COPY =
       Pattern.compile(
           "(?im)^(?:COPY|ADD)[ \\t]+(?:--ch\\S+[ \\t]+)*([\\w./-]+)[ \\t]+(\\S+)[ \\t]*$");
 
   /**
-   * A file without a file.
+   * A config whose content is written inline in the Compose file.
    *
    * @param target the path inside the container
    */
@@ -43,9 +50,9 @@ record MountedFiles(List<ComposeMount> mounts, List<Written> written) {
     written = List.copyOf(written);
   }
 
-  /** The same, and the settings and scripts that lie directly in the mounted folders. */
+  /** A copy that also has the settings and scripts that lie directly in the mounted folders. */
   MountedFiles withFolders(ParsedRepository repository) {
-    List<ComposeMount> all = new ArrayList<>(mounts);
+    List<ComposeMount> allMounts = new ArrayList<>(mounts);
     for (ComposeMount mount : mounts) {
       Optional<String> folder =
           ServiceSettings.path(mount.folder() + "/", mount.source())
@@ -58,12 +65,12 @@ record MountedFiles(List<ComposeMount> mounts, List<Written> written) {
           .filter(
               file ->
                   MissingConfigFiles.isSettingsFile(file.name())
-                      ? IS_LOADED.matcher(mount.target()).matches()
+                      ? SETTINGS_FOLDER.matcher(mount.target()).matches()
                       : file.name().matches(".*\\.(sh|sql|js)"))
-          .limit(FILES_MAX)
+          .limit(MAX_FILES_PER_FOLDER)
           .forEach(
               file ->
-                  all.add(
+                  allMounts.add(
                       new ComposeMount(
                           "bind",
                           file.path(),
@@ -71,23 +78,23 @@ record MountedFiles(List<ComposeMount> mounts, List<Written> written) {
                           "",
                           mount.place())));
     }
-    return new MountedFiles(all, written);
+    return new MountedFiles(allMounts, written);
   }
 
-  /** The same, and the single files that a Dockerfile copies into the image. */
+  /** A copy that also has the single files that a Dockerfile copies into the image. */
   MountedFiles withCopied(SourceFile dockerfile, String context) {
-    List<ComposeMount> all = new ArrayList<>(mounts);
+    List<ComposeMount> allMounts = new ArrayList<>(mounts);
     for (MatchResult copy : COPY.matcher(dockerfile.text().orElse("")).results().toList()) {
       String source = copy.group(1);
       String target =
           copy.group(2).endsWith("/")
               ? copy.group(2) + source.substring(source.lastIndexOf('/') + 1)
               : copy.group(2);
-      all.add(
+      allMounts.add(
           new ComposeMount(
               "bind", source, target, context, SourceLocation.startOf(dockerfile.path())));
     }
-    return new MountedFiles(all, written);
+    return new MountedFiles(allMounts, written);
   }
 
   static MountedFiles of(ComposeService service, ComposeProject project) {

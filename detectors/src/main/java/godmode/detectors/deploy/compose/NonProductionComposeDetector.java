@@ -20,11 +20,16 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class NonProductionComposeDetector implements Detector {
-  /** The folder of the Compose file, or a usual folder for source code in it. */
-  private static final Pattern SOURCES =
+
+  /**
+   * Matches a mount of the Compose file's folder or of a usual source folder, such as {@code
+   * ./src:/app}.
+   */
+  private static final Pattern SOURCE_MOUNT =
       Pattern.compile(
           "(?<folder>\\.\\.?|\\.\\.?/(src|app|lib|server|backend|api|web|packages))/?:/.*");
 
+  /** Matches the images of mail servers for testing, such as {@code mailhog/mailhog}. */
   private static final Pattern MAIL_CATCHER =
       Pattern.compile(
           "(^|[/-])(maildev|mailhog|mailpit|greenmail|mailcatcher|smtp4dev|inbucket)\\b");
@@ -39,11 +44,11 @@ public final class NonProductionComposeDetector implements Detector {
     boolean hasApplications = !Modules.of(repository).startable().isEmpty();
     for (AnalyzedComposeProject project : AnalyzedComposeProject.of(repository, catalog)) {
       String file = project.files().files().get(0);
-      Optional<NonProductionPurpose> setup =
+      Optional<NonProductionPurpose> purpose =
           NonProductionPurpose.of(file, repository)
               .or(
                   () ->
-                      (hasApplications && isOnlyNeeded(project))
+                      (hasApplications && hasOnlyKnownProducts(project))
                               || catchesMail(project)
                               || runsSources(project, SourceLanguage.of(repository))
                           ? Optional.of(
@@ -52,29 +57,30 @@ public final class NonProductionComposeDetector implements Detector {
                                   SourceLocation.startOf(file),
                                   PurposeSign.CONTENTS))
                           : Optional.empty());
-      setup.ifPresent(
-          found ->
+      purpose.ifPresent(
+          detectedPurpose ->
               project
                   .sources()
                   .forEach(
                       source ->
                           sink.of(id(), source)
-                              .inferred(found.about(Optional.empty()), found.at())));
+                              .inferred(
+                                  detectedPurpose.about(Optional.empty()), detectedPurpose.at())));
     }
   }
 
   /** Whether a container sees changes of source code at once. */
   private static boolean runsSources(AnalyzedComposeProject project, SourceLanguage languages) {
     String file = project.files().files().get(0);
-    String around = file.substring(0, file.lastIndexOf('/') + 1);
+    String composeFolder = file.substring(0, file.lastIndexOf('/') + 1);
     return project.containers().stream()
         .flatMap(container -> container.service().tree().at("volumes").stream())
         .flatMap(volumes -> volumes.items().stream())
-        .map(volume -> SOURCES.matcher(volume.written()))
+        .map(volume -> SOURCE_MOUNT.matcher(volume.written()))
         .anyMatch(
             mount ->
                 mount.matches()
-                    && ServiceSettings.path(around, mount.group("folder"))
+                    && ServiceSettings.path(composeFolder, mount.group("folder"))
                         .filter(folder -> languages.isIn(folder) || isBuilt(folder, project))
                         .isPresent());
   }
@@ -93,8 +99,8 @@ public final class NonProductionComposeDetector implements Detector {
         .anyMatch(container -> MAIL_CATCHER.matcher(container.image()).find());
   }
 
-  /** Whether it runs no code of one's own: each image is that of a known product. */
-  private static boolean isOnlyNeeded(AnalyzedComposeProject project) {
+  /** Whether it runs no first-party code: each image is that of a known product. */
+  private static boolean hasOnlyKnownProducts(AnalyzedComposeProject project) {
     return project.containers().stream()
         .allMatch(container -> container.isPulled() && project.identity(container).isKnown());
   }
