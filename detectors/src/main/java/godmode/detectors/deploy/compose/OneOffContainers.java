@@ -12,30 +12,45 @@ import java.util.regex.Pattern;
 
 /** Recognizes one-off jobs and load generators, which are not part of the system. */
 final class OneOffContainers {
+
+  /**
+   * Matches the name of a load generator, such as {@code loadgenerator}, {@code k6} or {@code
+   * locust-worker}.
+   */
   private static final Pattern LOAD_GENERATOR =
       Pattern.compile(
           "(.*[-_])?(load-?gen(erator)?|load-?test(er|ing|s)?|user-sim(ulator)?|locust|k6|jmeter"
               + "|gatling|traffic-?gen(erator)?|perf([-_]?test)?)([-_](master|worker|slave).*)?");
 
+  /** Matches the name of a setup job, such as {@code db-init} or {@code kafka-setup}. */
   private static final Pattern SETUP_NAME =
       Pattern.compile(
           "(.*[-_.])?(init|initiali[sz]er|setup|migrat(e|ion|ions|or)|seed(er)?|bootstrap"
               + "|provision(er)?|createbuckets|create-topics?|topic-creator|wait)([-_.].*)?");
 
-  /** Client programs that set servers up. */
-  private static final Pattern CLIENT =
+  /**
+   * Matches a command with a client program that sets servers up, such as {@code kafka-topics
+   * --create}.
+   */
+  private static final Pattern CLIENT_COMMAND =
       Pattern.compile(
           "(?s).*(^|[\\s/;&|(\"'])(kafka-topics(\\.sh)?|kafka-configs(\\.sh)?|mongo|mongosh|psql"
               + "|redis-cli|mysql(?=\\s+-)|etcdctl|rabbitmqadmin|cqlsh|mc|zkCli\\.sh|vault|kafka-storage(\\.sh)?"
               + "|(kafka\\.admin|org\\.apache\\.kafka\\.tools)\\.\\w+Command)[\\s\"'].*");
 
-  /** A script in place of the server that the image is for. */
-  private static final Pattern SCRIPT =
+  /**
+   * Matches a command that only runs a script, such as {@code bash -c ./init.sh}, in place of the
+   * server that the image is for.
+   */
+  private static final Pattern SCRIPT_COMMAND =
       Pattern.compile(
           "[\\s\"']*((ba|da)?sh\\s+)?(-c\\s+)?[\"']?((ba|da)?sh\\s+)?[^\\s\"']+\\.sh[\\s\"']*");
 
-  /** Programs and scripts that start servers, and stay. */
-  private static final Pattern SERVER =
+  /**
+   * Matches a command that starts a server and keeps running, such as {@code redis-server} or
+   * {@code docker-entrypoint.sh}.
+   */
+  private static final Pattern SERVER_COMMAND =
       Pattern.compile(
           "(?s).*(redis-server|redis-sentinel|mongod\\b|mongos\\b|(^|[\\n"
               + ";&|]|bin/|exec\\s|-c\\s)[\\s\"']*postgres([\\s;&\"']|$)"
@@ -45,6 +60,7 @@ final class OneOffContainers {
   private static final Set<String> FILE_TOOLS =
       Set.of("chown", "chmod", "mkdir", "cp", "mv", "rm", "ln", "touch", "tar", "openssl");
 
+  /** Shell built-ins and keywords, which start no program. */
   private static final Set<String> SHELL_WORDS =
       Set.of("[", "[[", "test", "echo", "printf", "set", "cd", "exit", "true", "fi", "done");
 
@@ -59,7 +75,12 @@ final class OneOffContainers {
     return LOAD_GENERATOR.matcher(name.toLowerCase(Locale.ROOT)).matches();
   }
 
-  /** Whether it does its work once; the places where others wait for its end tell, too. */
+  /**
+   * Whether a container does its work once and exits.
+   *
+   * @param image the product of its image, if that is known
+   * @param isWaitedFor whether another container waits for it to complete
+   */
   static boolean isJob(Container container, Optional<Technology> image, boolean isWaitedFor) {
     if (image.map(Technology::type).filter(ComponentType.JOB::equals).isPresent()
         || container.service().isJob()
@@ -70,24 +91,27 @@ final class OneOffContainers {
     }
     String command = container.intendedCommand();
     Optional<String> restart = container.service().tree().text("restart");
-    boolean stays = restart.filter(Set.of("always", "unless-stopped")::contains).isPresent();
-    boolean ends =
+    boolean isAlwaysRestarted =
+        restart.filter(Set.of("always", "unless-stopped")::contains).isPresent();
+    boolean restartsOnlyOnFailure =
         restart
             .or(() -> container.service().tree().text("deploy.restart_policy.condition"))
             .filter(policy -> policy.startsWith("on-failure"))
             .isPresent();
-    boolean client = CLIENT.matcher(command).matches() && !SERVER.matcher(command).matches();
-    boolean script =
-        ends
+    boolean runsClient =
+        CLIENT_COMMAND.matcher(command).matches() && !SERVER_COMMAND.matcher(command).matches();
+    boolean runsOnlyScripts =
+        restartsOnlyOnFailure
             && image.isPresent()
-            && Arrays.stream(command.split("&&|;")).allMatch(SCRIPT.asMatchPredicate())
-            && !SERVER.matcher(command).matches();
-    boolean setup =
+            && Arrays.stream(command.split("&&|;")).allMatch(SCRIPT_COMMAND.asMatchPredicate())
+            && !SERVER_COMMAND.matcher(command).matches();
+    // The name alone is too weak, since an application may be called "seed" or "migration".
+    boolean isSetupJob =
         SETUP_NAME.matcher(container.name().toLowerCase(Locale.ROOT)).matches()
             && container.service().ports().isEmpty()
-            && (image.isPresent() || client || ends);
-    boolean chore = image.isPresent() && onlyPreparesFiles(command);
-    return !stays && (client || setup || script || chore);
+            && (image.isPresent() || runsClient || restartsOnlyOnFailure);
+    boolean preparesFiles = image.isPresent() && onlyPreparesFiles(command);
+    return !isAlwaysRestarted && (runsClient || isSetupJob || runsOnlyScripts || preparesFiles);
   }
 
   /** Whether a command changes files and runs no other program, so that no server starts. */
@@ -98,6 +122,8 @@ final class OneOffContainers {
             .filter(
                 statement ->
                     !statement.isEmpty()
+                        // Comments and assignments, such as DIR=/data or ID=$(hostname), are no
+                        // programs.
                         && !statement.matches("(#|\\w+=[\"']?\\$+\\(|\\w+=\\S*$).*"))
             .map(statement -> statement.split("[\\s\"']", 2)[0])
             .toList();

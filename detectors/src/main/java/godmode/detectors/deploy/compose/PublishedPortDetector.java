@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 /** Reports the ports that containers open to the outside. */
 @AutoService(Detector.class)
 public final class PublishedPortDetector implements Detector {
-  private static final int PORTS_MAX = 20;
+
+  /** Bounds the evidence for a container that publishes very many ports. */
+  private static final int MAX_PORTS = 20;
 
   @Override
   public String id() {
@@ -23,16 +25,17 @@ public final class PublishedPortDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (AnalyzedComposeProject project : AnalyzedComposeProject.of(repository, catalog)) {
       for (Container container : project.containers()) {
-        for (EvidenceSink.Scoped out : project.evidenceSinks(id(), sink, container)) {
+        for (EvidenceSink.Scoped containerSink : project.evidenceSinks(id(), sink, container)) {
           container.service().ports().stream()
-              .limit(PORTS_MAX)
-              .forEach(it -> out.stated(port(container, it.target()), it.place()));
-          // A container that shares a network, or whose port is a variable, is open as well.
+              .limit(MAX_PORTS)
+              .forEach(it -> containerSink.stated(port(container, it.target()), it.place()));
+          // A container that shares a network, or whose port is a variable, is open as well; 0
+          // stands for the unknown port.
           Stream.of("network_mode", "ports")
               .flatMap(key -> container.service().tree().at(key).stream())
               .filter(it -> container.service().ports().isEmpty())
               .filter(it -> !it.items().isEmpty() || it.written().matches("host|service:.*"))
-              .forEach(it -> out.stated(port(container, 0), it.place()));
+              .forEach(it -> containerSink.stated(port(container, 0), it.place()));
         }
       }
     }

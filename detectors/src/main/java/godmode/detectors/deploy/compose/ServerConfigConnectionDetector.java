@@ -32,8 +32,11 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class ServerConfigConnectionDetector implements Detector {
-  private static final Pattern CONF = Pattern.compile(".*\\.(conf|cfg|template|tmpl|tpl)");
-  private static final Pattern BEAT = Pattern.compile("(file|metric|packet|heart)beat.*\\.ya?ml");
+  private static final Pattern CONFIG_FILE = Pattern.compile(".*\\.(conf|cfg|template|tmpl|tpl)");
+
+  /** Matches the configuration of an Elastic Beat, such as {@code filebeat.docker.yml}. */
+  private static final Pattern BEAT_FILE =
+      Pattern.compile("(file|metric|packet|heart)beat.*\\.ya?ml");
 
   @Override
   public String id() {
@@ -48,22 +51,25 @@ public final class ServerConfigConnectionDetector implements Detector {
         if (project.identity(container).isJob()) {
           continue;
         }
-        List<EvidenceSink.Scoped> speakers = project.evidenceSinks(id(), sink, container);
+        List<EvidenceSink.Scoped> containerSinks = project.evidenceSinks(id(), sink, container);
         if (project.technology(container).filter(it -> it.id().equals("logstash")).isPresent()) {
           String command = container.commandText();
-          SourceLocation at =
+          SourceLocation commandLocation =
               container.service().command().map(ConfigNode::place).orElse(container.at());
-          for (EvidenceSink.Scoped out : speakers) {
-            LogstashPipeline.inCommand(command, at)
-                .forEach(endpoint -> connect(project, catalog, container, endpoint, out));
+          for (EvidenceSink.Scoped containerSink : containerSinks) {
+            LogstashPipeline.inCommand(command, commandLocation)
+                .forEach(endpoint -> connect(project, catalog, container, endpoint, containerSink));
           }
         }
         for (SourceFile file : files.of(container)) {
           List<Endpoint> endpoints = endpoints(project.technology(container), file);
-          List<Endpoint> logs = isBeat(file) ? MonitoringYamlConfiguration.ofBeat(file) : List.of();
-          for (EvidenceSink.Scoped out : speakers) {
-            endpoints.forEach(endpoint -> connect(project, catalog, container, endpoint, out));
-            logs.forEach(endpoint -> log(project, container, endpoint, out));
+          List<Endpoint> logDestinations =
+              isBeat(file) ? MonitoringYamlConfiguration.ofBeat(file) : List.of();
+          for (EvidenceSink.Scoped containerSink : containerSinks) {
+            endpoints.forEach(
+                endpoint -> connect(project, catalog, container, endpoint, containerSink));
+            logDestinations.forEach(
+                endpoint -> reportLogDestination(project, container, endpoint, containerSink));
           }
         }
       }
@@ -72,63 +78,78 @@ public final class ServerConfigConnectionDetector implements Detector {
 
   private static List<Endpoint> endpoints(Optional<Technology> technology, SourceFile file) {
     String name = file.name().toLowerCase(Locale.ROOT);
-    boolean yaml = name.endsWith(".yml") || name.endsWith(".yaml");
+    boolean isYaml = name.endsWith(".yml") || name.endsWith(".yaml");
     return switch (technology.map(Technology::id).orElse("")) {
       case "nginx" -> isConf(name) ? NginxConfiguration.read(file) : List.of();
       case "httpd" -> isConf(name) ? LineBasedProxyConfiguration.ofHttpd(file) : List.of();
       case "haproxy" -> isConf(name) ? LineBasedProxyConfiguration.ofHaproxy(file) : List.of();
-      case "prometheus" -> yaml ? MonitoringYamlConfiguration.ofPrometheus(file) : List.of();
-      case "grafana" -> yaml ? MonitoringYamlConfiguration.ofGrafana(file) : List.of();
+      case "prometheus" -> isYaml ? MonitoringYamlConfiguration.ofPrometheus(file) : List.of();
+      case "grafana" -> isYaml ? MonitoringYamlConfiguration.ofGrafana(file) : List.of();
+      // An ELK image that runs Logstash too is recognized as Elasticsearch.
       case "logstash", "elasticsearch" ->
           name.endsWith(".conf") ? LogstashPipeline.read(file) : List.of();
       default -> List.of();
     };
   }
 
+  /** A file without an extension counts too, such as nginx's {@code sites-enabled/default}. */
   private static boolean isConf(String name) {
-    return CONF.matcher(name).matches() || !name.contains(".");
+    return CONFIG_FILE.matcher(name).matches() || !name.contains(".");
   }
 
   private static boolean isBeat(SourceFile file) {
-    return BEAT.matcher(file.name()).matches();
+    return BEAT_FILE.matcher(file.name()).matches();
   }
 
   private static void connect(
       AnalyzedComposeProject project,
       TechnologyLookup catalog,
-      Container from,
+      Container sourceContainer,
       Endpoint endpoint,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped containerSink) {
     for (Address address : AddressParser.in(endpoint.address())) {
-      Optional<Container> there = project.named(address.host());
-      boolean counts = there.isPresent() || !address.isBare() || !endpoint.technology().isEmpty();
-      if (address.isLocal() || !counts || there.filter(from::equals).isPresent()) {
+      Optional<Container> targetContainer = project.named(address.host());
+      // A bare word that names no container and has no known product may be an alias, such as that
+      // of an upstream.
+      boolean isPlausibleHost =
+          targetContainer.isPresent() || !address.isBare() || !endpoint.technology().isEmpty();
+      if (address.isLocal()
+          || !isPlausibleHost
+          || targetContainer.filter(sourceContainer::equals).isPresent()) {
         continue;
       }
       Optional<ComponentType> type =
-          there
+          targetContainer
               .flatMap(container -> project.identity(container).type())
               .or(() -> catalog.byId(endpoint.technology()).map(Technology::type));
-      ConnectionKind kind = ConnectionKinds.between(project.identity(from).type(), type);
+      ConnectionKind kind = ConnectionKinds.between(project.identity(sourceContainer).type(), type);
       String protocol = endpoint.technology().isEmpty() ? "http" : endpoint.technology();
-      String target = there.map(Container::name).orElse(address.host());
-      out.stated(new ConnectionSeen(from.name(), target, kind, protocol, List.of()), endpoint.at());
+      String target = targetContainer.map(Container::name).orElse(address.host());
+      containerSink.stated(
+          new ConnectionSeen(sourceContainer.name(), target, kind, protocol, List.of()),
+          endpoint.at());
     }
   }
 
-  /** An agent in the container; what it sends to is what the agent takes it for, too. */
-  private static void log(
-      AnalyzedComposeProject project, Container from, Endpoint endpoint, EvidenceSink.Scoped out) {
+  /**
+   * Reports where a log agent in the container sends its logs. The kind of output also tells which
+   * product the target is.
+   */
+  private static void reportLogDestination(
+      AnalyzedComposeProject project,
+      Container sourceContainer,
+      Endpoint endpoint,
+      EvidenceSink.Scoped containerSink) {
     for (Address address : AddressParser.in(endpoint.address())) {
       if (address.isLocal()) {
         continue;
       }
       String target = project.named(address.host()).map(Container::name).orElse(address.host());
-      out.stated(
+      containerSink.stated(
           new ConnectionSeen(
-              from.name(), target, ConnectionKind.LOG, endpoint.technology(), List.of()),
+              sourceContainer.name(), target, ConnectionKind.LOG, endpoint.technology(), List.of()),
           endpoint.at());
-      out.stated(new CalledAlso(target, endpoint.technology()), endpoint.at());
+      containerSink.stated(new CalledAlso(target, endpoint.technology()), endpoint.at());
     }
   }
 }

@@ -19,41 +19,45 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The settings that a service is given, with the place each is written at. */
+/**
+ * Collects the settings that a Compose service is given, each with the place where it is written.
+ */
 final class ServiceSettings {
   /** A larger mounted file is no configuration. */
-  private static final int FILE_CHARACTERS_MAX = 200_000;
+  private static final int MAX_FILE_CHARACTERS = 200_000;
 
-  private static final List<String> APPLICATION =
+  private static final List<String> SPRING_CONFIG_FILES =
       List.of("application.properties", "application.yml", "application.yaml");
 
   private ServiceSettings() {}
 
-  /** What overrides stands first: options, then variables, then mounted files. */
+  /** Returns all settings, the strongest first: options, then variables, then mounted files. */
   static List<RawSetting> of(
       ComposeService service,
       Optional<Dockerfile> dockerfile,
       MountedFiles files,
       RepositorySnapshot snapshot) {
     List<ConfigNode> arguments = parts(effectiveCommand(service, dockerfile).stream());
-    List<RawSetting> found = new ArrayList<>(ContainerCommand.options(arguments));
-    found.addAll(environment(service));
+    List<RawSetting> settings = new ArrayList<>(ContainerCommand.options(arguments));
+    settings.addAll(environment(service));
     for (ComposeMount mount : files.mounts()) {
-      found.addAll(file(mount, service, snapshot));
+      settings.addAll(settingsInFile(mount, service, snapshot));
     }
-    for (ComposeMount mount : located(service, files)) {
-      found.addAll(file(mount, service, snapshot));
+    for (ComposeMount mount : springConfigMounts(service, files)) {
+      settings.addAll(settingsInFile(mount, service, snapshot));
     }
     for (MountedFiles.Written file : files.written()) {
-      String name = name(file.target());
+      String name = fileName(file.target());
       if (isConfiguration(name) && !service.isJob()) {
         ConfigNode text = file.text();
-        found.addAll(RepeatedSettings.ofFile(name, text.written(), text.textPlace()));
+        settings.addAll(RepeatedSettings.ofFile(name, text.written(), text.textPlace()));
       }
     }
-    found.addAll(RawSettingParser.ofCommand(arguments));
-    found.addAll(RawSettingParser.ofContainer("PROBE", service.tree().get("healthcheck.test")));
-    found.addAll(
+    settings.addAll(RawSettingParser.ofCommand(arguments));
+    // The health check and the memory limit become settings under fixed names, by which the catalog
+    // can refer to them.
+    settings.addAll(RawSettingParser.ofContainer("PROBE", service.tree().get("healthcheck.test")));
+    settings.addAll(
         RawSettingParser.ofContainer(
             "CONTAINER_MEMORY",
             service
@@ -62,27 +66,32 @@ final class ServiceSettings {
                 .or(() -> service.tree().get("mem_limit"))));
     service
         .image()
-        .ifPresent(image -> found.addAll(ImageDefaults.of(image.written(), image.place())));
-    return found;
+        .ifPresent(image -> settings.addAll(ImageDefaults.of(image.written(), image.place())));
+    return settings;
   }
 
-  /** What Spring reads in folders that are mounted, where a variable tells it to. */
-  private static List<ComposeMount> located(ComposeService service, MountedFiles files) {
-    List<ComposeMount> found = new ArrayList<>();
+  /**
+   * Returns a mount for each file that Spring looks for in a mounted folder to which a variable
+   * points it.
+   */
+  private static List<ComposeMount> springConfigMounts(ComposeService service, MountedFiles files) {
+    List<ComposeMount> configMounts = new ArrayList<>();
     for (String variable : List.of("SPRING_CONFIG_ADDITIONAL_LOCATION", "SPRING_CONFIG_LOCATION")) {
       ConfigNode value = service.environment().get(variable);
-      String written = value == null || !value.isScalar() ? "" : value.written();
-      for (String location : written.split("[,;]", -1)) {
+      String locations = value == null || !value.isScalar() ? "" : value.written();
+      for (String location : locations.split("[,;]", -1)) {
+        // A location may look like optional:file:/config/, and only one that ends in a slash is a
+        // folder.
         String path = location.strip().replaceFirst("^(optional:)?(file:)?(//)?", "");
         for (ComposeMount mount : files.mounts()) {
           String folder = mount.target().replaceFirst("/*$", "/");
           if (path.endsWith("/") && path.startsWith(folder)) {
-            String below = path.substring(folder.length());
-            for (String name : APPLICATION) {
-              found.add(
+            String subfolder = path.substring(folder.length());
+            for (String name : SPRING_CONFIG_FILES) {
+              configMounts.add(
                   new ComposeMount(
                       mount.type(),
-                      mount.source().replaceFirst("/*$", "/") + below + name,
+                      mount.source().replaceFirst("/*$", "/") + subfolder + name,
                       path + name,
                       mount.folder(),
                       mount.place()));
@@ -91,36 +100,36 @@ final class ServiceSettings {
         }
       }
     }
-    return found;
+    return configMounts;
   }
 
   /** The command, the health check and the mounted scripts, each as one text. */
   static List<RawSetting> scripts(
       ComposeService service, MountedFiles files, RepositorySnapshot snapshot) {
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> scripts = new ArrayList<>();
     List<ConfigNode> arguments = arguments(service);
     if (!arguments.isEmpty()) {
-      found.add(
+      scripts.add(
           new RawSetting(
               "command",
               arguments.stream().map(ConfigNode::written).collect(Collectors.joining(" ")),
               arguments.get(0).place()));
     }
-    found.addAll(
+    scripts.addAll(
         RawSettingParser.ofContainer("healthcheck", service.tree().get("healthcheck.test")));
     for (ComposeMount mount : files.mounts()) {
       source(mount, snapshot)
           .filter(
-              file -> file.name().matches(".*\\.(sh|sql|js)") && file.size() <= FILE_CHARACTERS_MAX)
+              file -> file.name().matches(".*\\.(sh|sql|js)") && file.size() <= MAX_FILE_CHARACTERS)
           .ifPresent(
               file ->
-                  found.add(
+                  scripts.add(
                       new RawSetting(
-                          name(mount.target()),
+                          fileName(mount.target()),
                           file.text().orElse(""),
                           SourceLocation.startOf(file.path()))));
     }
-    return found;
+    return scripts;
   }
 
   /** The marker for a file of settings that the container loads and the repository lacks. */
@@ -129,32 +138,35 @@ final class ServiceSettings {
       MountedFiles files,
       List<RawSetting> scripts,
       RepositorySnapshot snapshot) {
-    List<ComposeMount> settings =
+    List<ComposeMount> settingsMounts =
         files.mounts().stream()
             .filter(mount -> MissingConfigFiles.isSettingsFile(mount.target()))
             .toList();
     Optional<ComposeMount> missing =
-        settings.stream().filter(mount -> source(mount, snapshot).isEmpty()).findFirst();
+        settingsMounts.stream().filter(mount -> source(mount, snapshot).isEmpty()).findFirst();
     if (missing.isPresent()) {
       return List.of(
           RawSetting.unread(
-              name(missing.get().target()) + " is not in the repository", missing.get().place()));
+              fileName(missing.get().target()) + " is not in the repository",
+              missing.get().place()));
     }
+    // The rest looks for a file that the command names. A file that the Compose file writes itself
+    // may be that one.
     if (!files.written().isEmpty()
         || scripts.isEmpty()
         || !scripts.get(0).key().equals("command")) {
       return List.of();
     }
     RawSetting command = scripts.get(0);
-    String run =
+    String executedText =
         scripts.stream()
             .filter(script -> script.equals(command) || command.value().contains(script.key()))
             .map(RawSetting::value)
             .collect(Collectors.joining("\n"));
-    for (ComposeMount mount : settings) {
-      run = run.replace(name(mount.target()), ""); // these are read
+    for (ComposeMount mount : settingsMounts) {
+      executedText = executedText.replace(fileName(mount.target()), ""); // these are read
     }
-    return service.isJob() ? List.of() : MissingConfigFiles.namedIn(run, command.at());
+    return service.isJob() ? List.of() : MissingConfigFiles.namedIn(executedText, command.at());
   }
 
   private static Optional<SourceFile> source(ComposeMount mount, RepositorySnapshot snapshot) {
@@ -188,7 +200,7 @@ final class ServiceSettings {
 
   /** Every variable with a value; the options and documents inside of values as well. */
   static List<RawSetting> environment(ComposeService service) {
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> settings = new ArrayList<>();
     service
         .environment()
         .forEach(
@@ -196,53 +208,58 @@ final class ServiceSettings {
               if (value.isNull() || value.isMapping() || value.isSequence()) {
                 return;
               }
-              found.add(new RawSetting(key, value.written(), value.place()));
+              settings.add(new RawSetting(key, value.written(), value.place()));
+              // Variables such as JAVA_OPTS hold options. The made-up file names below only select
+              // the parser.
               if (key.contains("OPTS") || key.contains("OPTIONS") || key.endsWith("_ARGS")) {
-                found.addAll(RawSettingParser.ofArguments(List.of(value)));
+                settings.addAll(RawSettingParser.ofArguments(List.of(value)));
               } else if (value.written().strip().contains("\n")) {
-                found.addAll(RawSettingParser.ofFile("a.yaml", value.written(), value.textPlace()));
+                settings.addAll(
+                    RawSettingParser.ofFile("a.yaml", value.written(), value.textPlace()));
               } else if (value.written().strip().startsWith("{\"")) {
-                found.addAll(RawSettingParser.ofFile("a.json", value.written(), value.place()));
+                settings.addAll(RawSettingParser.ofFile("a.json", value.written(), value.place()));
               }
             });
-    return found;
+    return settings;
   }
 
   /** The variables that the image brings along and the service leaves as they are. */
-  static List<RawSetting> ofImage(Dockerfile built, ComposeService service) {
-    List<RawSetting> found = new ArrayList<>();
-    built
+  static List<RawSetting> ofImage(Dockerfile dockerfile, ComposeService service) {
+    List<RawSetting> settings = new ArrayList<>();
+    dockerfile
         .environment()
         .forEach(
             (key, value) -> {
               if (value.isScalar() && !service.environment().containsKey(key)) {
-                found.add(new RawSetting(key, value.written(), value.place()));
+                settings.add(new RawSetting(key, value.written(), value.place()));
               }
             });
-    return found;
+    return settings;
   }
 
   /** The settings in a file of the repository that is mounted, at the lines where they stand. */
-  private static List<RawSetting> file(
+  private static List<RawSetting> settingsInFile(
       ComposeMount mount, ComposeService service, RepositorySnapshot snapshot) {
     Optional<SourceFile> file = source(mount, snapshot);
-    String name = name(mount.target());
-    boolean configuration = isConfiguration(name) && !service.isJob();
-    return file.filter(found -> configuration && found.size() <= FILE_CHARACTERS_MAX)
+    String name = fileName(mount.target());
+    boolean isServerConfiguration = isConfiguration(name) && !service.isJob();
+    return file.filter(
+            mountedFile -> isServerConfiguration && mountedFile.size() <= MAX_FILE_CHARACTERS)
         .flatMap(
-            found ->
-                found
+            mountedFile ->
+                mountedFile
                     .text()
                     .map(
                         text ->
                             name.endsWith(".xml")
-                                ? RawSettingParser.ofXml(text, SourceLocation.startOf(found.path()))
+                                ? RawSettingParser.ofXml(
+                                    text, SourceLocation.startOf(mountedFile.path()))
                                 : RepeatedSettings.ofFile(
-                                    name, text, SourceLocation.startOf(found.path()))))
+                                    name, text, SourceLocation.startOf(mountedFile.path()))))
         .orElse(List.of());
   }
 
-  private static String name(String path) {
+  private static String fileName(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
@@ -251,12 +268,15 @@ final class ServiceSettings {
   }
 
   /** A path as seen from a folder that ends with a slash; empty where it leaves the repository. */
-  static Optional<String> path(String folder, String written) {
-    if (written.startsWith("/") || written.startsWith("~") || written.contains("$")) {
+  static Optional<String> path(String folder, String relativePath) {
+    // An absolute path, a home folder or a variable points outside the repository.
+    if (relativePath.startsWith("/")
+        || relativePath.startsWith("~")
+        || relativePath.contains("$")) {
       return Optional.empty();
     }
     List<String> segments = new ArrayList<>();
-    for (String segment : (folder + written).replace('\\', '/').split("/", -1)) {
+    for (String segment : (folder + relativePath).replace('\\', '/').split("/", -1)) {
       if (segment.equals("..")) {
         if (segments.isEmpty()) {
           return Optional.empty();

@@ -15,7 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The variables that different programs of a project get from one anchor or one file. */
+/**
+ * Tells whether a container really uses an address that it is given. Compose files often hand one
+ * block of variables, from a YAML anchor or an env file, to programs that each need only a part of
+ * it.
+ */
 final class SharedVariableBlocks {
   private final AnalyzedComposeProject project;
   private final SettingMentionSearch mentions;
@@ -23,7 +27,7 @@ final class SharedVariableBlocks {
   private final Modules modules;
 
   /** The programs that are given a variable, by the place of its value. */
-  private final Map<SourceLocation, Set<String>> programs = new HashMap<>();
+  private final Map<SourceLocation, Set<String>> programsByValueLocation = new HashMap<>();
 
   SharedVariableBlocks(AnalyzedComposeProject project, ParsedRepository repository) {
     this.project = project;
@@ -31,15 +35,17 @@ final class SharedVariableBlocks {
     this.modules = Modules.of(repository);
     this.languages = SourceLanguage.of(repository);
     for (Container container : project.containers()) {
+      // Only applications count, not known products. Containers from one folder or image are one
+      // program.
       if (!project.identity(container).isKnown()) {
-        String program = folder(container).orElse(container.image());
+        String program = sourceFolder(container).orElse(container.image());
         container
             .service()
             .environment()
             .values()
             .forEach(
                 value ->
-                    programs
+                    programsByValueLocation
                         .computeIfAbsent(value.place(), unused -> new HashSet<>())
                         .add(program));
       }
@@ -51,12 +57,15 @@ final class SharedVariableBlocks {
    */
   boolean isOnlyVisible(Container container, AddressedHost target) {
     RawSetting setting = target.setting();
+    // A variable that is named after the container, or given to only one program, is meant for it.
     if (project.identity(container).isKnown()
         || container.isPrefixOf(setting.key())
-        || programs.getOrDefault(setting.at(), Set.of()).size() < 2) {
+        || programsByValueLocation.getOrDefault(setting.at(), Set.of()).size() < 2) {
       return false;
     }
-    return folder(container)
+    // If the code is here, it must mention the variable, except that Spring reads SPRING_* itself.
+    // Without code, only depends_on shows a use.
+    return sourceFolder(container)
         .filter(languages::isIn)
         .map(
             folder ->
@@ -69,20 +78,22 @@ final class SharedVariableBlocks {
   }
 
   /** Whether the code of a container ignores the address of another application. */
-  boolean isIgnored(Container container, AddressedHost target, List<AddressedHost> all) {
+  boolean isIgnored(Container container, AddressedHost target, List<AddressedHost> allTargets) {
     RawSetting setting = target.setting();
     if (!container.service().environment().containsKey(setting.key())
-        || target.destination().product().filter(other -> !other.isKnown()).isEmpty()) {
+        || target.destination().product().filter(product -> !product.isKnown()).isEmpty()) {
       return false;
     }
-    List<String> others =
-        all.stream()
+    List<String> otherAddressKeys =
+        allTargets.stream()
             .map(other -> other.setting().key())
             .filter(container.service().environment()::containsKey)
             .filter(key -> !key.equals(setting.key()))
             .toList();
     return module(container)
-        .filter(module -> mentions.isIgnored(module, setting.key(), setting.at().file(), others))
+        .filter(
+            module ->
+                mentions.isIgnored(module, setting.key(), setting.at().file(), otherAddressKeys))
         .isPresent();
   }
 
@@ -90,7 +101,7 @@ final class SharedVariableBlocks {
     return container.service().build().flatMap(modules::builtInto);
   }
 
-  private Optional<String> folder(Container container) {
+  private Optional<String> sourceFolder(Container container) {
     return module(container)
         .filter(module -> modules.librariesOf(module).isEmpty())
         .map(Module::folder)

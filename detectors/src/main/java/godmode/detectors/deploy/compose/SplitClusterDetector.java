@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class SplitClusterDetector implements Detector {
-  private static final List<String> KAFKA =
+  private static final List<String> KAFKA_PEER_SETTINGS =
       List.of("CONTROLLER_QUORUM_VOTERS", "ZOOKEEPER_CONNECT");
 
   @Override
@@ -36,16 +36,17 @@ public final class SplitClusterDetector implements Detector {
     List<UnitGroup> projects = ComposeUnits.groups(repository, catalog).toList();
     for (UnitGroup project : projects) {
       for (DeployedUnit unit : project.units()) {
-        for (Membership cluster : joined(unit, project, projects).stream().toList()) {
-          ClusterSeen seen = new ClusterSeen(cluster.technology(), cluster.names());
-          unit.sources().forEach(source -> sink.of(id(), source).stated(seen, cluster.at()));
+        for (Membership cluster :
+            clusterInOtherProject(unit, project, projects).stream().toList()) {
+          ClusterSeen claim = new ClusterSeen(cluster.technology(), cluster.names());
+          unit.sources().forEach(source -> sink.of(id(), source).stated(claim, cluster.at()));
         }
       }
     }
   }
 
-  private static Optional<Membership> joined(
-      DeployedUnit unit, UnitGroup project, List<UnitGroup> all) {
+  private static Optional<Membership> clusterInOtherProject(
+      DeployedUnit unit, UnitGroup project, List<UnitGroup> allProjects) {
     String technology =
         unit.technology().filter(Membership::isClustered).map(Technology::id).orElse("");
     if (technology.isEmpty()) {
@@ -53,13 +54,14 @@ public final class SplitClusterDetector implements Detector {
     }
     for (RawSetting setting : peerSettings(unit).toList()) {
       List<String> hosts = Membership.words(setting.value());
-      List<UnitGroup> having =
-          all.stream()
+      List<UnitGroup> projectsWithPeers =
+          allProjects.stream()
               .filter(other -> hosts.stream().anyMatch(host -> other.named(host).isPresent()))
               .toList();
-      if (having.size() == 1 && hosts.stream().allMatch(host -> project.named(host).isEmpty())) {
+      if (projectsWithPeers.size() == 1
+          && hosts.stream().allMatch(host -> project.named(host).isEmpty())) {
         Map<String, DeployedUnit> members = new LinkedHashMap<>(Map.of(unit.name(), unit));
-        peers(setting, technology, having.get(0))
+        peers(setting, technology, projectsWithPeers.get(0))
             .filter(member -> member.product().runs(technology))
             .forEach(member -> members.putIfAbsent(member.name(), member));
         if (members.size() > 1) {
@@ -73,16 +75,23 @@ public final class SplitClusterDetector implements Detector {
 
   private static Stream<RawSetting> peerSettings(DeployedUnit unit) {
     return unit.product().runs("kafka")
-        ? KAFKA.stream().flatMap(key -> Membership.ofBroker(unit, key).stream())
+        ? KAFKA_PEER_SETTINGS.stream().flatMap(key -> Membership.ofBroker(unit, key).stream())
         : Membership.peerSettings(unit);
   }
 
-  /** Those that the setting names; of Kafka, the brokers that have the same setting. */
+  /**
+   * Returns the units of the other project that the setting names. Kafka's setting names
+   * controllers or ZooKeeper, so its peers are the brokers with the same value.
+   */
   private static Stream<DeployedUnit> peers(
-      RawSetting setting, String technology, UnitGroup there) {
+      RawSetting setting, String technology, UnitGroup otherProject) {
     return technology.equals("kafka")
-        ? there.units().stream()
-            .filter(it -> peerSettings(it).anyMatch(same -> same.value().equals(setting.value())))
-        : Membership.words(setting.value()).stream().flatMap(host -> there.named(host).stream());
+        ? otherProject.units().stream()
+            .filter(
+                it ->
+                    peerSettings(it)
+                        .anyMatch(peerSetting -> peerSetting.value().equals(setting.value())))
+        : Membership.words(setting.value()).stream()
+            .flatMap(host -> otherProject.named(host).stream());
   }
 }

@@ -22,11 +22,17 @@ import java.util.stream.Stream;
 
 /** Converts the placement constraints of the services of one Swarm stack. */
 final class SwarmPlacement {
-  /** Swarm has no standard label for zones, so any label that is named like one counts. */
+
+  /**
+   * Matches a constraint such as {@code node.labels.zone==a}; group 1 is the zone. Swarm has no
+   * standard label for zones, so any label that is named like one counts.
+   */
   private static final Pattern IN_ZONE =
       Pattern.compile("(?:node|engine)\\.labels\\.(?:[^=!]*[/._-])?(?:zone|az)==([^,]+)");
 
-  /** A constraint that only one node can meet. */
+  /**
+   * Matches a pin: a constraint that only one node can meet, such as {@code node.hostname==db1}.
+   */
   private static final Pattern ON_NODE = Pattern.compile("node\\.(hostname|id)==[\\w.-]+");
 
   private final AnalyzedComposeProject project;
@@ -39,12 +45,14 @@ final class SwarmPlacement {
     this.hasSeveralNodes =
         project.containers().stream()
             .flatMap(SwarmPlacement::constraints)
+            // A swarm with a single node meets constraints on the manager role and on the platform
+            // too.
             .anyMatch(it -> !text(it).matches("node\\.role==manager|node\\.platform.*"));
   }
 
   Placement of(Container container) {
     return new Placement(
-        () -> Stream.concat(nodes(container).stream(), zone(container).stream()).toList(),
+        () -> Stream.concat(nodeFacts(container).stream(), zoneFacts(container).stream()).toList(),
         Optional.empty(),
         hasSeveralNodes
             && !container.service().isGlobal()
@@ -52,7 +60,7 @@ final class SwarmPlacement {
   }
 
   /** Swarm prefers nodes with few tasks; only pins and a limit for each node guarantee anything. */
-  private List<ObservedValue<?>> nodes(Container container) {
+  private List<ObservedValue<?>> nodeFacts(Container container) {
     Optional<Technology> technology = project.technology(container);
     List<Container> peers =
         technology.isEmpty()
@@ -61,22 +69,26 @@ final class SwarmPlacement {
                 .filter(it -> project.technology(it).equals(technology))
                 .toList();
     boolean areAllPinned = peers.stream().allMatch(peer -> pin(peer).isPresent());
-    Optional<ConfigNode> apart =
+    Optional<ConfigNode> oneEachEvidence =
         container
             .service()
             .tree()
             .get("deploy.placement.max_replicas_per_node")
+            // The limit applies to one service, so it proves nothing if the members are several
+            // services.
             .filter(limit -> peers.size() == 1 && limit.written().equals("1"))
             .or(() -> pin(container).filter(it -> areAllPinned && mostOnOneNode(peers) == 1));
     List<ObservedValue<?>> facts = new ArrayList<>();
-    if (apart.isPresent()) {
+    if (oneEachEvidence.isPresent()) {
       facts.add(
           ObservedValue.stated(
-              Attributes.NODE_SPREAD, SpreadConstraint.ONE_EACH, apart.get().place()));
+              Attributes.NODE_SPREAD, SpreadConstraint.ONE_EACH, oneEachEvidence.get().place()));
     } else if (areAllPinned) {
       facts.add(
           ObservedValue.stated(
-              Attributes.MEMBERS_PER_NODE, mostOnOneNode(alike(peers, container)), container.at()));
+              Attributes.MEMBERS_PER_NODE,
+              mostOnOneNode(peersWithSameRole(peers, container)),
+              container.at()));
     } else {
       facts.add(
           ObservedValue.byDefault(
@@ -84,7 +96,9 @@ final class SwarmPlacement {
     }
     pin(container)
         .filter(
-            pin -> technology.filter(SwarmPlacement::votes).isPresent() && isCrowded(pin, peers))
+            pin ->
+                technology.filter(SwarmPlacement::usesMajority).isPresent()
+                    && isCrowded(pin, peers))
         .map(
             pin ->
                 ObservedValue.stated(Attributes.NODE_SPREAD, SpreadConstraint.PINNED, pin.place()))
@@ -93,10 +107,12 @@ final class SwarmPlacement {
   }
 
   /** Members with data and those without are counted separately. */
-  private List<Container> alike(List<Container> peers, Container container) {
+  private List<Container> peersWithSameRole(List<Container> peers, Container container) {
     Predicate<DeployedUnit> holdsData = UnitRoles.holdsData(project.group());
-    boolean wanted = holdsData.test(project.unit(container));
-    return peers.stream().filter(peer -> holdsData.test(project.unit(peer)) == wanted).toList();
+    boolean containerHoldsData = holdsData.test(project.unit(container));
+    return peers.stream()
+        .filter(peer -> holdsData.test(project.unit(peer)) == containerHoldsData)
+        .toList();
   }
 
   private int mostOnOneNode(List<Container> pinned) {
@@ -113,20 +129,21 @@ final class SwarmPlacement {
    * have a service for each voter, as each needs a name and a volume of its own.
    */
   private boolean isCrowded(ConfigNode pin, List<Container> voters) {
-    long together = voters.stream().filter(it -> node(it).equals(Optional.of(text(pin)))).count();
-    return together > 1
-        && 2 * together >= voters.size()
+    long votersOnNode =
+        voters.stream().filter(it -> node(it).equals(Optional.of(text(pin)))).count();
+    return votersOnNode > 1
+        && 2 * votersOnNode >= voters.size()
         && project.containers().stream().flatMap(it -> node(it).stream()).distinct().count() > 1;
   }
 
-  private static boolean votes(Technology technology) {
+  private static boolean usesMajority(Technology technology) {
     return technology
         .quorum("members")
         .filter(quorum -> quorum.even() != EvenVoterCountEffect.NOT_APPLICABLE)
         .isPresent();
   }
 
-  private static List<ObservedValue<?>> zone(Container container) {
+  private static List<ObservedValue<?>> zoneFacts(Container container) {
     for (ConfigNode constraint : constraints(container).toList()) {
       Matcher zone = IN_ZONE.matcher(text(constraint));
       if (zone.matches()) {

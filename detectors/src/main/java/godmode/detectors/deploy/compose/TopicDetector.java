@@ -20,15 +20,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Topics that a Compose project creates: in {@code KAFKA_CREATE_TOPICS}, or by a tool in a command.
- * Names and numbers with variables in them are left out.
+ * Finds the topics that a Compose project creates: in {@code KAFKA_CREATE_TOPICS}, or by a tool in
+ * a command. Names and numbers with variables in them are left out.
  */
 @AutoService(Detector.class)
 public final class TopicDetector implements Detector {
   private static final String KAFKA = "kafka";
-  private static final Pattern LISTED =
+
+  /**
+   * Matches {@code orders:6:3:compact}: group 1 is the name, group 2 the partitions, and group 3
+   * the replication factor.
+   */
+  private static final Pattern TOPIC_ENTRY =
       Pattern.compile("\\s*([\\w.-]+)(?::(\\d{1,6}))?(?::(\\d{1,4}))?(?::.*)?");
-  private static final int NAME_MAX = 249;
+
+  /** Kafka's limit for the name of a topic. */
+  private static final int MAX_NAME_LENGTH = 249;
 
   @Override
   public String id() {
@@ -43,8 +50,8 @@ public final class TopicDetector implements Detector {
           project
               .evidenceSinks(id(), sink, container)
               .forEach(
-                  out ->
-                      out.stated(
+                  containerSink ->
+                      containerSink.stated(
                           new ChannelSeen(topic.broker, topic.name, topic.properties), topic.at));
         }
       }
@@ -61,11 +68,13 @@ public final class TopicDetector implements Detector {
           .service()
           .environment("KAFKA_CREATE_TOPICS")
           .filter(ConfigNode::isScalar)
-          .ifPresent(value -> listed(container, value, topics));
+          .ifPresent(value -> addListedTopics(container, value, topics));
     }
     for (ConfigNode part : ServiceSettings.arguments(container.service())) {
-      created(part, project, topics);
+      addCreatedTopics(part, project, topics);
     }
+    // A command that is written as a list has one word in each item, so it is read again as one
+    // text.
     if (topics.isEmpty()) {
       container
           .service()
@@ -73,7 +82,7 @@ public final class TopicDetector implements Detector {
           .filter(ConfigNode::isSequence)
           .ifPresent(
               command ->
-                  created(
+                  addCreatedTopics(
                       ConfigNode.scalar(command.place(), container.commandText(), true),
                       project,
                       topics));
@@ -82,29 +91,31 @@ public final class TopicDetector implements Detector {
   }
 
   /** {@code name:partitions:replicas:cleanup.policy}, with commas or line breaks between. */
-  private static void listed(Container container, ConfigNode value, List<Topic> into) {
+  private static void addListedTopics(Container container, ConfigNode value, List<Topic> topics) {
     for (String entry : value.written().split("[,\\n]", -1)) {
-      Matcher topic = LISTED.matcher(entry);
-      if (topic.matches() && topic.group(1).length() <= NAME_MAX) {
+      Matcher topic = TOPIC_ENTRY.matcher(entry);
+      if (topic.matches() && topic.group(1).length() <= MAX_NAME_LENGTH) {
         List<ObservedValue<?>> properties = new ArrayList<>();
         number(topic.group(2), Attributes.PARTITIONS, value.place()).ifPresent(properties::add);
         number(topic.group(3), Attributes.REPLICATION_FACTOR, value.place())
             .ifPresent(properties::add);
-        into.add(new Topic(container.name(), topic.group(1), properties, value.place()));
+        topics.add(new Topic(container.name(), topic.group(1), properties, value.place()));
       }
     }
   }
 
-  private static void created(ConfigNode part, AnalyzedComposeProject project, List<Topic> into) {
-    for (CreatedTopic topic : CreatedTopic.in(part.written(), part.textPlace())) {
+  private static void addCreatedTopics(
+      ConfigNode commandPart, AnalyzedComposeProject project, List<Topic> topics) {
+    for (CreatedTopic topic : CreatedTopic.in(commandPart.written(), commandPart.textPlace())) {
+      // The first host of an address such as PLAINTEXT://kafka:9092,kafka-2:9092
       String host = topic.server().replaceFirst("^\\w+://", "").replaceFirst("[:,].*$", "");
       String broker =
           project
               .named(host)
-              .filter(there -> project.identity(there).runs(topic.technology()))
+              .filter(server -> project.identity(server).runs(topic.technology()))
               .map(Container::name)
               .orElse("tech:" + topic.technology());
-      into.add(new Topic(broker, topic.name(), topic.properties(), topic.at()));
+      topics.add(new Topic(broker, topic.name(), topic.properties(), topic.at()));
     }
   }
 

@@ -30,10 +30,10 @@ import java.util.stream.Stream;
 /** Reports the routers in the Traefik labels of containers as entries, and their limits. */
 @AutoService(Detector.class)
 public final class TraefikEntryDetector implements Detector {
-  private static final Pattern RULE =
+  private static final Pattern ROUTER_RULE_LABEL =
       Pattern.compile("(?i)traefik\\.http\\.routers\\.[^.]+\\.rule");
 
-  private static final Pattern MIDDLEWARES =
+  private static final Pattern ROUTER_MIDDLEWARES_LABEL =
       Pattern.compile("(?i)traefik\\.http\\.routers\\.[^.]+\\.middlewares");
 
   @Override
@@ -47,21 +47,28 @@ public final class TraefikEntryDetector implements Detector {
       List<String> proxies =
           project.containers().stream()
               .filter(
-                  it -> project.technology(it).map(Technology::id).equals(Optional.of("traefik")))
+                  candidate ->
+                      project
+                          .technology(candidate)
+                          .map(Technology::id)
+                          .equals(Optional.of("traefik")))
               .map(Container::name)
               .toList();
       for (Container container : project.containers()) {
+        // The routes to Traefik's own dashboard and to other infrastructure are no functions of the
+        // system.
         if (!proxies.contains(container.name())
             && project
                 .identity(container)
                 .type()
                 .filter(FunctionNames::isInfrastructure)
                 .isEmpty()) {
+          // With several Traefik containers, the labels do not show which one reads them.
           if (proxies.size() == 1) {
             for (Limit limit : limits(proxies.get(0), container)) {
               project
                   .evidenceSinks(id(), sink, container)
-                  .forEach(out -> LimitedProgram.report(limit, out));
+                  .forEach(containerSink -> LimitedProgram.report(limit, containerSink));
             }
           }
           for (PublishedRoute route : routes(container)) {
@@ -76,7 +83,9 @@ public final class TraefikEntryDetector implements Detector {
             if (!FunctionNames.isOperational(function)) {
               project
                   .evidenceSinks(id(), sink, container)
-                  .forEach(out -> out.stated(new Claim.WiringSeen(entry), route.at()));
+                  .forEach(
+                      containerSink ->
+                          containerSink.stated(new Claim.WiringSeen(entry), route.at()));
             }
           }
         }
@@ -88,12 +97,13 @@ public final class TraefikEntryDetector implements Detector {
   private static List<String> gatekeepers(Container container, AnalyzedComposeProject project) {
     Set<String> addressLabels =
         labels(container).entrySet().stream()
-            .filter(it -> MIDDLEWARES.matcher(it.getKey()).matches())
+            .filter(it -> ROUTER_MIDDLEWARES_LABEL.matcher(it.getKey()).matches())
             .flatMap(it -> Stream.of(it.getValue().written().split(",", -1)))
+            // A reference may name its provider, as in auth@docker.
             .map(
-                it ->
+                middleware ->
                     "traefik.http.middlewares."
-                        + it.strip().replaceFirst("@.*", "")
+                        + middleware.strip().replaceFirst("@.*", "")
                         + ".forwardauth.address")
             .map(it -> it.toLowerCase(Locale.ROOT))
             .collect(Collectors.toSet());
@@ -122,16 +132,19 @@ public final class TraefikEntryDetector implements Detector {
 
   private static List<PublishedRoute> routes(Container container) {
     return labels(container).entrySet().stream()
-        .filter(it -> RULE.matcher(it.getKey()).matches())
+        .filter(it -> ROUTER_RULE_LABEL.matcher(it.getKey()).matches())
         .flatMap(
-            it ->
+            ruleLabel ->
                 PublishedRoute.ofTraefik(
-                    it.getValue().written(), container.name(), it.getValue().place())
+                    ruleLabel.getValue().written(), container.name(), ruleLabel.getValue().place())
                     .stream())
         .toList();
   }
 
-  /** None if they switch Traefik off. Swarm has the labels under {@code deploy}. */
+  /**
+   * Returns the labels of a container; none if they switch Traefik off. Swarm has the labels under
+   * {@code deploy}, as a mapping or as a list of {@code key=value}.
+   */
   private static Map<String, ConfigNode> labels(Container container) {
     Map<String, ConfigNode> labels = new LinkedHashMap<>(container.service().labels());
     container
@@ -139,14 +152,14 @@ public final class TraefikEntryDetector implements Detector {
         .tree()
         .get("deploy.labels")
         .ifPresent(
-            swarm -> {
-              swarm.entries().forEach(it -> labels.put(it.key(), it.value()));
-              swarm.items().stream()
+            swarmLabels -> {
+              swarmLabels.entries().forEach(it -> labels.put(it.key(), it.value()));
+              swarmLabels.items().stream()
                   .filter(it -> it.written().contains("="))
                   .forEach(
-                      it -> {
-                        String[] pair = it.written().split("=", 2);
-                        labels.put(pair[0], it.withText(pair[1]));
+                      item -> {
+                        String[] pair = item.written().split("=", 2);
+                        labels.put(pair[0], item.withText(pair[1]));
                       });
             });
     boolean isEnabled =

@@ -28,6 +28,7 @@ public final class UnanalyzedCodeDetector implements Detector {
             .service()
             .build()
             .map(build -> build.context().written())
+            // Turns a context such as ./api/ into the folder api.
             .map(context -> context.replaceFirst("^\\./?", "").replaceFirst("/$", ""))
             .flatMap(languages::unanalyzedIn)
             .ifPresent(
@@ -35,8 +36,8 @@ public final class UnanalyzedCodeDetector implements Detector {
                     project
                         .evidenceSinks(id(), sink, container)
                         .forEach(
-                            out ->
-                                out.stated(
+                            containerSink ->
+                                containerSink.stated(
                                     new AttributeSeen(container.name(), observed), observed.at())));
       }
     }

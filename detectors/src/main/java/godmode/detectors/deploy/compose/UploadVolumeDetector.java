@@ -20,10 +20,16 @@ import java.util.regex.Pattern;
 /** States that nothing backs up a Compose volume in which an application keeps uploaded files. */
 @AutoService(Detector.class)
 public final class UploadVolumeDetector implements Detector {
+
+  /** Matches a word for uploads in the name of a volume, as in {@code media_data}. */
   private static final Pattern UPLOADS =
       Pattern.compile("(?i)(?<![a-z])(media|uploads?|attachments?)(?![a-z])");
+
+  /** Matches a mount path for user files, such as {@code /app/storage} or {@code /srv/uploads}. */
   private static final Pattern FILES_FOLDER =
       Pattern.compile("/.+/(data|storage)|.*/(media|uploads?|attachments?)");
+
+  /** Matches a word for backups, or the name of a backup tool. */
   private static final Pattern BACKUP =
       Pattern.compile("(?i)backup|restic|borg|kopia|duplic|rclone|rsync");
 
@@ -36,12 +42,13 @@ public final class UploadVolumeDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (AnalyzedComposeProject project : AnalyzedComposeProject.of(repository, catalog)) {
       List<DeployedUnit> units = project.group().units();
-      Set<String> seen = new HashSet<>();
+      Set<String> visitedVolumes = new HashSet<>();
       for (DeployedUnit unit : project.group().servers()) {
         for (Mount mount : unit.mounts()) {
+          // Known products have their own rules for their data.
           if (unit.technology().isEmpty()
               && holdsFiles(mount, unit, project, repository)
-              && seen.add(mount.source())
+              && visitedVolumes.add(mount.source())
               && units.stream().noneMatch(it -> accountsFor(it, mount.source()))
               && !isInBackupScript(repository, mount)) {
             String because =
@@ -61,7 +68,10 @@ public final class UploadVolumeDetector implements Detector {
     }
   }
 
-  /** A folder of the host counts if the repository does not supply its contents. */
+  /**
+   * Whether a mount holds uploaded files. A folder of the host counts if the repository does not
+   * supply its contents; files such as {@code .gitkeep} are no contents.
+   */
   private static boolean holdsFiles(
       Mount mount, DeployedUnit unit, AnalyzedComposeProject project, ParsedRepository repository) {
     if (mount.kind() != Mount.Kind.BIND) {
@@ -72,8 +82,8 @@ public final class UploadVolumeDetector implements Detector {
         && !mount.source().startsWith("/")
         && RepositoryPath.resolve(project.files().folder(), mount.source()).stream()
             .allMatch(
-                it ->
-                    repository.files().below(it).stream()
+                folder ->
+                    repository.files().below(folder).stream()
                         .allMatch(file -> file.name().startsWith(".")));
   }
 
@@ -85,14 +95,18 @@ public final class UploadVolumeDetector implements Detector {
             .anyMatch(it -> BACKUP.matcher(unit.name() + " " + it.path()).find());
   }
 
+  /**
+   * Whether a backup script may cover the mount. Any such script may copy a folder of the host,
+   * while a volume has to be mentioned.
+   */
   private static boolean isInBackupScript(ParsedRepository repository, Mount mount) {
     return repository.files().ending("sh", "bash").stream()
         .filter(it -> BACKUP.matcher(it.path()).find())
         .map(SourceFile::text)
         .anyMatch(
-            it ->
+            script ->
                 mount.kind() == Mount.Kind.BIND
-                    || UPLOADS.matcher(it.orElse("")).find()
-                    || it.orElse("").contains(mount.path()));
+                    || UPLOADS.matcher(script.orElse("")).find()
+                    || script.orElse("").contains(mount.path()));
   }
 }

@@ -24,12 +24,19 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class AppliedPathsDetector implements Detector {
-  /** Other workflows also apply files, but to a cluster for tests. */
+
+  /**
+   * Matches the CI files that deploy, such as {@code .github/workflows/deploy.yml}. Other workflows
+   * also apply files, but to a cluster for tests.
+   */
   private static final Pattern DEPLOYING_WORKFLOW =
       Pattern.compile(
           "\\.github/workflows/[^/]*(deploy|release|prod|\\bcd\\b)[^/]*|\\.gitlab-ci\\.yml");
 
-  /** A command that deploys, up to the path that it is given. */
+  /**
+   * Matches a command that deploys, such as {@code kubectl apply -f k8s/prod}; group 1 is the path
+   * that it is given.
+   */
   private static final Pattern COMMAND =
       Pattern.compile(
           "\\b(?:kubectl apply\\b[^\\n]{0,200}? -[fk] +|helm (?:upgrade|install)(?: +--install)? +\\w\\S* +"
@@ -45,7 +52,7 @@ public final class AppliedPathsDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     repository
         .of(KubernetesObjects.class)
-        .forEach(objects -> destination(objects, sink.of(id(), objects.source())));
+        .forEach(objects -> reportDestination(objects, sink.of(id(), objects.source())));
     for (SourceFile file : repository.files().ending("yml", "yaml")) {
       if (DEPLOYING_WORKFLOW.matcher(file.path()).matches()) {
         COMMAND
@@ -58,17 +65,18 @@ public final class AppliedPathsDetector implements Detector {
     }
   }
 
-  private static void destination(KubernetesObjects objects, EvidenceSink.Scoped out) {
+  private static void reportDestination(
+      KubernetesObjects objects, EvidenceSink.Scoped objectsSink) {
     List<Claim> claims = new ArrayList<>();
     objects.namespace().ifPresent(namespace -> claims.add(new Claim.NamespaceSeen(namespace)));
-    for (Destination.Applier it : objects.destination().appliers()) {
-      claims.add(new Claim.Applied(it.path(), it.tool(), Optional.of(it.cluster())));
+    for (Destination.Applier applier : objects.destination().appliers()) {
+      claims.add(new Claim.Applied(applier.path(), applier.tool(), Optional.of(applier.cluster())));
     }
-    objects.start().ifPresent(at -> claims.forEach(claim -> out.stated(claim, at)));
+    objects.start().ifPresent(at -> claims.forEach(claim -> objectsSink.stated(claim, at)));
   }
 
-  private void report(String written, String tool, SourceLocation at, EvidenceSink sink) {
-    String path = written.replaceFirst("^\\.?/", "").replaceFirst("/$", "");
+  private void report(String writtenPath, String tool, SourceLocation at, EvidenceSink sink) {
+    String path = writtenPath.replaceFirst("^\\.?/", "").replaceFirst("/$", "");
     sink.of(id(), new Evidence.Source(at.file(), SourceFileKind.APPLICATION, Environment.DEFAULT))
         .stated(new Claim.Applied(path, tool, Optional.empty()), at);
   }

@@ -16,15 +16,23 @@ import java.util.regex.Pattern;
  * runDevelopmentDatabase}.
  */
 public final class DevelopmentOnlyChartValues {
+
+  /**
+   * Matches a control action of a Go template: group 1 is the keyword, and group 2 the condition.
+   */
   private static final Pattern ACTION =
       Pattern.compile("\\{\\{-?\\s*(if|with|range|define|block|else|end)\\b([^}]*)");
 
-  /** The words of a name may be run together: {@code devDatabase}, {@code DEMO_DATA}. */
+  /**
+   * Matches a value that is named for development. The words of a name may be run together: {@code
+   * .Values.devDatabase}, {@code .Values.DEMO_DATA}.
+   */
   private static final Pattern DEVELOPMENT =
       Pattern.compile(
           "\\.Values\\.[\\w.]*?(?:(?:^|[._])(?:dev|development|local|test|demo|sample|example)(?:$|[._A-Z"
               + " ])|(?:Dev|Development|Demo|Test|Sample|Example)(?:$|[._A-Z ]))");
 
+  /** Matches the functions with which a condition can hold although the value is off. */
   private static final Pattern NEGATED = Pattern.compile("\\b(not|ne|or)\\b");
 
   private DevelopmentOnlyChartValues() {}
@@ -36,28 +44,32 @@ public final class DevelopmentOnlyChartValues {
       return Optional.empty();
     }
     String text = snapshot.file(place.file()).flatMap(SourceFile::text).orElse("");
-    Deque<String> open = new ArrayDeque<>();
+    // The condition of each enclosing block; empty for an else branch and for blocks other than if.
+    Deque<String> openConditions = new ArrayDeque<>();
     int line = 1;
-    int from = 0;
+    int countedUpTo = 0;
     Matcher action = ACTION.matcher(text);
     for (int next = text.indexOf("{{");
         next >= 0 && action.find(next);
         next = text.indexOf("{{", action.end())) {
-      line += (int) text.substring(from, action.start()).chars().filter(c -> c == '\n').count();
-      from = action.start();
+      line +=
+          (int) text.substring(countedUpTo, action.start()).chars().filter(c -> c == '\n').count();
+      countedUpTo = action.start();
       if (line > place.line()) {
         break;
       }
-      if (!action.group(1).equals("end") && !open.isEmpty() && action.group(1).equals("else")) {
-        open.pop();
-        open.push("");
+      if (!action.group(1).equals("end")
+          && !openConditions.isEmpty()
+          && action.group(1).equals("else")) {
+        openConditions.pop();
+        openConditions.push("");
       } else if (!action.group(1).equals("end")) {
-        open.push(action.group(1).equals("if") ? action.group(2).strip() : "");
-      } else if (!open.isEmpty()) {
-        open.pop();
+        openConditions.push(action.group(1).equals("if") ? action.group(2).strip() : "");
+      } else if (!openConditions.isEmpty()) {
+        openConditions.pop();
       }
     }
-    return open.stream()
+    return openConditions.stream()
             .anyMatch(
                 condition ->
                     DEVELOPMENT.matcher(condition).find() && !NEGATED.matcher(condition).find())

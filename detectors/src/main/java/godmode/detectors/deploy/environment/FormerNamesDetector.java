@@ -31,23 +31,26 @@ public final class FormerNamesDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
-      for (Environment former : objects.formerEnvironments()) {
-        objects.start().ifPresent(at -> out.stated(new Claim.FormerEnvironment(former), at));
+      EvidenceSink.Scoped objectsSink = sink.of(id(), objects.source());
+      for (Environment formerEnvironment : objects.formerEnvironments()) {
+        objects
+            .start()
+            .ifPresent(
+                at -> objectsSink.stated(new Claim.FormerEnvironment(formerEnvironment), at));
       }
       objects
           .release()
           .filter(release -> !wasAlwaysFollowed(objects))
-          .ifPresent(release -> defaultNames(objects, release, out));
+          .ifPresent(release -> reportDefaultNames(objects, release, objectsSink));
     }
     List<SourceFile> variableFiles = repository.files().ending("tfvars");
     for (Stack stack : repository.of(Stack.class)) {
-      Environment ofPath = EnvironmentFromStackPath.environment(stack.path());
+      Environment environmentOfPath = EnvironmentFromStackPath.environment(stack.path());
       if (!stack.resources().isEmpty()
-          && !ofPath.equals(stack.environment())
+          && !environmentOfPath.equals(stack.environment())
           && variableFiles.stream().noneMatch(file -> namesEnvironment(file, stack))) {
         sink.of(id(), stack.source())
-            .stated(new Claim.FormerEnvironment(ofPath), stack.resources().get(0).at());
+            .stated(new Claim.FormerEnvironment(environmentOfPath), stack.resources().get(0).at());
       }
     }
   }
@@ -55,6 +58,7 @@ public final class FormerNamesDetector implements Detector {
   /** A chart that an Application or a HelmRelease names has always had the name of its release. */
   private static boolean wasAlwaysFollowed(KubernetesObjects objects) {
     return objects.destination().requests().stream()
+        // A request that an ApplicationSet generates does not count.
         .filter(request -> request.set().isEmpty())
         .anyMatch(
             request ->
@@ -77,8 +81,8 @@ public final class FormerNamesDetector implements Detector {
   }
 
   /** With its defaults, a chart is released under its own name. */
-  private static void defaultNames(
-      KubernetesObjects objects, ChartReference release, EvidenceSink.Scoped out) {
+  private static void reportDefaultNames(
+      KubernetesObjects objects, ChartReference release, EvidenceSink.Scoped objectsSink) {
     String chart =
         release
             .chart()
@@ -92,11 +96,11 @@ public final class FormerNamesDetector implements Detector {
     for (KubernetesObject object : objects.objects()) {
       String name = object.name();
       if (object.mayRun() && (name + "-").startsWith(prefix + "-")) {
-        String rest = name.substring(prefix.length());
+        String suffix = name.substring(prefix.length());
         // Helm's usual full name repeats the name of the chart only if the release lacks it.
-        String former =
-            (rest + "-").startsWith("-" + chart + "-") ? rest.substring(1) : chart + rest;
-        out.inferred(new Claim.CalledAlso(name, former), object.at());
+        String formerName =
+            (suffix + "-").startsWith("-" + chart + "-") ? suffix.substring(1) : chart + suffix;
+        objectsSink.inferred(new Claim.CalledAlso(name, formerName), object.at());
       }
     }
   }

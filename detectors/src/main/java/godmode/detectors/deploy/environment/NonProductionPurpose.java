@@ -30,7 +30,7 @@ public record NonProductionPurpose(Environment environment, SourceLocation at, P
         .computeIfAbsent(file, unused -> find(file, repository));
   }
 
-  /** Each object of each environment asks for its file. */
+  /** Caches the purpose of each file, because every object of every environment asks for it. */
   private static final class ByFile {
     final Map<String, Optional<NonProductionPurpose>> purposes = new ConcurrentHashMap<>();
   }

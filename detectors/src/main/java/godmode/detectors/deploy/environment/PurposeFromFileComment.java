@@ -8,16 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The comment at the top of a YAML file. */
+/**
+ * Reads the purpose of a YAML file, such as "for local development only", from the comment at its
+ * top.
+ */
 final class PurposeFromFileComment {
   /** A comment further down describes a part, not the file. */
-  private static final int LINES_MAX = 40;
+  private static final int MAX_HEADER_LINES = 40;
 
-  private static final Pattern SENTENCE = Pattern.compile("[.!?:;]\\s+");
+  private static final Pattern SENTENCE_END = Pattern.compile("[.!?:;]\\s+");
 
   /** "For local development use compose.dev.yaml" refers to another file. */
   private static final Pattern OTHER_FILE = Pattern.compile("\\.ya?ml\\b|\\binstead\\b");
 
+  /** Matches the emphasis and code marks of Markdown. */
   private static final Pattern EMPHASIS = Pattern.compile("\\*+|`|__");
 
   private PurposeFromFileComment() {}
@@ -26,24 +30,26 @@ final class PurposeFromFileComment {
   static Optional<NonProductionPurpose> atTop(String file, RepositorySnapshot snapshot) {
     StringBuilder comment = new StringBuilder();
     String text = snapshot.file(file).flatMap(SourceFile::text).orElse("");
-    int from = 0;
-    for (int line = 0; line < LINES_MAX && from < text.length(); line++) {
-      int end = text.indexOf('\n', from);
-      String written = text.substring(from, end < 0 ? text.length() : end).strip();
-      from = end < 0 ? text.length() : end + 1;
-      if (written.startsWith("#")) {
-        comment.append(EMPHASIS.matcher(written.replaceFirst("^#+\\s*", "")).replaceAll(""));
+    int lineStart = 0;
+    for (int line = 0; line < MAX_HEADER_LINES && lineStart < text.length(); line++) {
+      int end = text.indexOf('\n', lineStart);
+      String lineText = text.substring(lineStart, end < 0 ? text.length() : end).strip();
+      lineStart = end < 0 ? text.length() : end + 1;
+      if (lineText.startsWith("#")) {
+        comment.append(EMPHASIS.matcher(lineText.replaceFirst("^#+\\s*", "")).replaceAll(""));
         comment.append(' ');
-      } else if (!written.isEmpty() && !written.equals("---")) {
+      } else if (!lineText.isEmpty() && !lineText.equals("---")) {
         break;
       } else {
+        // An empty line ends a sentence.
         comment.append(". ");
       }
     }
-    String own = file.substring(file.lastIndexOf('/') + 1);
+    // The file's own name is replaced, so that it does not look like a reference to another file.
+    String ownName = file.substring(file.lastIndexOf('/') + 1);
     List<String> sentences =
-        SENTENCE
-            .splitAsStream(comment.toString().replace(own, "file"))
+        SENTENCE_END
+            .splitAsStream(comment.toString().replace(ownName, "file"))
             .filter(sentence -> !OTHER_FILE.matcher(sentence).find())
             .toList();
     // A file that is offered for production often also warns about its default passwords.

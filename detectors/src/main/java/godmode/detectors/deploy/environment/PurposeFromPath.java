@@ -10,7 +10,12 @@ import java.util.regex.Pattern;
 
 /** Recognizes folders and Compose files that are named after their audience. */
 final class PurposeFromPath {
-  private static final Map<Pattern, Environment> NAMES =
+
+  /**
+   * The names of folders for each environment, such as {@code minikube}, {@code e2e-tests} and
+   * {@code examples}.
+   */
+  private static final Map<Pattern, Environment> FOLDER_NAMES =
       Map.of(
           Pattern.compile(
               "\\.?dev-?container|minikube|kind|k3d|localhost|local-?k8s|hack"
@@ -25,7 +30,7 @@ final class PurposeFromPath {
           Environment.DEMO);
 
   /** The words that identify an environment at the start or end of a file name. */
-  private static final Map<String, Environment> WORDS =
+  private static final Map<String, Environment> FILE_NAME_WORDS =
       Map.ofEntries(
           Map.entry("dev", Environment.DEV),
           Map.entry("devel", Environment.DEV),
@@ -45,7 +50,8 @@ final class PurposeFromPath {
           Map.entry("tutorial", Environment.DEMO));
 
   /** An example of what to run in production is no demo. */
-  private static final Pattern SERIOUS = Pattern.compile("(?i)(^|[-_./])prod(uction)?([-_./]|$)");
+  private static final Pattern PRODUCTION_WORD =
+      Pattern.compile("(?i)(^|[-_./])prod(uction)?([-_./]|$)");
 
   private PurposeFromPath() {}
 
@@ -54,18 +60,20 @@ final class PurposeFromPath {
    * one.
    */
   static Optional<Environment> environment(String file) {
-    if (SERIOUS.matcher(file).find()) {
+    if (PRODUCTION_WORD.matcher(file).find()) {
       return Optional.empty();
     }
-    String[] folders = file.toLowerCase(Locale.ROOT).split("/", -1);
-    Optional<Environment> named =
-        ComposeFileNames.environment(folders[folders.length - 1]).flatMap(PurposeFromPath::ofWords);
-    if (named.isPresent()) {
-      return named;
+    String[] segments = file.toLowerCase(Locale.ROOT).split("/", -1);
+    Optional<Environment> ofFileName =
+        ComposeFileNames.environment(segments[segments.length - 1])
+            .flatMap(PurposeFromPath::ofWords);
+    if (ofFileName.isPresent()) {
+      return ofFileName;
     }
-    for (int i = folders.length - 2; i >= 0; i--) {
-      for (Map.Entry<Pattern, Environment> name : NAMES.entrySet()) {
-        Matcher matcher = name.getKey().matcher(folders[i]);
+    // The last segment is the file itself.
+    for (int i = segments.length - 2; i >= 0; i--) {
+      for (Map.Entry<Pattern, Environment> name : FOLDER_NAMES.entrySet()) {
+        Matcher matcher = name.getKey().matcher(segments[i]);
         if (matcher.matches()) {
           return Optional.of(name.getValue());
         }
@@ -76,7 +84,7 @@ final class PurposeFromPath {
 
   private static Optional<Environment> ofWords(String name) {
     String[] words = name.split("[-_.]+", -1);
-    return Optional.ofNullable(WORDS.get(words[words.length - 1]))
-        .or(() -> Optional.ofNullable(WORDS.get(words[0])));
+    return Optional.ofNullable(FILE_NAME_WORDS.get(words[words.length - 1]))
+        .or(() -> Optional.ofNullable(FILE_NAME_WORDS.get(words[0])));
   }
 }

@@ -17,60 +17,74 @@ import java.util.regex.Pattern;
  * or similar setup, and a title can mark the whole repository as an example.
  */
 final class PurposeFromReadme {
-  private static final Pattern DOCUMENT =
+  private static final Pattern DOCUMENT_NAME =
       Pattern.compile(
           "(?i)(readme|contributing|development|developing|hacking)\\.(md|adoc|rst|txt)");
 
-  private static final Pattern FOR_DEVELOPERS =
+  private static final Pattern DEVELOPER_DOCUMENT_NAME =
       Pattern.compile("(?i)(contributing|development|developing|hacking)\\..*");
 
+  /** Matches a heading of Markdown or AsciiDoc, such as {@code ## Setup}. */
   private static final Pattern HEADING = Pattern.compile("(#{1,6}|={1,6})\\s+\\S.*");
 
-  private static final Pattern DEVELOPMENT =
+  private static final Pattern DEVELOPMENT_WORD =
       Pattern.compile(
           "(?i)\\b(develop(ment|ers?|ing)?|contribut(e|ing|ors?)|hacking|debugging|(un|e2e )?tests?"
               + "|testing|locally|local (machine|environment|setup))\\b");
 
-  private static final Pattern EXAMPLE =
+  private static final Pattern EXAMPLE_WORD =
       Pattern.compile("(?i)\\b(demos?|demonstration|samples?|examples?|tutorial|workshop)\\b");
 
-  private static final Pattern DISTRIBUTION =
+  /** Matches a title such as "Self-hosted Sentry", of a repository whose product is its setup. */
+  private static final Pattern DISTRIBUTION_WORD =
       Pattern.compile("(?i)\\b(self[- ]?host(ed|ing)|on[- ]?prem(ises?)?|deployment)\\b");
-  private static final Pattern EXAMPLES =
+
+  /** Matches a sentence such as "This folder contains example manifests". */
+  private static final Pattern EXAMPLE_FILES_PHRASE =
       Pattern.compile(
           "(?i)^\\W*(?:\\w+ ){0,5}(?:example|sample) (?:\\w+"
               + " )?(?:ya?ml|compose|manifest|configuration)s?(?: files)?\\b");
 
-  /** How Compose is started without naming a file. */
-  private static final Pattern STARTED =
+  /**
+   * Matches a command that starts Compose without naming a file, such as {@code docker compose up
+   * -d}.
+   */
+  private static final Pattern DEFAULT_COMPOSE_UP =
       Pattern.compile("docker[- ]compose (?!.*(-f|--file)\\b).*\\bup\\b.*");
 
-  private static final Pattern STANDARD = Pattern.compile("(docker-)?compose\\.ya?ml");
+  private static final Pattern DEFAULT_COMPOSE_FILE = Pattern.compile("(docker-)?compose\\.ya?ml");
 
-  private static final Pattern SENTENCE = Pattern.compile("[.!?:;](?=\\s)|\\n\\s*\\n|\\n#");
+  /** Matches the end of a sentence: punctuation, an empty line, or the next heading. */
+  private static final Pattern SENTENCE_END = Pattern.compile("[.!?:;](?=\\s)|\\n\\s*\\n|\\n#");
 
+  /** Matches white space and the emphasis marks of Markdown. */
   private static final Pattern SPACING = Pattern.compile("[\\s*_`]+");
 
-  private final List<Line> lines;
-  private final List<Stated> stated;
-  private final Optional<SourceLocation> title;
+  /** The lines of the documents that may mention a Compose or YAML file. */
+  private final List<Line> fileMentions;
+
+  private final List<Stated> statedPurposes;
+
+  /** The location of a title that calls the whole repository an example. */
+  private final Optional<SourceLocation> exampleTitle;
 
   /** The purpose that a document states for the setup in its folder. */
   private record Stated(String folder, PurposePhrases.Purpose purpose, SourceLocation at) {
     boolean isAbout(String file) {
-      String own = file.substring(0, Math.max(0, file.lastIndexOf('/')));
-      return own.equals(folder)
-          || (purpose.isAll() && (folder.isEmpty() || own.startsWith(folder + "/")));
+      String fileFolder = file.substring(0, Math.max(0, file.lastIndexOf('/')));
+      return fileFolder.equals(folder)
+          || (purpose.isAll() && (folder.isEmpty() || fileFolder.startsWith(folder + "/")));
     }
   }
 
   /** A line of a document, with what the headings above it say. */
   private record Line(String folder, String text, boolean isForDevelopers) {}
 
-  private PurposeFromReadme(List<Line> lines, List<Stated> stated, Optional<SourceLocation> title) {
-    this.lines = List.copyOf(lines);
-    this.stated = List.copyOf(stated);
-    this.title = title;
+  private PurposeFromReadme(
+      List<Line> fileMentions, List<Stated> statedPurposes, Optional<SourceLocation> exampleTitle) {
+    this.fileMentions = List.copyOf(fileMentions);
+    this.statedPurposes = List.copyOf(statedPurposes);
+    this.exampleTitle = exampleTitle;
   }
 
   /** The documents of a repository, read once. */
@@ -80,43 +94,46 @@ final class PurposeFromReadme {
 
   private static PurposeFromReadme read(ParsedRepository repository) {
     List<Line> lines = new ArrayList<>();
-    List<Stated> stated = new ArrayList<>();
+    List<Stated> statedPurposes = new ArrayList<>();
     boolean isDistribution = false;
-    Optional<SourceLocation> title = Optional.empty();
+    Optional<SourceLocation> exampleTitle = Optional.empty();
     for (SourceFile file : repository.files().ending("md", "adoc", "rst", "txt")) {
-      if (DOCUMENT.matcher(file.name()).matches()) {
+      if (DOCUMENT_NAME.matcher(file.name()).matches()) {
         PurposeFromReadme document = file.parse(PurposeFromReadme.class, text -> read(file, text));
-        lines.addAll(document.lines);
+        lines.addAll(document.fileMentions);
         isDistribution |=
-            file.folder().isEmpty() && DISTRIBUTION.matcher(title(file.text().orElse(""))).find();
-        stated.addAll(document.stated);
-        if (document.title.isPresent()) {
-          title = document.title;
+            file.folder().isEmpty()
+                && DISTRIBUTION_WORD.matcher(title(file.text().orElse(""))).find();
+        statedPurposes.addAll(document.statedPurposes);
+        if (document.exampleTitle.isPresent()) {
+          exampleTitle = document.exampleTitle;
         }
       }
     }
     if (isDistribution) {
       // Contributors to a distribution start the same setup that its users run.
-      lines.removeIf(line -> line.folder().isEmpty() && STARTED.matcher(line.text()).find());
+      lines.removeIf(
+          line -> line.folder().isEmpty() && DEFAULT_COMPOSE_UP.matcher(line.text()).find());
     }
-    return new PurposeFromReadme(lines, stated, title);
+    return new PurposeFromReadme(lines, statedPurposes, exampleTitle);
   }
 
   private static PurposeFromReadme read(SourceFile file, String text) {
-    SourceLocation at = SourceLocation.startOf(file.path());
+    SourceLocation documentStart = SourceLocation.startOf(file.path());
     List<Line> lines = new ArrayList<>();
-    add(file, text, lines);
-    List<Stated> stated =
-        SENTENCE
+    addFileMentions(file, text, lines);
+    List<Stated> statedPurposes =
+        SENTENCE_END
             .splitAsStream(text)
             .filter(PurposeFromReadme::mayStatePurpose)
-            .map(one -> SPACING.matcher(one.strip()).replaceAll(" "))
-            .flatMap(one -> purpose(one, file.folder()).stream())
+            .map(sentence -> SPACING.matcher(sentence.strip()).replaceAll(" "))
+            .flatMap(sentence -> purpose(sentence, file.folder()).stream())
             .findFirst()
-            .map(purpose -> List.of(new Stated(file.folder(), purpose, at)))
+            .map(purpose -> List.of(new Stated(file.folder(), purpose, documentStart)))
             .orElse(List.of());
-    boolean isExample = file.folder().isEmpty() && EXAMPLE.matcher(title(text)).find();
-    return new PurposeFromReadme(lines, stated, isExample ? Optional.of(at) : Optional.empty());
+    boolean isExample = file.folder().isEmpty() && EXAMPLE_WORD.matcher(title(text)).find();
+    return new PurposeFromReadme(
+        lines, statedPurposes, isExample ? Optional.of(documentStart) : Optional.empty());
   }
 
   /**
@@ -132,7 +149,7 @@ final class PurposeFromReadme {
     return PurposePhrases.purpose(sentence)
         .or(
             () ->
-                !folder.isEmpty() && EXAMPLES.matcher(sentence).find()
+                !folder.isEmpty() && EXAMPLE_FILES_PHRASE.matcher(sentence).find()
                     ? Optional.of(new PurposePhrases.Purpose(Environment.DEMO, true))
                     : Optional.empty());
   }
@@ -142,15 +159,17 @@ final class PurposeFromReadme {
     return text.lines()
         .filter(line -> HEADING.matcher(line).matches() || line.strip().startsWith("<h1"))
         .findFirst()
+        // Removes HTML tags, links and badges.
         .map(line -> line.replaceAll("<[^>]*>|\\[!?\\[?[^\\]]*\\]\\([^)]*\\)", " "))
         .orElse("");
   }
 
-  private static void add(SourceFile file, String text, List<Line> into) {
-    boolean all = FOR_DEVELOPERS.matcher(file.name()).matches();
+  private static void addFileMentions(SourceFile file, String text, List<Line> mentions) {
+    boolean isDeveloperDocument = DEVELOPER_DOCUMENT_NAME.matcher(file.name()).matches();
     List<String> headings = new ArrayList<>();
     for (String line : text.lines().toList()) {
       if (HEADING.matcher(line).matches()) {
+        // The number of # or = before the first space is the level of the heading.
         int level = line.indexOf(' ');
         while (headings.size() >= level) {
           headings.remove(headings.size() - 1);
@@ -159,33 +178,39 @@ final class PurposeFromReadme {
           headings.add("");
         }
         headings.add(line);
+        // ".y" is a quick test for .yml and .yaml.
       } else if (line.contains("compose") || line.contains(".y")) {
-        String above =
+        // The title is left out, because it describes the project and not the section.
+        String sectionHeadings =
             String.join(" ", headings.subList(Math.min(1, headings.size()), headings.size()));
-        into.add(
-            new Line(file.folder(), line, all || DEVELOPMENT.matcher(above + " " + line).find()));
+        mentions.add(
+            new Line(
+                file.folder(),
+                line,
+                isDeveloperDocument
+                    || DEVELOPMENT_WORD.matcher(sectionHeadings + " " + line).find()));
       }
     }
   }
 
   /** The purpose that the documents state for a file. */
   Optional<NonProductionPurpose> about(String file) {
-    List<Line> about = lines.stream().filter(line -> isAbout(line, file)).toList();
-    if (!about.isEmpty() && about.stream().allMatch(Line::isForDevelopers)) {
+    List<Line> mentions = fileMentions.stream().filter(line -> isAbout(line, file)).toList();
+    if (!mentions.isEmpty() && mentions.stream().allMatch(Line::isForDevelopers)) {
       return Optional.of(
           new NonProductionPurpose(
               Environment.DEV, SourceLocation.startOf(file), PurposeSign.DOCUMENT));
     }
-    return stated.stream()
-        .filter(one -> one.isAbout(file))
+    return statedPurposes.stream()
+        .filter(statement -> statement.isAbout(file))
         .findFirst()
         .map(
-            one ->
+            statement ->
                 new NonProductionPurpose(
-                    one.purpose().environment(), one.at(), PurposeSign.DOCUMENT))
+                    statement.purpose().environment(), statement.at(), PurposeSign.DOCUMENT))
         .or(
             () ->
-                title.map(
+                exampleTitle.map(
                     at -> new NonProductionPurpose(Environment.DEMO, at, PurposeSign.DOCUMENT)));
   }
 
@@ -196,11 +221,12 @@ final class PurposeFromReadme {
     }
     String path = folder.isEmpty() ? file : file.substring(folder.length() + 1);
 
+    // The path must stand alone, so that compose.yaml is not found in docker-compose.yaml.
     return (line.text().contains(path)
             && Pattern.compile("(^|[\\s`\"'(./])" + Pattern.quote(path) + "($|[\\s`\"'),.:])")
                 .matcher(line.text())
                 .find())
-        || (STANDARD.matcher(path.toLowerCase(Locale.ROOT)).matches()
-            && STARTED.matcher(line.text()).find());
+        || (DEFAULT_COMPOSE_FILE.matcher(path.toLowerCase(Locale.ROOT)).matches()
+            && DEFAULT_COMPOSE_UP.matcher(line.text()).find());
   }
 }

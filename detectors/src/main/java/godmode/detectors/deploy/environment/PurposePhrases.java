@@ -7,13 +7,20 @@ import java.util.regex.Pattern;
 
 /** Recognizes sentences that state the purpose of a setup. */
 final class PurposePhrases {
+
+  /** An optional participle, as in "only <i>intended</i> for". */
   private static final String USED = "(?:(?:intended|meant|designed|used|suited|suitable) )?";
 
+  /** Up to two further uses, as in "development <i>and testing</i> purposes". */
   private static final String ALSO = "(?:(?:,| and| or| &|/) ?[\\w-]+){0,2}";
 
+  /** The end of a phrase such as "for development and testing purposes". */
   private static final String PURPOSE = ALSO + " (?:purposes?|use|usage)\\b";
 
-  /** Matches phrases that exclude production or restrict a setup to another use. */
+  /**
+   * Matches phrases that exclude production or restrict a setup to development, such as "not
+   * intended for production" and "for local development".
+   */
   private static final Pattern DEVELOPMENT =
       Pattern.compile(
           "(?i)\\bnot (?:be |yet )?(?:intended|meant|suitable|recommended|ready|designed|suited"
@@ -33,6 +40,7 @@ final class PurposePhrases {
               + "|\\b(?:local|development|dev) (?:setup|environment|stack|cluster|compose"
               + "|infrastructure|services|dependencies)\\b");
 
+  /** Matches phrases such as "only for testing" and "integration test environment". */
   private static final Pattern TEST =
       Pattern.compile(
           "(?i)\\b(?:only|just|solely|purely) "
@@ -43,6 +51,7 @@ final class PurposePhrases {
               + PURPOSE
               + "|\\b(?:test|integration test|ci) (?:setup|environment|stack|cluster)\\b");
 
+  /** Matches phrases such as "for demo purposes" and "an example Compose file". */
   private static final Pattern DEMO =
       Pattern.compile(
           "(?i)\\b(?:only|just|solely|purely) "
@@ -58,7 +67,10 @@ final class PurposePhrases {
               + " (?:layer|setup|stack|app\\w*|system|project|deployment"
               + "|environment|cluster|compose)\\b");
 
-  /** "This repository is", "the Compose file in this folder is", but not "its cache is". */
+  /**
+   * Matches a subject that means a whole setup: "This repository is", "the Compose file in this
+   * folder is", but not "its cache is". The group {@code all} is set for the whole repository.
+   */
   private static final Pattern SUBJECT =
       Pattern.compile(
           "(?i)(?:^|\\W)(?:(?<all>this (?:repo|repository|project))|(?:this|these|the|our)"
@@ -68,6 +80,7 @@ final class PurposePhrases {
               + " (?=(?:(?:\\w+ )?(?:intended|meant|designed|provided|made|suitable|suited)(?: to"
               + " be used)? )?(?:\\w+ )?for |not (?:yet )?(?:intended|meant|designed|for) )");
 
+  /** Matches a sentence such as "This setup is also suitable for production". */
   private static final Pattern PRODUCTION =
       Pattern.compile(
           "(?i)^\\W*(?:this|these|it|(?:docker[- ])?compose)\\b[\\w -]{0,30}?"
@@ -82,6 +95,7 @@ final class PurposePhrases {
 
   /** Whether a sentence says without reservation that the setup may run in production. */
   static boolean offersProduction(String sentence) {
+    // A quick test before the pattern; without its first letter, the word matches in either case.
     return sentence.contains("roduction")
         && PRODUCTION.matcher(sentence).find()
         && !RESERVATION.matcher(sentence).find();

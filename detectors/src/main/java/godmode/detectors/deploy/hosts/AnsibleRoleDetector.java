@@ -57,7 +57,10 @@ public final class AnsibleRoleDetector implements Detector {
           "opensearch",
           "elasticsearch");
 
-  /** A package of a server: its name, perhaps with a version and a word for the server's part. */
+  /**
+   * Matches what follows the product in the name of a package, such as {@code -community-server} or
+   * {@code -16=16.2}.
+   */
   private static final Pattern PACKAGE_ENDING =
       Pattern.compile("(-?[\\d.]+)?(-community|-org|-oss)?(-server)?(-[\\d.]+)?(=.*)?$");
 
@@ -67,14 +70,18 @@ public final class AnsibleRoleDetector implements Detector {
           "mysql|mariadb|postgresql\\d*|clickhouse|vault|consul|nomad|openldap|sqlite.*");
 
   /** Words in the name of a role that say nothing about what it installs. */
-  private static final Set<String> FILLERS =
+  private static final Set<String> FILLER_WORDS =
       Set.of("ansible", "role", "server", "cluster", "install", "setup", "node");
 
   /** Hosts with these words in their name are only a part of their cluster. */
-  private static final Pattern PART =
+  private static final Pattern PARTIAL_GROUP =
       Pattern.compile("(?i)primar|master|replica|standby|slave|secondar|arbiter");
 
-  /** A server that a role installs. */
+  /**
+   * A server that a role installs.
+   *
+   * @param unit the folder of the role, or the file that uses a role from Galaxy
+   */
   private record Server(String role, String unit, Technology technology, SourceLocation at) {}
 
   @Override
@@ -91,12 +98,13 @@ public final class AnsibleRoleDetector implements Detector {
     List<Role> roles = Role.in(files);
     RoleHosts hosts = new RoleHosts(repository.snapshot().files());
     List<Server> servers = new ArrayList<>();
-    Set<String> local = new HashSet<>();
-    roles.forEach(role -> local.add(role.name()));
+    Set<String> localRoles = new HashSet<>();
+    roles.forEach(role -> localRoles.add(role.name()));
     for (Role role : roles) {
-      List<Server> own = servers(role, local, catalog);
-      if (!own.isEmpty() && (hosts.uses().isEmpty() || isMentioned(role, files))) {
-        servers.addAll(own);
+      List<Server> roleServers = servers(role, localRoles, catalog);
+      // A role that nothing applies installs nothing. Without any playbook, that cannot be told.
+      if (!roleServers.isEmpty() && (hosts.uses().isEmpty() || isMentioned(role, files))) {
+        servers.addAll(roleServers);
       }
     }
     // A role from Galaxy is known only by its name.
@@ -105,22 +113,25 @@ public final class AnsibleRoleDetector implements Detector {
         .forEach(
             (role, uses) -> {
               SourceLocation at = uses.get(0).at();
-              if (!local.contains(role) && DeployablePathFilter.isDeployed(at.file())) {
+              if (!localRoles.contains(role) && DeployablePathFilter.isDeployed(at.file())) {
                 byRoleName(role, catalog)
-                    .ifPresent(found -> servers.add(new Server(role, at.file(), found, at)));
+                    .ifPresent(
+                        technology -> servers.add(new Server(role, at.file(), technology, at)));
               }
             });
     for (Server server : servers) {
-      if (!isRead(server, repository, catalog)) {
-        boolean isOnly =
-            servers.stream().filter(one -> one.technology().equals(server.technology())).count()
+      if (!hasReadConfigFiles(server, repository, catalog)) {
+        boolean isOnlyOfProduct =
+            servers.stream()
+                    .filter(candidate -> candidate.technology().equals(server.technology()))
+                    .count()
                 == 1;
-        report(server, isOnly, hosts, sink);
+        report(server, isOnlyOfProduct, hosts, sink);
       }
     }
   }
 
-  private static boolean isRead(
+  private static boolean hasReadConfigFiles(
       Server server, ParsedRepository repository, TechnologyLookup catalog) {
     return repository
         .derived(ClusterConfigFiles.class, () -> ClusterConfigFiles.of(repository, catalog))
@@ -136,46 +147,54 @@ public final class AnsibleRoleDetector implements Detector {
   }
 
   /**
-   * @param local the names of the roles in the repository
+   * Returns the servers that a role installs, one for each product.
+   *
+   * @param localRoles the names of the roles in the repository
    */
-  private static List<Server> servers(Role role, Set<String> local, TechnologyLookup catalog) {
-    Map<String, Server> found = new TreeMap<>();
+  private static List<Server> servers(Role role, Set<String> localRoles, TechnologyLookup catalog) {
+    Map<String, Server> serversByProduct = new TreeMap<>();
     BiConsumer<ConfigNode, Optional<Technology>> add =
         (evidence, technology) ->
             technology.ifPresent(
-                one ->
-                    found.putIfAbsent(
-                        one.id(), new Server(role.name(), role.folder(), one, evidence.place())));
+                product ->
+                    serversByProduct.putIfAbsent(
+                        product.id(),
+                        new Server(role.name(), role.folder(), product, evidence.place())));
     List<ConfigNode> services = role.services();
-    role.packages().forEach(one -> add.accept(one, byPackage(one.written(), services, catalog)));
+    role.packages()
+        .forEach(
+            packageName ->
+                add.accept(packageName, byPackage(packageName.written(), services, catalog)));
     role.images()
         .forEach(
-            one ->
+            image ->
                 add.accept(
-                    one, catalog.byImage(one.written()).filter(AnsibleRoleDetector::isStore)));
+                    image, catalog.byImage(image.written()).filter(AnsibleRoleDetector::isStore)));
     role.includedRoles().stream()
-        .filter(one -> !local.contains(one.written().replaceFirst(".*/", "")))
-        .forEach(one -> add.accept(one, byRoleName(one.written(), catalog)));
+        .filter(included -> !localRoles.contains(included.written().replaceFirst(".*/", "")))
+        .forEach(included -> add.accept(included, byRoleName(included.written(), catalog)));
     // A server that comes as an archive shows only in the name of a role with a service.
-    services.forEach(one -> add.accept(one, byRoleName(role.name(), catalog)));
-    return List.copyOf(found.values());
+    services.forEach(service -> add.accept(service, byRoleName(role.name(), catalog)));
+    return List.copyOf(serversByProduct.values());
   }
 
   private static Optional<Technology> byPackage(
-      String written, List<ConfigNode> services, TechnologyLookup catalog) {
-    String name = written.toLowerCase(Locale.ROOT);
+      String packageName, List<ConfigNode> services, TechnologyLookup catalog) {
+    String name = packageName.toLowerCase(Locale.ROOT);
     String product = PACKAGE_ENDING.matcher(name).replaceFirst("");
-    boolean runs =
+    // A client package counts only if the role also starts a service of that name. A version
+    // follows "=".
+    boolean runsServer =
         !CLIENT_PACKAGE.matcher(name.replaceFirst("=.*", "")).matches()
             || services.stream().anyMatch(service -> service.written().startsWith(product));
-    return runs ? store(product, catalog) : Optional.empty();
+    return runsServer ? store(product, catalog) : Optional.empty();
   }
 
   /** {@code geerlingguy.postgresql} and {@code redis_server}, but not {@code redis_exporter}. */
   private static Optional<Technology> byRoleName(String role, TechnologyLookup catalog) {
     String name = role.substring(role.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     List<String> words =
-        Stream.of(name.split("[-_]", -1)).filter(word -> !FILLERS.contains(word)).toList();
+        Stream.of(name.split("[-_]", -1)).filter(word -> !FILLER_WORDS.contains(word)).toList();
     return store(String.join("-", words), catalog);
   }
 
@@ -188,7 +207,7 @@ public final class AnsibleRoleDetector implements Detector {
   }
 
   /** The hosts of different plays are different stores. */
-  private void report(Server server, boolean isOnly, RoleHosts hosts, EvidenceSink sink) {
+  private void report(Server server, boolean isOnlyOfProduct, RoleHosts hosts, EvidenceSink sink) {
     List<String> groups =
         hosts.uses().getOrDefault(server.role(), List.of()).stream()
             .map(RoleHosts.Use::group)
@@ -196,65 +215,73 @@ public final class AnsibleRoleDetector implements Detector {
             .toList();
     String product = server.technology().id();
     String role = server.role().substring(server.role().lastIndexOf('.') + 1);
-    String base = isOnly ? product : role.contains(product) ? role : role + "-" + product;
+    // Several stores of one product are told apart by the names of their roles.
+    String baseName =
+        isOnlyOfProduct ? product : role.contains(product) ? role : role + "-" + product;
     for (String group : groups.isEmpty() ? List.of("") : groups) {
-      boolean isNamed = groups.size() > 1 && group.matches("[\\w.-]+");
-      String name = isNamed ? group + "-" + base : base;
-      boolean isPart = PART.matcher(group + " " + role).find();
-      List<Inventory.Hosts> listed = isPart ? List.of() : hosts.inGroup(group);
-      if (listed.isEmpty()) {
+      // A host pattern such as db:&eu cannot be part of a name.
+      boolean isNamedAfterGroup = groups.size() > 1 && group.matches("[\\w.-]+");
+      String name = isNamedAfterGroup ? group + "-" + baseName : baseName;
+      boolean isPart = PARTIAL_GROUP.matcher(group + " " + role).find();
+      List<Inventory.Hosts> inventoryHosts = isPart ? List.of() : hosts.inGroup(group);
+      if (inventoryHosts.isEmpty()) {
         String why =
             isPart
                 ? "its hosts may be only a part of a cluster"
                 : "no inventory lists the hosts of its role";
-        store(server, name, group, sink)
+        reportStore(server, name, group, sink)
             .stated(new AttributeUnread(name, Attributes.MEMBERS, why), server.at());
       }
-      for (Inventory.Hosts one : listed) {
-        String path = one.at().file() + "/" + group;
-        members(name, one, store(server, name, path, sink));
+      for (Inventory.Hosts groupHosts : inventoryHosts) {
+        String path = groupHosts.at().file() + "/" + group;
+        reportMembers(name, groupHosts, reportStore(server, name, path, sink));
       }
     }
   }
 
   /**
+   * Reports a store, and returns the sink for further facts about it.
+   *
    * @param place the inventory's path and the group, which may name the environment
    */
-  private EvidenceSink.Scoped store(Server server, String name, String place, EvidenceSink sink) {
+  private EvidenceSink.Scoped reportStore(
+      Server server, String name, String place, EvidenceSink sink) {
     Environment environment =
         Environment.named(ClusterConfigFiles.world(place.replaceAll("[._-]", "/")));
-    EvidenceSink.Scoped out =
+    EvidenceSink.Scoped storeSink =
         sink.of(id(), new Evidence.Source(server.unit(), SourceFileKind.CLUSTER, environment));
     Technology technology = server.technology();
     SourceLocation at = server.at();
-    out.stated(
+    storeSink.stated(
         new ComponentSeen(
             name,
             Optional.of(technology.type()),
             Optional.of(technology.id()),
             ExistenceEvidenceKind.DEPLOYED),
         at);
-    out.attribute(name, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.MACHINES, at));
+    storeSink.attribute(
+        name, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.MACHINES, at));
     String source = "Ansible role " + server.role();
-    out.attribute(name, ObservedValue.stated(Attributes.UNREAD_CONFIGURATION, source, at));
-    out.attribute(
+    storeSink.attribute(name, ObservedValue.stated(Attributes.UNREAD_CONFIGURATION, source, at));
+    storeSink.attribute(
         name,
         ObservedValue.stated(
             Attribute.setting(technology.id(), "unseen-configuration"), source, at));
     // The role may put the data on a tmpfs, a network volume, or in a container without a volume.
     String why = "the configuration in its Ansible role is not read";
-    out.stated(new AttributeUnread(name, Attributes.PERSISTENT, why), at);
-    return out;
+    storeSink.stated(new AttributeUnread(name, Attributes.PERSISTENT, why), at);
+    return storeSink;
   }
 
-  private static void members(String name, Inventory.Hosts hosts, EvidenceSink.Scoped out) {
+  private static void reportMembers(
+      String name, Inventory.Hosts hosts, EvidenceSink.Scoped storeSink) {
     SourceLocation at = hosts.at();
-    out.attribute(name, ObservedValue.stated(Attributes.MEMBERS, hosts.count(), at));
-    out.attribute(
+    storeSink.attribute(name, ObservedValue.stated(Attributes.MEMBERS, hosts.count(), at));
+    storeSink.attribute(
         name, ObservedValue.byDefault(Attributes.NODE_SPREAD, SpreadConstraint.ONE_EACH, at));
     if (hosts.count() > 1) {
       String why = "its role does not show whether the hosts form a cluster";
-      out.stated(new AttributeUnread(name, Attributes.JOINED, why), at);
+      storeSink.stated(new AttributeUnread(name, Attributes.JOINED, why), at);
       for (Attribute<?> attribute :
           List.of(
               Attributes.FAILOVER,
@@ -262,7 +289,8 @@ public final class AnsibleRoleDetector implements Detector {
               Attributes.REPLICATION_MODE,
               Attributes.SYNCHRONOUS_COPIES,
               Attributes.ACKNOWLEDGED_BY)) {
-        out.attribute(name, ObservedValue.stated(attribute.unmodelled(), "its Ansible role", at));
+        storeSink.attribute(
+            name, ObservedValue.stated(attribute.unmodelled(), "its Ansible role", at));
       }
     }
   }

@@ -29,13 +29,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The clusters that ClickHouse's own XML describes. They join the containers that they name; where
- * nothing deploys ClickHouse, they show servers on hosts.
+ * Detects the clusters that ClickHouse's own XML describes. They join the containers that they
+ * name; where nothing deploys ClickHouse, they show servers on hosts.
  */
 @AutoService(Detector.class)
 public final class ClickHouseClusterDetector implements Detector {
   private static final String CLICKHOUSE = "clickhouse";
-  private static final int BYTES_MAX = 200_000;
+
+  /** A larger XML file is data, and no server configuration. */
+  private static final int MAX_FILE_BYTES = 200_000;
 
   @Override
   public String id() {
@@ -46,9 +48,12 @@ public final class ClickHouseClusterDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (SourceFile file : repository.files().ending(List.of("xml"))) {
       String text =
-          file.size() > BYTES_MAX || TestFolders.isIn(file.path()) ? "" : file.text().orElse("");
+          file.size() > MAX_FILE_BYTES || TestFolders.isIn(file.path())
+              ? ""
+              : file.text().orElse("");
       if (text.contains("<remote_servers") || text.contains("<raft_configuration")) {
         XmlReader.read(SourceLocation.startOf(file.path()), text)
+            // Older versions of ClickHouse call the root element "yandex".
             .filter(root -> root.name().equals(CLICKHOUSE) || root.name().equals("yandex"))
             .ifPresent(
                 root -> read(root, file, ContainerizedServers.of(repository, catalog), sink));
@@ -60,24 +65,25 @@ public final class ClickHouseClusterDetector implements Detector {
       XmlElement root, SourceFile file, ContainerizedServers deployed, EvidenceSink sink) {
     boolean isOnHosts = deployed.names(CLICKHOUSE).isEmpty();
     Environment environment = Environment.named(ClusterConfigFiles.world(file.path()));
-    EvidenceSink.Scoped out =
+    EvidenceSink.Scoped fileSink =
         sink.of(
             id(),
             isOnHosts
                 ? new Evidence.Source(id(), SourceFileKind.CLUSTER, environment)
                 : new Evidence.Source(
                     file.path(), SourceFileKind.APPLICATION, Environment.DEFAULT));
-    List<String> voters = hosts(below(root, "raft_configuration"), "hostname");
+    List<String> voters = hosts(descendantsNamed(root, "raft_configuration"), "hostname");
     if (voters.size() > 1) {
-      cluster(
+      reportCluster(
           "clickhouse-keeper",
           ComponentType.COORDINATION,
           voters,
           isOnHosts && deployed.names("clickhouse-keeper").isEmpty(),
           root.place(),
-          out);
+          fileSink);
     }
-    below(root, "remote_servers").stream()
+    // A file often defines several clusters over the same servers; the largest one has them all.
+    descendantsNamed(root, "remote_servers").stream()
         .flatMap(servers -> servers.children().stream())
         .max(Comparator.comparingInt(cluster -> hosts(List.of(cluster), "host").size()))
         .filter(cluster -> hosts(List.of(cluster), "host").size() > 1)
@@ -85,15 +91,21 @@ public final class ClickHouseClusterDetector implements Detector {
             cluster -> {
               List<String> members = hosts(List.of(cluster), "host");
               String name =
-                  cluster(
-                      CLICKHOUSE, ComponentType.DATABASE, members, isOnHosts, cluster.place(), out);
-              int shards = Math.max(1, below(cluster, "shard").size());
-              out.attribute(name, ObservedValue.stated(Attributes.SHARDS, shards, cluster.place()));
-              for (XmlElement coordinator : below(root, "zookeeper")) {
+                  reportCluster(
+                      CLICKHOUSE,
+                      ComponentType.DATABASE,
+                      members,
+                      isOnHosts,
+                      cluster.place(),
+                      fileSink);
+              int shards = Math.max(1, descendantsNamed(cluster, "shard").size());
+              fileSink.attribute(
+                  name, ObservedValue.stated(Attributes.SHARDS, shards, cluster.place()));
+              for (XmlElement coordinator : descendantsNamed(root, "zookeeper")) {
                 hosts(List.of(coordinator), "host")
                     .forEach(
                         host ->
-                            out.stated(
+                            fileSink.stated(
                                 new Claim.ConnectionSeen(
                                     name,
                                     host,
@@ -106,43 +118,46 @@ public final class ClickHouseClusterDetector implements Detector {
   }
 
   /** States a cluster of these hosts, and returns a name of it. */
-  private static String cluster(
+  private static String reportCluster(
       String technology,
       ComponentType type,
       List<String> hosts,
       boolean isOnHosts,
       SourceLocation at,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped fileSink) {
     if (!isOnHosts) {
-      out.stated(new ClusterSeen(technology, hosts), at);
+      fileSink.stated(new ClusterSeen(technology, hosts), at);
       return hosts.get(0);
     }
-    out.stated(
+    fileSink.stated(
         new ComponentSeen(
             technology, Optional.of(type), Optional.of(technology), ExistenceEvidenceKind.DEPLOYED),
         at);
-    hosts.forEach(host -> out.stated(new SameAs(technology, host), at));
-    out.attribute(technology, ObservedValue.stated(Attributes.MEMBERS, hosts.size(), at));
-    out.attribute(technology, ObservedValue.stated(Attributes.JOINED, true, at));
-    out.attribute(
+    hosts.forEach(host -> fileSink.stated(new SameAs(technology, host), at));
+    fileSink.attribute(technology, ObservedValue.stated(Attributes.MEMBERS, hosts.size(), at));
+    fileSink.attribute(technology, ObservedValue.stated(Attributes.JOINED, true, at));
+    fileSink.attribute(
         technology, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.MACHINES, at));
     return technology;
   }
 
   /** The hosts in these elements, without local addresses and placeholders. */
-  private static List<String> hosts(List<XmlElement> parents, String name) {
+  private static List<String> hosts(List<XmlElement> parents, String elementName) {
     return parents.stream()
-        .flatMap(parent -> below(parent, name).stream())
+        .flatMap(parent -> descendantsNamed(parent, elementName).stream())
         .map(host -> host.text().strip())
         .filter(host -> host.matches("[\\w.-]+") && !host.matches("localhost|127\\..*"))
         .distinct()
         .toList();
   }
 
-  private static List<XmlElement> below(XmlElement parent, String name) {
+  private static List<XmlElement> descendantsNamed(XmlElement parent, String name) {
     return parent.children().stream()
         .flatMap(
-            child -> child.name().equals(name) ? Stream.of(child) : below(child, name).stream())
+            child ->
+                child.name().equals(name)
+                    ? Stream.of(child)
+                    : descendantsNamed(child, name).stream())
         .toList();
   }
 }
