@@ -42,12 +42,13 @@ final class IngressSettings {
                         .map(RawSetting::value)
                         .findFirst());
     // The controller of F5 has the class nginx too.
-    List<String> prefixes =
+    List<String> annotationPrefixes =
+        // The prefix of an annotation is the part before its slash, such as nginx.org.
         annotations.stream().map(it -> it.key().replaceFirst("/.*", "")).toList();
     return Stream.of(
-            prefixes.stream().filter("nginx.org"::equals),
+            annotationPrefixes.stream().filter("nginx.org"::equals),
             ingressClass.stream().flatMap(it -> Stream.of(it.split("[-_./]", -1))),
-            prefixes.stream())
+            annotationPrefixes.stream())
         .flatMap(words -> words)
         .map(word -> LimitCatalog.shownBy(LimitCatalog.Sign.INGRESS_CLASS, word))
         .filter(it -> !it.isEmpty())
@@ -55,7 +56,10 @@ final class IngressSettings {
         .orElse(List.of());
   }
 
-  /** The strongest first. */
+  /**
+   * Returns the settings for one backend of an Ingress, the strongest first. The controller's hints
+   * in the catalog say where its own settings are.
+   */
   List<RawSetting> of(KubernetesObject ingress, String backend, LimitedProgram controller) {
     List<RawSetting> settings = new ArrayList<>(annotations(ingress));
     references
@@ -77,14 +81,15 @@ final class IngressSettings {
     }
     // The members of a group share one load balancer, and any of them may set its attributes.
     for (String key : controller.hints("controller.group")) {
-      for (RawSetting group : annotations(ingress)) {
-        if (group.key().equals(key)) {
+      for (RawSetting annotation : annotations(ingress)) {
+        if (annotation.key().equals(key)) {
           references.everywhere("Ingress").stream()
               .map(IngressSettings::annotations)
               .filter(
-                  all ->
-                      all.stream()
-                          .anyMatch(it -> it.key().equals(key) && it.value().equals(group.value())))
+                  otherAnnotations ->
+                      otherAnnotations.stream()
+                          .anyMatch(
+                              it -> it.key().equals(key) && it.value().equals(annotation.value())))
               .forEach(settings::addAll);
         }
       }
@@ -113,6 +118,8 @@ final class IngressSettings {
     List<RawSetting> settings = new ArrayList<>();
     for (RawSetting annotation : annotations(service)) {
       if (annotation.key().endsWith(BACKEND_CONFIG)) {
+        // The annotation holds JSON whose values name BackendConfigs; the file name only selects
+        // the parser.
         RawSettingParser.ofFile("a.json", annotation.value(), annotation.at()).stream()
             .map(
                 name ->

@@ -19,30 +19,31 @@ import java.util.stream.Stream;
  * The one installation of Istio that a repository shows, whose default retries hold for all pods
  * with a sidecar.
  *
- * @param attempts the retries that replace those of its version
+ * @param attempts the configured number of retries, which replaces the default of its version
  */
 record IstioInstallation(
     Optional<String> version, Optional<ConfigNode> attempts, SourceLocation at) {
-  private static final String ATTEMPTS = "meshConfig.defaultHttpRetryPolicy.attempts";
-  private static final String INJECT = "sidecar.istio.io/inject";
+  private static final String ATTEMPTS_PATH = "meshConfig.defaultHttpRetryPolicy.attempts";
+  private static final String INJECT_KEY = "sidecar.istio.io/inject";
 
   /** Empty if there are several, because it is then unknown which one serves a namespace. */
   static Optional<IstioInstallation> of(ParsedRepository repository) {
-    Set<IstioInstallation> found = new HashSet<>();
+    Set<IstioInstallation> installations = new HashSet<>();
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       objects.objects().stream()
           .filter(it -> it.kind().equals("IstioOperator"))
           .map(
               it ->
                   new IstioInstallation(
-                      it.root().text("spec.tag"), it.root().get("spec." + ATTEMPTS), it.at()))
-          .forEach(found::add);
+                      it.root().text("spec.tag"), it.root().get("spec." + ATTEMPTS_PATH), it.at()))
+          .forEach(installations::add);
+      // "Absent" charts are those that are installed from outside the repository.
       objects.absent().stream()
           .filter(it -> it.name().equals("istiod"))
-          .map(it -> new IstioInstallation(it.chart().version(), it.value(ATTEMPTS), it.at()))
-          .forEach(found::add);
+          .map(it -> new IstioInstallation(it.chart().version(), it.value(ATTEMPTS_PATH), it.at()))
+          .forEach(installations::add);
     }
-    return found.stream().findFirst().filter(unused -> found.size() == 1);
+    return installations.stream().findFirst().filter(unused -> installations.size() == 1);
   }
 
   /** The limits of the applications that get a sidecar. */
@@ -64,13 +65,14 @@ record IstioInstallation(
   }
 
   private static boolean hasSidecar(KubernetesObject object, ObjectReferenceResolver references) {
-    Optional<String> ofPod =
+    Optional<String> podSetting =
         Stream.of("labels", "annotations")
             .flatMap(it -> object.root().get("spec.template.metadata." + it).stream())
-            .flatMap(it -> it.at(INJECT).stream())
+            .flatMap(it -> it.at(INJECT_KEY).stream())
             .map(ConfigNode::written)
             .findFirst();
-    return ofPod
+    // A label or annotation of the pod overrides the label of its namespace.
+    return podSetting
         .map("true"::equals)
         .orElseGet(
             () ->

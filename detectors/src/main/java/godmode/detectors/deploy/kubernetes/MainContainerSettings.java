@@ -23,51 +23,55 @@ import java.util.stream.Stream;
 /** The settings of a workload's main container, each with its location. */
 final class MainContainerSettings {
   /** Variables whose value is the configuration of Patroni, in YAML. */
-  private static final Set<String> DOCUMENTS =
+  private static final Set<String> PATRONI_VARIABLES =
       Set.of("SPILO_CONFIGURATION", "PATRONI_CONFIGURATION");
 
   private MainContainerSettings() {}
 
-  /** Command-line options, then variables, then mounted files: highest precedence first. */
+  /**
+   * Returns command-line options, then variables, then mounted files: highest precedence first.
+   * Probe, memory limit and network storage follow as pseudo-settings.
+   */
   static List<RawSetting> all(Workload workload, ObjectReferenceResolver references) {
     List<RawSetting> environment = environment(workload, references);
-    List<RawSetting> found =
+    List<RawSetting> settings =
         new ArrayList<>(
             arguments(workload).stream()
                 .map(
-                    one ->
+                    option ->
                         new RawSetting(
-                            one.key(),
+                            option.key(),
                             VariableReferenceExpander.expand(
-                                one.value(), value(reversed(environment), references)),
-                            one.at()))
+                                option.value(), variableLookup(reversed(environment), references)),
+                            option.at()))
                 .toList());
-    found.addAll(environment);
+    settings.addAll(environment);
     List<RawSetting> files = files(workload, references);
-    found.addAll(placeholders(workload, environment));
-    found.addAll(files);
+    settings.addAll(placeholders(workload, environment));
+    settings.addAll(files);
+    // Without mounted files, a configuration file that the command names is not in the repository.
     if (files.isEmpty()) {
-      found.addAll(
+      settings.addAll(
           MissingConfigFiles.namedIn(
               String.join(" ", workload.words()), workload.container().place()));
     }
-    found.addAll(ofApplication(workload, references));
-    found.addAll(RawSettingParser.ofCommand(ContainerCommand.ofPod(workload.container())));
+    settings.addAll(ofApplication(workload, references));
+    settings.addAll(RawSettingParser.ofCommand(ContainerCommand.ofPod(workload.container())));
     ConfigNode container = workload.container();
-    found.addAll(
+    settings.addAll(
         RawSettingParser.ofContainer(
             "PROBE",
             container
                 .get("livenessProbe.exec.command")
                 .or(() -> container.get("readinessProbe.exec.command"))));
-    found.addAll(
+    settings.addAll(
         RawSettingParser.ofContainer("CONTAINER_MEMORY", container.get("resources.limits.memory")));
-    found.addAll(RawSettingParser.ofContainer("NETWORK_STORAGE", networkStorage(workload)));
-    found.addAll(
+    settings.addAll(RawSettingParser.ofContainer("NETWORK_STORAGE", networkStorage(workload)));
+    settings.addAll(
         ImageDefaults.of(
             workload.image(),
             container.at("image").map(ConfigNode::place).orElse(workload.object().at())));
-    return found;
+    return settings;
   }
 
   /** The variables in the order in which they are set, so that the last one counts. */
@@ -78,20 +82,22 @@ final class MainContainerSettings {
   }
 
   /** Variables that are set to something that the repository does not hold. */
-  private static List<RawSetting> placeholders(Workload workload, List<RawSetting> read) {
-    Set<String> known = read.stream().map(RawSetting::key).collect(Collectors.toSet());
-    List<RawSetting> found = new ArrayList<>();
+  private static List<RawSetting> placeholders(Workload workload, List<RawSetting> readVariables) {
+    Set<String> readNames = readVariables.stream().map(RawSetting::key).collect(Collectors.toSet());
+    List<RawSetting> unknownVariables = new ArrayList<>();
     for (ConfigNode variable : items(workload.container(), "env")) {
       if (variable.at("valueFrom").isPresent()
           || variable.at("value").filter(ConfigNode::isUnresolved).isPresent()) {
         variable
             .text("name")
-            .filter(name -> !known.contains(name))
+            .filter(name -> !readNames.contains(name))
             .ifPresent(
-                name -> found.add(new RawSetting(name, "${" + name + "}", variable.place())));
+                name ->
+                    unknownVariables.add(
+                        new RawSetting(name, "${" + name + "}", variable.place())));
       }
     }
-    return found;
+    return unknownVariables;
   }
 
   private static Optional<ConfigNode> networkStorage(Workload workload) {
@@ -108,20 +114,21 @@ final class MainContainerSettings {
    */
   private static List<RawSetting> ofApplication(
       Workload workload, ObjectReferenceResolver references) {
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> settings = new ArrayList<>();
     for (ConfigNode.Entry entry :
         references
             .find("ConfigMap", workload.name())
-            .flatMap(map -> map.root().at("data"))
+            .flatMap(configMap -> configMap.root().at("data"))
             .map(ConfigNode::entries)
             .orElse(List.of())) {
+      // Matches application.yml and the files of profiles, such as application-prod.properties.
       if (entry.key().matches("application(-.+)?\\.(properties|ya?ml)")) {
-        found.addAll(
+        settings.addAll(
             RawSettingParser.ofFile(
                 entry.key(), entry.value().written(), entry.value().textPlace()));
       }
     }
-    return found;
+    return settings;
   }
 
   static List<RawSetting> arguments(Workload workload) {
@@ -130,35 +137,37 @@ final class MainContainerSettings {
 
   /** {@code env} before {@code envFrom}, as the cluster does. */
   static List<RawSetting> environment(Workload workload, ObjectReferenceResolver references) {
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> directVariables = new ArrayList<>();
     for (ConfigNode variable : items(workload.container(), "env")) {
-      variable.text("name").ifPresent(name -> add(name, variable, references, found));
+      variable
+          .text("name")
+          .ifPresent(name -> addVariable(name, variable, references, directVariables));
     }
     List<RawSetting> imported = new ArrayList<>();
-    for (ConfigNode from : items(workload.container(), "envFrom")) {
-      String prefix = from.text("prefix").orElse("");
-      source(from, "configMapRef", "ConfigMap", references)
-          .or(() -> source(from, "secretRef", "Secret", references))
-          .ifPresent(object -> entries(object, prefix, references, imported));
+    for (ConfigNode envSource : items(workload.container(), "envFrom")) {
+      String prefix = envSource.text("prefix").orElse("");
+      source(envSource, "configMapRef", "ConfigMap", references)
+          .or(() -> source(envSource, "secretRef", "Secret", references))
+          .ifPresent(object -> addEntries(object, prefix, references, imported));
     }
-    return Stream.of(found, imported)
+    return Stream.of(directVariables, imported)
         .flatMap(it -> RepeatedSettings.ofVariables(it).stream())
         .toList();
   }
 
   /** What a reference stands for: a variable, or the host that the cluster gives a Service. */
-  private static Function<String, Optional<String>> value(
+  private static Function<String, Optional<String>> variableLookup(
       List<RawSetting> environment, ObjectReferenceResolver references) {
     return name ->
         environment.stream()
-            .filter(one -> one.key().equals(name))
+            .filter(variable -> variable.key().equals(name))
             .map(RawSetting::value)
             .reduce((first, last) -> last)
-            .or(() -> service(name, references));
+            .or(() -> serviceHost(name, references));
   }
 
   /** {@code ORDERS_DB_SERVICE_HOST} is where {@code orders-db} is. */
-  private static Optional<String> service(String variable, ObjectReferenceResolver references) {
+  private static Optional<String> serviceHost(String variable, ObjectReferenceResolver references) {
     return variable.endsWith("_SERVICE_HOST")
         ? references.all("Service").stream()
             .map(KubernetesObject::name)
@@ -170,24 +179,28 @@ final class MainContainerSettings {
         : Optional.empty();
   }
 
-  private static void add(
-      String name, ConfigNode variable, ObjectReferenceResolver references, List<RawSetting> into) {
+  private static void addVariable(
+      String name,
+      ConfigNode variable,
+      ObjectReferenceResolver references,
+      List<RawSetting> variables) {
     Optional<ConfigNode> value =
         variable
             .at("value")
-            .or(() -> referred(variable, "configMapKeyRef", "ConfigMap", references));
+            .or(() -> referencedValue(variable, "configMapKeyRef", "ConfigMap", references));
     value
-        .or(() -> referred(variable, "secretKeyRef", "Secret", references))
+        .or(() -> referencedValue(variable, "secretKeyRef", "Secret", references))
         .or(() -> fromOperator(variable, references))
         .filter(ConfigNode::isScalar)
         .ifPresent(
-            found -> {
+            scalar -> {
               String text =
-                  VariableReferenceExpander.expand(found.written(), value(into, references));
-              into.add(new RawSetting(name, text, found.place()));
-              if (DOCUMENTS.contains(name)) {
-                into.addAll(
-                    RawSettingParser.ofFile(name + ".yaml", found.written(), found.textPlace()));
+                  VariableReferenceExpander.expand(
+                      scalar.written(), variableLookup(variables, references));
+              variables.add(new RawSetting(name, text, scalar.place()));
+              if (PATRONI_VARIABLES.contains(name)) {
+                variables.addAll(
+                    RawSettingParser.ofFile(name + ".yaml", scalar.written(), scalar.textPlace()));
               }
             });
   }
@@ -201,7 +214,7 @@ final class MainContainerSettings {
         .map(address -> ConfigNode.scalar(variable.place(), address, true));
   }
 
-  private static Optional<ConfigNode> referred(
+  private static Optional<ConfigNode> referencedValue(
       ConfigNode variable, String field, String kind, ObjectReferenceResolver references) {
     Optional<ConfigNode> reference = variable.get("valueFrom." + field);
     String key = reference.flatMap(ref -> ref.text("key")).orElse("");
@@ -210,44 +223,45 @@ final class MainContainerSettings {
         .flatMap(name -> references.find(kind, name))
         .flatMap(
             object ->
-                texts(object)
+                plainData(object)
                     .flatMap(data -> data.at(key))
                     .or(
                         () ->
-                            encoded(object, references).stream()
+                            encodedAddresses(object, references).stream()
                                 .filter(entry -> entry.key().equals(key))
                                 .map(ConfigNode.Entry::value)
                                 .findFirst()));
   }
 
   private static Optional<KubernetesObject> source(
-      ConfigNode from, String field, String kind, ObjectReferenceResolver references) {
-    return from.text(field + ".name").flatMap(name -> references.find(kind, name));
+      ConfigNode envSource, String field, String kind, ObjectReferenceResolver references) {
+    return envSource.text(field + ".name").flatMap(name -> references.find(kind, name));
   }
 
-  private static List<ConfigNode.Entry> encoded(
+  private static List<ConfigNode.Entry> encodedAddresses(
       KubernetesObject object, ObjectReferenceResolver references) {
     return object.kind().equals("Secret") ? SecretAddresses.of(object, references) : List.of();
   }
 
   /** Texts as they are; of the encoded {@code data} of a Secret only addresses are read. */
-  private static Optional<ConfigNode> texts(KubernetesObject object) {
+  private static Optional<ConfigNode> plainData(KubernetesObject object) {
     return object.root().at(object.kind().equals("Secret") ? "stringData" : "data");
   }
 
-  private static void entries(
+  private static void addEntries(
       KubernetesObject object,
       String prefix,
       ObjectReferenceResolver references,
-      List<RawSetting> into) {
-    List<ConfigNode.Entry> all = new ArrayList<>(encoded(object, references));
-    all.addAll(texts(object).map(ConfigNode::entries).orElse(List.of()));
-    for (ConfigNode.Entry entry : all) {
+      List<RawSetting> variables) {
+    List<ConfigNode.Entry> dataEntries = new ArrayList<>(encodedAddresses(object, references));
+    dataEntries.addAll(plainData(object).map(ConfigNode::entries).orElse(List.of()));
+    for (ConfigNode.Entry entry : dataEntries) {
       entry
           .value()
           .text()
           .ifPresent(
-              text -> into.add(new RawSetting(prefix + entry.key(), text, entry.value().place())));
+              text ->
+                  variables.add(new RawSetting(prefix + entry.key(), text, entry.value().place())));
     }
   }
 
@@ -261,91 +275,100 @@ final class MainContainerSettings {
   /** The settings in the texts of mounted ConfigMaps and Secrets, at the lines where they stand. */
   static List<RawSetting> files(Workload workload, ObjectReferenceResolver references) {
     MountedTexts texts = mountedFiles(workload, references);
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> settings = new ArrayList<>();
     for (ProvidedFile file : texts.readable()) {
-      found.addAll(RepeatedSettings.ofFile(file.name(), file.text().get(), file.at()));
+      settings.addAll(RepeatedSettings.ofFile(file.name(), file.text().get(), file.at()));
     }
-    found.addAll(texts.missing());
-    return found;
+    settings.addAll(texts.missing());
+    return settings;
   }
 
   static MountedTexts mountedFiles(Workload workload, ObjectReferenceResolver references) {
-    MountedTexts found = new MountedTexts(new ArrayList<>(), new ArrayList<>());
+    MountedTexts mountedTexts = new MountedTexts(new ArrayList<>(), new ArrayList<>());
     List<ConfigNode> mounts = new ArrayList<>(items(workload.container(), "volumeMounts"));
-    mounts.addAll(copied(workload));
+    mounts.addAll(initContainerMounts(workload));
     List<ConfigNode> volumes =
         PodSpecs.of(workload.object()).map(spec -> items(spec, "volumes")).orElse(List.of());
     for (ConfigNode volume : volumes) {
-      List<ConfigNode> here =
-          mounts.stream().filter(m -> m.text("name").equals(volume.text("name"))).toList();
-      if (!here.isEmpty()) {
-        source(volume, here, references, found);
+      List<ConfigNode> volumeMounts =
+          mounts.stream().filter(mount -> mount.text("name").equals(volume.text("name"))).toList();
+      if (!volumeMounts.isEmpty()) {
+        addVolumeSource(volume, volumeMounts, references, mountedTexts);
         for (ConfigNode part :
             volume.get("projected.sources").map(ConfigNode::items).orElse(List.of())) {
-          source(part, here, references, found);
+          addVolumeSource(part, volumeMounts, references, mountedTexts);
         }
       }
     }
-    return found;
+    return mountedTexts;
   }
 
-  /** The files of init containers that share a volume with the main container. */
-  private static List<ConfigNode> copied(Workload workload) {
-    List<String> own =
+  /**
+   * Returns the mounts of init containers that share a volume with the main container, because they
+   * often copy their files into it.
+   */
+  private static List<ConfigNode> initContainerMounts(Workload workload) {
+    List<String> mainVolumeNames =
         items(workload.container(), "volumeMounts").stream()
             .flatMap(mount -> mount.text("name").stream())
             .toList();
     List<ConfigNode> mounts = new ArrayList<>();
-    for (ConfigNode before :
+    for (ConfigNode initContainer :
         PodSpecs.of(workload.object())
             .map(spec -> items(spec, "initContainers"))
             .orElse(List.of())) {
-      List<ConfigNode> given = items(before, "volumeMounts");
-      if (given.stream().anyMatch(mount -> mount.text("name").filter(own::contains).isPresent())) {
-        mounts.addAll(given);
+      List<ConfigNode> initMounts = items(initContainer, "volumeMounts");
+      if (initMounts.stream()
+          .anyMatch(mount -> mount.text("name").filter(mainVolumeNames::contains).isPresent())) {
+        mounts.addAll(initMounts);
       }
     }
     return mounts;
   }
 
   /** One ConfigMap or Secret of a volume; Secrets are named otherwise in projected volumes. */
-  private static void source(
+  private static void addVolumeSource(
       ConfigNode volume,
       List<ConfigNode> mounts,
       ObjectReferenceResolver references,
-      MountedTexts into) {
-    Optional<ConfigNode> map = volume.at("configMap").filter(ConfigNode::isMapping);
-    Optional<ConfigNode> written = map.or(() -> volume.at("secret").filter(ConfigNode::isMapping));
-    map.flatMap(ref -> ref.text("name"))
+      MountedTexts mountedTexts) {
+    Optional<ConfigNode> configMap = volume.at("configMap").filter(ConfigNode::isMapping);
+    Optional<ConfigNode> volumeSource =
+        configMap.or(() -> volume.at("secret").filter(ConfigNode::isMapping));
+    configMap
+        .flatMap(ref -> ref.text("name"))
         .filter(name -> references.find("ConfigMap", name).isEmpty())
         .ifPresent(
             name ->
-                into.missing()
+                mountedTexts
+                    .missing()
                     .add(
                         RawSetting.unread(
                             "ConfigMap " + name + " is not in the repository", volume.place())));
-    written
+    volumeSource
         .flatMap(ref -> ref.text("name").or(() -> ref.text("secretName")))
-        .flatMap(name -> references.find(map.isPresent() ? "ConfigMap" : "Secret", name))
-        .ifPresent(object -> files(object, written.orElseThrow(), mounts, into.readable()));
+        .flatMap(name -> references.find(configMap.isPresent() ? "ConfigMap" : "Secret", name))
+        .ifPresent(
+            object -> files(object, volumeSource.orElseThrow(), mounts, mountedTexts.readable()));
   }
 
   private static void files(
       KubernetesObject object,
       ConfigNode reference,
       List<ConfigNode> mounts,
-      List<ProvidedFile> into) {
-    List<ConfigNode> chosen = items(reference, "items");
-    for (ConfigNode.Entry entry : texts(object).map(ConfigNode::entries).orElse(List.of())) {
+      List<ProvidedFile> providedFiles) {
+    List<ConfigNode> selectedItems = items(reference, "items");
+    for (ConfigNode.Entry entry : plainData(object).map(ConfigNode::entries).orElse(List.of())) {
+      // With "items", only the listed keys are mounted, each under its own path.
       Optional<String> path =
-          chosen.isEmpty()
+          selectedItems.isEmpty()
               ? Optional.of(entry.key())
-              : chosen.stream()
+              : selectedItems.stream()
                   .filter(item -> item.text("key").filter(entry.key()::equals).isPresent())
                   .flatMap(item -> item.text("path").stream())
                   .findFirst();
       if (path.isPresent() && entry.value().text().isPresent()) {
-        into.add(ProvidedFile.of(mountedAs(path.get(), mounts), entry.value()));
+        providedFiles.add(ProvidedFile.of(mountedAs(path.get(), mounts), entry.value()));
       }
     }
   }

@@ -32,8 +32,8 @@ public final class ManagedServerDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
-      objects.absent().forEach(chart -> chart(chart, catalog, out));
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
+      objects.absent().forEach(chart -> reportChart(chart, catalog, unitSink));
       for (KubernetesObject object : objects.objects()) {
         Optional<Server> server =
             OperatorDetector.cluster(object, catalog)
@@ -41,43 +41,46 @@ public final class ManagedServerDetector implements Detector {
         if (server.isPresent()) {
           ObjectReferenceResolver references =
               ObjectReferenceResolver.around(objects, repository, catalog);
-          state(OperatorStoreNames.of(object, references, catalog), server.get(), out);
+          state(OperatorStoreNames.of(object, references, catalog), server.get(), unitSink);
         }
       }
     }
   }
 
-  private static void chart(
-      ExternalChart chart, TechnologyLookup catalog, EvidenceSink.Scoped out) {
+  private static void reportChart(
+      ExternalChart chart, TechnologyLookup catalog, EvidenceSink.Scoped unitSink) {
     ChartServer.of(chart, catalog)
         .ifPresent(
-            main -> {
-              ChartImage.of(main, catalog).ifPresent(it -> state(main.names().get(0), it, out));
-              main.parts().forEach(part -> chart(part, catalog, out));
+            chartServer -> {
+              ChartImage.of(chartServer, catalog)
+                  .ifPresent(it -> state(chartServer.names().get(0), it, unitSink));
+              chartServer.parts().forEach(part -> reportChart(part, catalog, unitSink));
             });
   }
 
-  private static void state(String owner, Server server, EvidenceSink.Scoped out) {
-    out.stated(new Claim.ServerSeen(owner, server), server.at());
+  private static void state(String owner, Server server, EvidenceSink.Scoped unitSink) {
+    unitSink.stated(new Claim.ServerSeen(owner, server), server.at());
   }
 
   private static Optional<Server> ofOperator(
       KubernetesObject object, Technology product, KubernetesObjects neighbors) {
     String kind = object.group() + "/" + object.kind();
     ServerFacts facts = new ServerFacts(product);
-    UpgradeGuide.Operator paths = facts.guide().operators().get(kind);
-    if (paths == null) {
+    UpgradeGuide.Operator operator = facts.guide().operators().get(kind);
+    if (operator == null) {
       return Optional.empty();
     }
-    Optional<ConfigNode> image = paths.imagePath().flatMap(it -> object.root().get("spec." + it));
+    Optional<ConfigNode> image =
+        operator.imagePath().flatMap(it -> object.root().get("spec." + it));
     Optional<ConfigNode> version =
-        paths.versionPath().flatMap(it -> object.root().get("spec." + it));
-    SourceLocation at = version.or(() -> image).map(ConfigNode::place).orElse(object.at());
-    facts.image(image.map(ConfigNode::written).orElse(paths.image()), at);
-    version.ifPresent(it -> facts.version(it.written(), at));
+        operator.versionPath().flatMap(it -> object.root().get("spec." + it));
+    SourceLocation location = version.or(() -> image).map(ConfigNode::place).orElse(object.at());
+    facts.image(image.map(ConfigNode::written).orElse(operator.image()), location);
+    version.ifPresent(it -> facts.version(it.written(), location));
     facts.put(Server.OPERATOR, FieldValue.of(kind), object.at());
+    // The operator decides on the data folder, so the resource does not show it.
     facts.put(Server.FOLDER, FieldValue.unknown(""), object.at());
     facts.migrator(neighbors.objects().stream().map(KubernetesObject::kind), object.at());
-    return Optional.of(facts.with(List.of(), at));
+    return Optional.of(facts.with(List.of(), location));
   }
 }

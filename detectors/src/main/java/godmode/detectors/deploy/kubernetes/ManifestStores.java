@@ -85,11 +85,11 @@ public final class ManifestStores {
 
   /** Empty for an object that is no resource of an operator in {@code operators.yaml}. */
   public Optional<Operated> operated(KubernetesObject object) {
-    Optional<OperatorProfile> described = OperatorProfile.of(object);
-    if (described.isEmpty()) {
+    Optional<OperatorProfile> operatorProfile = OperatorProfile.of(object);
+    if (operatorProfile.isEmpty()) {
       return Optional.empty();
     }
-    OperatorProfile profile = described.get();
+    OperatorProfile profile = operatorProfile.get();
     return OperatorDetector.cluster(object, catalog)
         .map(match -> OperatorPodGroups.of(object, match.resource(), profile, objects))
         .map(
@@ -104,7 +104,7 @@ public final class ManifestStores {
 
   private Operated operated(
       KubernetesObject object, OperatorProfile profile, List<OperatorPodGroup> groups) {
-    List<Optional<String>> deleted =
+    List<Optional<String>> deletionChoices =
         groups.stream().map(it -> choose(it, profile, "claims", "deleted")).distinct().toList();
     return new Operated(
         OperatorStoreNames.of(object, references, catalog),
@@ -114,16 +114,21 @@ public final class ManifestStores {
                     new ClaimGroup(
                         it.name(),
                         it.first(profile.texts("storage-class")),
-                        only(it, profile.texts("claims.grows-only")),
+                        singleValue(it, profile.texts("claims.grows-only")),
                         profile.has("claims.fixed-class")))
             .toList(),
-        deleted.size() == 1 ? deleted.get(0).map(Boolean::valueOf) : Optional.empty(),
+        // The fate of the claims is known only if all groups agree on it.
+        deletionChoices.size() == 1
+            ? deletionChoices.get(0).map(Boolean::valueOf)
+            : Optional.empty(),
         choose(OperatorPodGroup.whole(object), profile, "claims", "prefilled").isPresent());
   }
 
   /** Items of a list can change places, so only a single one can be compared. */
-  private static Optional<ConfigNode> only(OperatorPodGroup group, List<String> paths) {
-    return group.first(paths).filter(it -> paths.stream().allMatch(p -> group.all(p).size() < 2));
+  private static Optional<ConfigNode> singleValue(OperatorPodGroup group, List<String> paths) {
+    return group
+        .first(paths)
+        .filter(it -> paths.stream().allMatch(path -> group.all(path).size() < 2));
   }
 
   private static boolean lacksClaims(OperatorPodGroup group, OperatorProfile profile) {

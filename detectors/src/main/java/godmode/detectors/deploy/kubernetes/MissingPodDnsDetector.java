@@ -28,42 +28,49 @@ public final class MissingPodDnsDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
       for (KubernetesObject object : objects.objects()) {
         references
             .workload(object)
             .filter(store -> !store.isJob() && store.keepsState())
-            .flatMap(store -> unnamed(store, references))
+            .flatMap(store -> nonHeadlessService(store, references))
             .ifPresent(
-                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
+                observed ->
+                    unitSink.stated(new AttributeSeen(object.name(), observed), observed.at()));
       }
     }
   }
 
   /** Pods have names of their own only below a headless Service. */
-  private static Optional<ObservedValue<String>> unnamed(
+  private static Optional<ObservedValue<String>> nonHeadlessService(
       Workload store, ObjectReferenceResolver references) {
-    String name = text(store.object(), "spec.serviceName");
-    Pattern pod =
+    String serviceName = text(store.object(), "spec.serviceName");
+    // Matches the DNS name of one pod, such as kafka-0.kafka.
+    Pattern podHostName =
         Pattern.compile(
-            Pattern.quote(store.name()) + "-\\d+\\." + Pattern.quote(name) + "(?![\\w-])");
+            Pattern.quote(store.name()) + "-\\d+\\." + Pattern.quote(serviceName) + "(?![\\w-])");
     List<KubernetesObject> services =
-        beside(store, "Service", references)
-            .filter(service -> service.name().equals(name))
+        inSameNamespace(store, "Service", references)
+            .filter(service -> service.name().equals(serviceName))
             .toList();
     return services.stream()
         .findFirst()
-        .filter(first -> services.stream().allMatch(one -> text(one, "spec.clusterIP").isEmpty()))
+        // A headless Service has clusterIP: None, so one without the field is not headless.
+        .filter(
+            first ->
+                services.stream().allMatch(service -> text(service, "spec.clusterIP").isEmpty()))
         .filter(
             first ->
                 PodConfigurationText.of(store, references).texts().stream()
-                    .anyMatch(text -> pod.matcher(text.text()).find()))
-        .map(service -> ObservedValue.stated(Attributes.NON_HEADLESS_SERVICE, name, service.at()));
+                    .anyMatch(text -> podHostName.matcher(text.text()).find()))
+        .map(
+            service ->
+                ObservedValue.stated(Attributes.NON_HEADLESS_SERVICE, serviceName, service.at()));
   }
 
-  private static Stream<KubernetesObject> beside(
+  private static Stream<KubernetesObject> inSameNamespace(
       Workload store, String kind, ObjectReferenceResolver references) {
     return references.all(kind).stream()
         .filter(other -> other.namespace().equals(store.object().namespace()));

@@ -26,22 +26,24 @@ public final class MissingPriorityClassDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
-      List<Workload> all =
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
+      List<Workload> workloads =
           objects.objects().stream()
               .flatMap(object -> references.workload(object).stream())
               .toList();
-      Optional<Workload> ranked =
-          all.stream().filter(one -> hasPriority(one) && !one.keepsState()).findFirst();
-      for (Workload store : all) {
-        if (ranked.isPresent()
+      Optional<Workload> prioritized =
+          workloads.stream()
+              .filter(workload -> hasPriority(workload) && !workload.keepsState())
+              .findFirst();
+      for (Workload store : workloads) {
+        if (prioritized.isPresent()
             && !store.isJob()
             && store.keepsState()
             && priority(store).isEmpty()) {
           ObservedValue<String> observed =
               ObservedValue.stated(
-                  Attributes.OUTRANKED_BY, ranked.get().name(), store.object().at());
-          out.stated(new AttributeSeen(store.name(), observed), observed.at());
+                  Attributes.OUTRANKED_BY, prioritized.get().name(), store.object().at());
+          unitSink.stated(new AttributeSeen(store.name(), observed), observed.at());
         }
       }
     }
@@ -50,6 +52,7 @@ public final class MissingPriorityClassDetector implements Detector {
   /** Agents on every node, and the classes of the system itself, rank above all on purpose. */
   private static boolean hasPriority(Workload workload) {
     return !workload.object().kind().equals("DaemonSet")
+        // A class with "low" in its name is probably meant to rank below the default.
         && priority(workload).filter(name -> !name.matches("system-.*|.*low.*")).isPresent();
   }
 

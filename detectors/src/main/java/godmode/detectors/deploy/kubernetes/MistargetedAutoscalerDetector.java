@@ -22,7 +22,7 @@ import java.util.TreeSet;
 @AutoService(Detector.class)
 public final class MistargetedAutoscalerDetector implements Detector {
   /** A shorter common prefix may be a coincidence. */
-  private static final int LETTERS_MIN = 3;
+  private static final int MIN_NAME_LENGTH = 3;
 
   @Override
   public String id() {
@@ -34,55 +34,59 @@ public final class MistargetedAutoscalerDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         if (Autoscaler.KINDS.contains(object.kind())) {
-          target(new Autoscaler(object), references, out);
+          reportMismatch(new Autoscaler(object), references, unitSink);
         }
       }
     }
   }
 
-  private static void target(
-      Autoscaler scaler, ObjectReferenceResolver references, EvidenceSink.Scoped out) {
-    Optional<ConfigNode> name = scaler.targetName();
-    String target = name.flatMap(ConfigNode::text).orElse("");
+  private static void reportMismatch(
+      Autoscaler scaler, ObjectReferenceResolver references, EvidenceSink.Scoped unitSink) {
+    Optional<ConfigNode> targetNode = scaler.targetName();
+    String target = targetNode.flatMap(ConfigNode::text).orElse("");
     List<KubernetesObject> targets = references.everywhere(scaler.targetKind());
-    if (target.length() < LETTERS_MIN
+    // A target with a placeholder is unknown, and one that exists is correct.
+    if (target.length() < MIN_NAME_LENGTH
         || target.contains("$")
         || targets.stream().anyMatch(object -> object.hasName(target))) {
       return;
     }
     nearest(target, targets)
         .ifPresent(
-            near ->
-                out.stated(
+            similarName ->
+                unitSink.stated(
                     new AttributeSeen(
-                        near,
+                        similarName,
                         ObservedValue.stated(
                             Attributes.MISMATCHED_AUTOSCALER_TARGET,
                             target,
-                            name.orElseThrow().place())),
-                    name.orElseThrow().place()));
+                            targetNode.orElseThrow().place())),
+                    targetNode.orElseThrow().place()));
   }
 
-  /** The only name that starts with the target, or that the target starts with. */
+  /**
+   * Returns the name that starts with the target, or that the target starts with, and is closest to
+   * it in length; empty on a tie.
+   */
   private static Optional<String> nearest(String target, List<KubernetesObject> targets) {
-    TreeSet<String> near = new TreeSet<>();
-    int least = Integer.MAX_VALUE;
+    TreeSet<String> closestNames = new TreeSet<>();
+    int smallestDifference = Integer.MAX_VALUE;
     for (KubernetesObject object : targets) {
       String name = object.name();
-      boolean alike =
-          name.length() >= LETTERS_MIN && (name.startsWith(target) || target.startsWith(name));
-      int apart = Math.abs(name.length() - target.length());
-      if (alike && apart <= least) {
-        if (apart < least) {
-          near.clear();
+      boolean sharesPrefix =
+          name.length() >= MIN_NAME_LENGTH && (name.startsWith(target) || target.startsWith(name));
+      int lengthDifference = Math.abs(name.length() - target.length());
+      if (sharesPrefix && lengthDifference <= smallestDifference) {
+        if (lengthDifference < smallestDifference) {
+          closestNames.clear();
         }
-        least = apart;
-        near.add(name);
+        smallestDifference = lengthDifference;
+        closestNames.add(name);
       }
     }
-    return near.size() == 1 ? Optional.of(near.first()) : Optional.empty();
+    return closestNames.size() == 1 ? Optional.of(closestNames.first()) : Optional.empty();
   }
 }

@@ -26,31 +26,32 @@ public final class NonProductionManifestDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
-      List<ObjectPurpose> all =
+      List<ObjectPurpose> purposes =
           objects.objects().stream()
               .map(object -> new ObjectPurpose(object, setup(object, repository)))
               .toList();
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
-      boolean isWhole =
-          !all.isEmpty()
-              && all.stream().allMatch(meant -> meant.setup().isPresent())
-              && all.stream()
-                      .map(meant -> meant.setup().map(NonProductionPurpose::environment))
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
+      // If all objects have the same purpose, one claim about the whole unit is enough.
+      boolean appliesToWholeUnit =
+          !purposes.isEmpty()
+              && purposes.stream().allMatch(entry -> entry.setup().isPresent())
+              && purposes.stream()
+                      .map(entry -> entry.setup().map(NonProductionPurpose::environment))
                       .distinct()
                       .count()
                   == 1;
-      for (ObjectPurpose meant : isWhole ? all.subList(0, 1) : all) {
-        meant
+      for (ObjectPurpose entry : appliesToWholeUnit ? purposes.subList(0, 1) : purposes) {
+        entry
             .setup()
             .ifPresent(
                 setup ->
-                    out.inferred(
+                    unitSink.inferred(
                         setup.about(
-                            isWhole
+                            appliesToWholeUnit
                                 ? Optional.empty()
                                 : Optional.of(
                                     OperatorStoreNames.of(
-                                        meant.object(),
+                                        entry.object(),
                                         ObjectReferenceResolver.around(
                                             objects, repository, catalog),
                                         catalog))),

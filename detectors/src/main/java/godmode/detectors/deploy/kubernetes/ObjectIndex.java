@@ -21,10 +21,11 @@ final class ObjectIndex {
   private final Map<String, List<KubernetesObject>> byName = new HashMap<>();
   private final Map<String, List<KubernetesObject>> byKind = new HashMap<>();
   private final List<Workload> workloads = new ArrayList<>();
-  private final Map<Map.Entry<String, String>, List<Workload>> byLabel = new HashMap<>();
+  private final Map<Map.Entry<String, String>, List<Workload>> workloadsByLabel = new HashMap<>();
 
   /** Each selector is indexed by one of its labels, which every match must have. */
-  private final Map<Map.Entry<String, String>, List<ServiceSelector>> services = new HashMap<>();
+  private final Map<Map.Entry<String, String>, List<ServiceSelector>> servicesByLabel =
+      new HashMap<>();
 
   private final Map<String, KubernetesObject> byOperatedService = new HashMap<>();
   private final List<KubernetesObject> withSecrets = new ArrayList<>();
@@ -44,7 +45,7 @@ final class ObjectIndex {
         ServiceSelector service = ServiceSelector.of(object);
         service.fixedLabels().entrySet().stream()
             .min(Map.Entry.comparingByKey())
-            .ifPresent(label -> listed(services, label).add(service));
+            .ifPresent(label -> entriesFor(servicesByLabel, label).add(service));
       }
       namespaces.add(object.namespace());
       if (OperatorProfile.of(object)
@@ -68,16 +69,19 @@ final class ObjectIndex {
 
   private void add(Workload workload) {
     workloads.add(workload);
-    for (String map : workload.importedConfigMaps()) {
-      byImportedConfigMap.computeIfAbsent(map, unused -> new ArrayList<>()).add(workload);
+    for (String configMap : workload.importedConfigMaps()) {
+      byImportedConfigMap.computeIfAbsent(configMap, unused -> new ArrayList<>()).add(workload);
     }
-    workload.labels().entrySet().forEach(label -> listed(byLabel, label).add(workload));
+    workload
+        .labels()
+        .entrySet()
+        .forEach(label -> entriesFor(workloadsByLabel, label).add(workload));
   }
 
-  private static <T> List<T> listed(
+  private static <T> List<T> entriesFor(
       Map<Map.Entry<String, String>, List<T>> index, Map.Entry<String, String> label) {
     return index.computeIfAbsent(
-        Map.entry(label.getKey(), label.getValue()), k -> new ArrayList<>());
+        Map.entry(label.getKey(), label.getValue()), unused -> new ArrayList<>());
   }
 
   /** One environment of a repository. */
@@ -85,24 +89,29 @@ final class ObjectIndex {
 
   /** All objects of one environment, whatever unit they are in. */
   static ObjectIndex of(Environment environment, ParsedRepository repository, Workloads workloads) {
-    return repository.derived(EnvironmentIndex.class, () -> worlds(repository, workloads)).stream()
-        .filter(world -> world.environment().equals(environment))
+    return repository
+        .derived(EnvironmentIndex.class, () -> indexEnvironments(repository, workloads))
+        .stream()
+        .filter(entry -> entry.environment().equals(environment))
         .map(EnvironmentIndex::index)
         .findFirst()
         .orElseGet(() -> new ObjectIndex(List.of(), workloads));
   }
 
-  private static List<EnvironmentIndex> worlds(ParsedRepository repository, Workloads workloads) {
-    Map<Environment, List<KubernetesObject>> objects = new TreeMap<>();
+  private static List<EnvironmentIndex> indexEnvironments(
+      ParsedRepository repository, Workloads workloads) {
+    Map<Environment, List<KubernetesObject>> objectsByEnvironment = new TreeMap<>();
     for (KubernetesObjects unit : repository.of(KubernetesObjects.class)) {
-      objects
+      objectsByEnvironment
           .computeIfAbsent(unit.environment(), unused -> new ArrayList<>())
           .addAll(unit.objects());
     }
-    List<EnvironmentIndex> worlds = new ArrayList<>();
-    objects.forEach(
-        (where, own) -> worlds.add(new EnvironmentIndex(where, new ObjectIndex(own, workloads))));
-    return worlds;
+    List<EnvironmentIndex> indexes = new ArrayList<>();
+    objectsByEnvironment.forEach(
+        (environment, environmentObjects) ->
+            indexes.add(
+                new EnvironmentIndex(environment, new ObjectIndex(environmentObjects, workloads))));
+    return indexes;
   }
 
   /** The objects that files call by a name, in the order of the files. */
@@ -129,7 +138,8 @@ final class ObjectIndex {
   /** The workloads whose pods a Service sends requests to. */
   List<Workload> pickedBy(ServiceSelector service) {
     return service.fixedLabels().entrySet().stream()
-        .map(label -> byLabel.getOrDefault(label, List.of()))
+        .map(label -> workloadsByLabel.getOrDefault(label, List.of()))
+        // Every match has all the labels, so it is enough to search the shortest of their lists.
         .min(Comparator.comparing(List::size))
         .orElse(List.of())
         .stream()
@@ -140,7 +150,7 @@ final class ObjectIndex {
   /** The Services that send requests to the pods of a workload. */
   Stream<ServiceSelector> picking(Workload workload) {
     return workload.labels().entrySet().stream()
-        .flatMap(label -> services.getOrDefault(label, List.of()).stream())
+        .flatMap(label -> servicesByLabel.getOrDefault(label, List.of()).stream())
         .filter(service -> service.picks(workload));
   }
 

@@ -25,19 +25,28 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Resolves references from one unit: first among its own objects, then in its environment, then in
- * the default environment, on which overlays and variants build.
+ * Resolves references from one unit (a chart, a kustomization or a folder of manifests): first
+ * among its own objects, then in its environment, then in the default environment, on which
+ * overlays and variants build.
  */
 final class ObjectReferenceResolver {
   /** Kinds that a pod can only use in its own namespace. */
-  private static final Set<String> LOCAL = Set.of("ConfigMap", "Secret", "PersistentVolumeClaim");
+  private static final Set<String> NAMESPACE_LOCAL_KINDS =
+      Set.of("ConfigMap", "Secret", "PersistentVolumeClaim");
+
+  private static final int UNIT_SCOPE = 0;
+  private static final int ENVIRONMENT_SCOPE = 1;
 
   private final String namespace;
+
+  /** The objects of the unit, of its environment and of the default environment, in this order. */
   private final List<ObjectIndex> scopes;
+
   private final Function<String, List<ExternalChart>> chartsNamed;
 
   private final Workloads workloads;
-  private final IdentityHashMap<ConfigNode, List<RawSetting>> settings = new IdentityHashMap<>();
+  private final IdentityHashMap<ConfigNode, List<RawSetting>> settingsByContainer =
+      new IdentityHashMap<>();
 
   private ObjectReferenceResolver(
       String namespace,
@@ -56,24 +65,26 @@ final class ObjectReferenceResolver {
   static ObjectReferenceResolver around(
       KubernetesObjects objects, ParsedRepository repository, TechnologyLookup catalog) {
     Workloads workloads = Workloads.of(repository, catalog);
-    Known known =
+    Known resolvers =
         repository
             .derived(
                 Known.class,
                 () -> List.of(new Known(Collections.synchronizedMap(new IdentityHashMap<>()))))
             .get(0);
-    return known.byUnit().computeIfAbsent(objects, unused -> find(objects, repository, workloads));
+    return resolvers
+        .byUnit()
+        .computeIfAbsent(objects, unused -> find(objects, repository, workloads));
   }
 
   private static ObjectReferenceResolver find(
       KubernetesObjects objects, ParsedRepository repository, Workloads workloads) {
-    ObjectIndex here = ObjectIndex.of(objects.environment(), repository, workloads);
-    ObjectIndex standard = ObjectIndex.of(Environment.DEFAULT, repository, workloads);
+    ObjectIndex environmentIndex = ObjectIndex.of(objects.environment(), repository, workloads);
+    ObjectIndex defaultIndex = ObjectIndex.of(Environment.DEFAULT, repository, workloads);
     ExternalChartIndex charts =
         repository.shared(ExternalChartIndex.class, ExternalChartIndex::new);
     return new ObjectReferenceResolver(
         objects.namespace().orElse(""),
-        List.of(new ObjectIndex(objects.objects(), workloads), here, standard),
+        List.of(new ObjectIndex(objects.objects(), workloads), environmentIndex, defaultIndex),
         name -> charts.named(name, objects.environment()),
         workloads);
   }
@@ -85,12 +96,14 @@ final class ObjectReferenceResolver {
 
   /** The workloads of this unit that keep running, in the order of the files. */
   List<Workload> servers() {
-    return scopes.get(0).workloads().stream().filter(workload -> !workload.isJob()).toList();
+    return scopes.get(UNIT_SCOPE).workloads().stream()
+        .filter(workload -> !workload.isJob())
+        .toList();
   }
 
   /** All settings of a workload's container, read once, highest precedence first. */
   synchronized List<RawSetting> settings(Workload workload) {
-    return settings.computeIfAbsent(
+    return settingsByContainer.computeIfAbsent(
         workload.container(), unused -> List.copyOf(MainContainerSettings.all(workload, this)));
   }
 
@@ -98,22 +111,25 @@ final class ObjectReferenceResolver {
   Optional<KubernetesObject> find(String kind, String name) {
     return named(name).stream()
         .filter(object -> object.kind().equals(kind))
-        .filter(object -> !LOCAL.contains(kind) || isOwn(object) || isIn(namespace, object))
+        .filter(
+            object ->
+                !NAMESPACE_LOCAL_KINDS.contains(kind) || isOwn(object) || isIn(namespace, object))
         .findFirst();
   }
 
   /** The objects of that name, the nearest first, and those of other namespaces last. */
   private List<KubernetesObject> named(String name) {
-    List<KubernetesObject> found = new ArrayList<>();
-    scopes.forEach(index -> found.addAll(index.named(name)));
-    found.sort(Comparator.comparing(object -> !isIn(namespace, object)));
-    return found;
+    List<KubernetesObject> objects = new ArrayList<>();
+    scopes.forEach(index -> objects.addAll(index.named(name)));
+    objects.sort(Comparator.comparing(object -> !isIn(namespace, object)));
+    return objects;
   }
 
   private boolean isOwn(KubernetesObject object) {
-    return scopes.get(0).named(object.name()).contains(object);
+    return scopes.get(UNIT_SCOPE).named(object.name()).contains(object);
   }
 
+  /** Whether an object may be in a namespace. One that is not stated may be any. */
   private static boolean isIn(String namespace, KubernetesObject object) {
     return namespace.isEmpty()
         || object.namespace().isEmpty()
@@ -123,30 +139,32 @@ final class ObjectReferenceResolver {
   /** The namespace that a host names after the name of its Service. */
   Optional<String> namespace(String host) {
     List<String> labels = List.of(host.split("\\.", -1));
-    int at = labels.contains("svc") ? labels.indexOf("svc") - 1 : labels.indexOf(name(host)) + 1;
-    return at > 0 && at < labels.size()
-        ? Optional.of(labels.get(at)).filter(it -> it.matches("[\\w-]+"))
+    // The namespace precedes "svc", as in db.shop.svc, or else follows the Service, as in db.shop.
+    int namespaceIndex =
+        labels.contains("svc") ? labels.indexOf("svc") - 1 : labels.indexOf(name(host)) + 1;
+    return namespaceIndex > 0 && namespaceIndex < labels.size()
+        ? Optional.of(labels.get(namespaceIndex)).filter(it -> it.matches("[\\w-]+"))
         : Optional.empty();
   }
 
   /** Resolves names as they are meant in another namespace. */
-  ObjectReferenceResolver in(String other) {
-    return new ObjectReferenceResolver(other, scopes, chartsNamed, workloads);
+  ObjectReferenceResolver in(String otherNamespace) {
+    return new ObjectReferenceResolver(otherNamespace, scopes, chartsNamed, workloads);
   }
 
   /** All objects of a kind in this unit and environment. */
   List<KubernetesObject> all(String kind) {
-    return scopes.get(1).ofKind(kind);
+    return scopes.get(ENVIRONMENT_SCOPE).ofKind(kind);
   }
 
   /** The workloads of this environment that take all entries of a ConfigMap as variables. */
   List<Workload> importing(String configMap) {
-    return scopes.get(1).importing(configMap);
+    return scopes.get(ENVIRONMENT_SCOPE).importing(configMap);
   }
 
   /** All workloads of this environment. */
   List<Workload> workloads() {
-    return scopes.get(1).workloads();
+    return scopes.get(ENVIRONMENT_SCOPE).workloads();
   }
 
   /** All objects of a kind in this environment and in the default one, which others build on. */
@@ -175,10 +193,10 @@ final class ObjectReferenceResolver {
   /** Whether a Service of the workload has this port, so that an address with it may be its own. */
   boolean exposes(Workload workload, String port) {
     return scopes
-        .get(1)
+        .get(ENVIRONMENT_SCOPE)
         .picking(workload)
         .flatMap(service -> OperatorNodePools.in(service.object().root(), "spec.ports").stream())
-        .anyMatch(one -> one.text("port").filter(port::equals).isPresent());
+        .anyMatch(servicePort -> servicePort.text("port").filter(port::equals).isPresent());
   }
 
   /** Whether a Service sends requests to the pods of a workload. */
@@ -189,11 +207,12 @@ final class ObjectReferenceResolver {
             .flatMap(object -> workload(object).stream())
             .toList();
     return namesakes.stream()
-        .flatMap(scopes.get(1)::picking)
+        .flatMap(scopes.get(ENVIRONMENT_SCOPE)::picking)
         .filter(service -> service.object().root().get("spec.ports").isPresent())
         .anyMatch(
             service ->
-                selected(service).stream().anyMatch(one -> one.name().equals(workload.name())));
+                selected(service).stream()
+                    .anyMatch(selectedWorkload -> selectedWorkload.name().equals(workload.name())));
   }
 
   /** What a Service selects in the nearest scope in which it selects anything, sorted by name. */
@@ -201,8 +220,8 @@ final class ObjectReferenceResolver {
     for (ObjectIndex index : scopes) {
       Map<String, Workload> selected = new TreeMap<>();
       index.pickedBy(service).stream()
-          .filter(one -> isIn(service.object().namespace(), one.object()))
-          .forEach(one -> selected.putIfAbsent(one.name(), one));
+          .filter(workload -> isIn(service.object().namespace(), workload.object()))
+          .forEach(workload -> selected.putIfAbsent(workload.name(), workload));
       if (!selected.isEmpty()) {
         return List.copyOf(selected.values());
       }
@@ -221,10 +240,10 @@ final class ObjectReferenceResolver {
   }
 
   /** The Service that a host names: in the namespace that follows its name, or else in this one. */
-  Optional<KubernetesObject> service(String host, String ofCaller) {
-    String meant = namespace(host).orElse(ofCaller);
+  Optional<KubernetesObject> service(String host, String callerNamespace) {
+    String serviceNamespace = namespace(host).orElse(callerNamespace);
     return named(name(host)).stream()
-        .filter(object -> object.kind().equals("Service") && isIn(meant, object))
+        .filter(object -> object.kind().equals("Service") && isIn(serviceNamespace, object))
         .findFirst();
   }
 
@@ -232,7 +251,7 @@ final class ObjectReferenceResolver {
   boolean knows(String name) {
     return find("Service", name).isPresent()
         || workload(name).isPresent()
-        || isAbsent(name)
+        || isFromExternalChart(name)
         || operated(name).isPresent();
   }
 
@@ -248,13 +267,14 @@ final class ObjectReferenceResolver {
     if (labels.length < 2) {
       return host;
     }
-    boolean internal = host.contains(".svc.") || host.endsWith(".svc");
-    boolean pod = labels[0].matches(".+-\\d+") && !knows(labels[0]) && knows(labels[1]);
-    if (pod) {
+    boolean isClusterHost = host.contains(".svc.") || host.endsWith(".svc");
+    // In db-0.db, the first label is a pod and the second its headless Service.
+    boolean isPodHost = labels[0].matches(".+-\\d+") && !knows(labels[0]) && knows(labels[1]);
+    if (isPodHost) {
       return labels[1];
     }
-    boolean namespaced = labels.length == 2 && knows(labels[0]) && isNamespace(labels[1]);
-    return internal || namespaced ? labels[0] : host;
+    boolean isNamespaced = labels.length == 2 && knows(labels[0]) && isNamespace(labels[1]);
+    return isClusterHost || isNamespaced ? labels[0] : host;
   }
 
   private boolean isNamespace(String label) {
@@ -267,7 +287,7 @@ final class ObjectReferenceResolver {
   }
 
   /** Whether a chart that is not in the repository deploys something of that name. */
-  private boolean isAbsent(String name) {
+  private boolean isFromExternalChart(String name) {
     return !chartsNamed.apply(name).isEmpty();
   }
 
@@ -304,9 +324,10 @@ final class ObjectReferenceResolver {
           .map(profile -> profile.services(resource.get().name()).get(name))
           .orElse(ClientFailover.Endpoint.UNKNOWN);
     }
+    // The host has a pod before the Service's name, or an ordinal after it, as in db-0.db.
     boolean isOnePod =
         !host.startsWith(name) || host.substring(name.length()).matches("-\\d+(\\..*)?");
-    boolean isOfChart =
+    boolean isChartServiceForAnyMember =
         chartsNamed.apply(name).stream()
             .flatMap(chart -> ChartServer.of(chart, catalog).stream())
             .anyMatch(server -> server.selectsAnyMember(name));
@@ -314,12 +335,13 @@ final class ObjectReferenceResolver {
     if (service.filter(ServiceSelector::selectsPrimary).isPresent()) {
       return ClientFailover.Endpoint.PRIMARY;
     }
-    int pods =
+    int podCount =
         allBehind(name).stream()
             .mapToInt(workload -> workload.replicas().map(ObservedValue::value).orElse(0))
             .sum();
     boolean isPinned = service.filter(ServiceSelector::selectsOnePod).isPresent();
-    if (!isOfChart && pods < 2) {
+    // With fewer than two known pods, nothing shows that there are members to choose from.
+    if (!isChartServiceForAnyMember && podCount < 2) {
       return ClientFailover.Endpoint.UNKNOWN;
     }
     return isOnePod || isPinned
@@ -329,13 +351,13 @@ final class ObjectReferenceResolver {
 
   /** What runs behind a name. */
   Optional<Technology> technology(String name, TechnologyLookup catalog) {
-    Optional<Technology> outside =
+    Optional<Technology> chartTechnology =
         chartsNamed.apply(name).stream()
             .flatMap(chart -> ChartServer.of(chart, catalog).stream())
             .map(ChartServer::technology)
             .findFirst();
-    return outside.isPresent()
-        ? outside
+    return chartTechnology.isPresent()
+        ? chartTechnology
         : target(name)
             .flatMap(Workload::technology)
             .or(

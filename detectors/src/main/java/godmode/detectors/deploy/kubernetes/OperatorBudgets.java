@@ -17,12 +17,14 @@ import java.util.Optional;
  * PodDisruptionBudget in the files, or the one that the operator creates.
  */
 final class OperatorBudgets {
+
+  /** The limit that allows all pods to be evicted, which means that there is no budget. */
   private static final String ALL = "all";
 
   /**
    * A budget, which is equal for all groups that it covers.
    *
-   * @param limit a number, a percentage, or a word of the table
+   * @param limit a number, a percentage, or one of {@code all}, {@code half} and {@code majority}
    * @param covers tells apart the budgets that an operator creates for different groups
    */
   private record Budget(Attribute<Integer> attribute, ObservedValue<String> limit, String covers) {}
@@ -30,6 +32,8 @@ final class OperatorBudgets {
   private final OperatorProfile profile;
   private final ObjectReferenceResolver references;
   private final List<OperatorPodGroup> groups;
+
+  /** The budget of the group at the same index; empty if it is unknown. */
   private final List<Optional<Budget>> budgets;
 
   OperatorBudgets(
@@ -56,29 +60,37 @@ final class OperatorBudgets {
   }
 
   private Optional<ObservedValue<?>> limit(List<OperatorPodGroup> selected) {
-    Map<Budget, Optional<Integer>> covered = new LinkedHashMap<>();
-    Map<Budget, Optional<Integer>> own = new LinkedHashMap<>();
+    Map<Budget, Optional<Integer>> coveredPodsByBudget = new LinkedHashMap<>();
+    Map<Budget, Optional<Integer>> selectedPodsByBudget = new LinkedHashMap<>();
     for (int i = 0; i < groups.size(); i++) {
       OperatorPodGroup group = groups.get(i);
       Optional<Budget> budget = budgets.get(i);
-      budget.ifPresent(it -> covered.merge(it, group.size(), OperatorBudgets::sum));
+      budget.ifPresent(it -> coveredPodsByBudget.merge(it, group.size(), OperatorBudgets::sum));
       if (selected.contains(group)) {
         if (budget.isEmpty()) {
           return Optional.empty();
         }
-        own.merge(budget.get(), group.size(), OperatorBudgets::sum);
+        selectedPodsByBudget.merge(budget.get(), group.size(), OperatorBudgets::sum);
       }
     }
-    Budget first = own.keySet().iterator().next();
-    if (own.size() == 1 && Objects.equals(own.get(first), covered.get(first))) {
-      return amount(first, covered.getOrDefault(first, Optional.empty()))
+    Budget first = selectedPodsByBudget.keySet().iterator().next();
+    // A budget that covers exactly the selected pods is reported as written. Otherwise the
+    // evictions that each budget allows add up.
+    if (selectedPodsByBudget.size() == 1
+        && Objects.equals(selectedPodsByBudget.get(first), coveredPodsByBudget.get(first))) {
+      return amount(first, coveredPodsByBudget.getOrDefault(first, Optional.empty()))
           .map(amount -> fact(first.attribute(), amount, first));
     }
     Optional<Integer> evicted = Optional.of(0);
-    for (Map.Entry<Budget, Optional<Integer>> entry : own.entrySet()) {
+    for (Map.Entry<Budget, Optional<Integer>> entry : selectedPodsByBudget.entrySet()) {
       Optional<Integer> allowed =
-          evictions(entry.getKey(), covered.getOrDefault(entry.getKey(), Optional.empty()));
-      evicted = sum(evicted, allowed.map(n -> Math.min(n, entry.getValue().orElse(n))));
+          evictions(
+              entry.getKey(), coveredPodsByBudget.getOrDefault(entry.getKey(), Optional.empty()));
+      evicted =
+          sum(
+              evicted,
+              allowed.map(
+                  allowedCount -> Math.min(allowedCount, entry.getValue().orElse(allowedCount))));
     }
     return evicted.map(amount -> fact(Attributes.MAX_UNAVAILABLE, amount, first));
   }
@@ -92,7 +104,8 @@ final class OperatorBudgets {
     Optional<Integer> amount = amount(budget, pods);
     return budget.attribute().equals(Attributes.MAX_UNAVAILABLE)
         ? amount
-        : amount.flatMap(least -> pods.map(n -> Math.max(0, n - least)));
+        : amount.flatMap(
+            minAvailable -> pods.map(podCount -> Math.max(0, podCount - minAvailable)));
   }
 
   private static Optional<Integer> amount(Budget budget, Optional<Integer> pods) {
@@ -104,30 +117,33 @@ final class OperatorBudgets {
     };
   }
 
-  private static Optional<Integer> sum(Optional<Integer> one, Optional<Integer> other) {
-    return one.flatMap(n -> other.map(more -> n + more));
+  private static Optional<Integer> sum(Optional<Integer> first, Optional<Integer> second) {
+    return first.flatMap(count -> second.map(otherCount -> count + otherCount));
   }
 
   private Optional<Budget> budgetOf(OperatorPodGroup group) {
-    Optional<Budget> written =
+    Optional<Budget> budgetInResource =
         group
             .first(profile.texts("budget"))
             .filter(unused -> profile.texts("budget-if").stream().allMatch(group::meets))
-            .flatMap(OperatorBudgets::in);
-    if (written.isPresent()) {
-      return written;
+            .flatMap(OperatorBudgets::budgetIn);
+    if (budgetInResource.isPresent()) {
+      return budgetInResource;
     }
     PodLabels labels = new OperatorPodPlacement(group, profile).labels();
     boolean mayBeSelected = false;
-    for (KubernetesObject separate : references.all("PodDisruptionBudget")) {
-      Match match = selects(separate, group, labels);
+    for (KubernetesObject budgetObject : references.all("PodDisruptionBudget")) {
+      Match match = selects(budgetObject, group, labels);
       if (match == Match.YES) {
-        return separate.root().at("spec").flatMap(OperatorBudgets::in);
+        return budgetObject.root().at("spec").flatMap(OperatorBudgets::budgetIn);
       }
       mayBeSelected |= match == Match.UNKNOWN;
     }
-    Optional<Budget> standard = standard(group);
-    return mayBeSelected ? standard.filter(it -> !it.limit().value().equals(ALL)) : standard;
+    Optional<Budget> operatorDefault = defaultBudget(group);
+    // If a budget in the files may select the pods, "no budget" cannot be claimed.
+    return mayBeSelected
+        ? operatorDefault.filter(it -> !it.limit().value().equals(ALL))
+        : operatorDefault;
   }
 
   private Match selects(KubernetesObject budget, OperatorPodGroup group, PodLabels labels) {
@@ -146,7 +162,7 @@ final class OperatorBudgets {
     return isAmbiguous ? match.and(Match.UNKNOWN) : match;
   }
 
-  private Optional<Budget> standard(OperatorPodGroup group) {
+  private Optional<Budget> defaultBudget(OperatorPodGroup group) {
     String covers = profile.has("one-budget") ? group.part() : String.valueOf(group.parent());
     for (ConfigNode.Entry rule : profile.facts("default-budget")) {
       Optional<ObservedValue<String>> limit = group.choose(rule);
@@ -167,11 +183,12 @@ final class OperatorBudgets {
       ObservedValue<String> limit, ConfigNode.Entry rule) {
     boolean isWritten =
         rule.value().entries().stream()
+            // In the profile, "$path" stands for the value at that path of the resource.
             .anyMatch(branch -> branch.value().written().equals("$" + limit.key()));
     return isWritten ? limit : limit.asDefault();
   }
 
-  private static Optional<Budget> in(ConfigNode spec) {
+  private static Optional<Budget> budgetIn(ConfigNode spec) {
     return written(spec, "maxUnavailable", Attributes.MAX_UNAVAILABLE)
         .or(() -> written(spec, "minAvailable", Attributes.MIN_AVAILABLE));
   }

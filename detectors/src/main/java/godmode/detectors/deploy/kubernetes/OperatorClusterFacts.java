@@ -40,6 +40,7 @@ record OperatorClusterFacts(
     List<OperatorPodGroup> voters = groups.stream().filter(OperatorPodGroup::votes).toList();
     facts.addAll(combined(groups, OperatorPodGroup::holdsData, budgets));
     racksInOwnZones(members).ifPresent(facts::add);
+    // Voters get facts of their own only if they differ from the members that hold data.
     if (!voters.isEmpty() && !voters.equals(members)) {
       if (members.stream().noneMatch(OperatorPodGroup::votes)) {
         facts.add(
@@ -50,8 +51,9 @@ record OperatorClusterFacts(
           .forEach(fact -> facts.add(GroupPlacement.ofVoters(fact)));
     }
     if (facts.stream().noneMatch(OperatorClusterFacts::mentionsZones)) {
-      Set<Attribute<?>> spread = Set.of(Attributes.ZONE_SPREAD, Attributes.ZONE_SPREAD.ofVoters());
-      facts.removeIf(fact -> spread.contains(fact.attribute()));
+      Set<Attribute<?>> zoneSpreadAttributes =
+          Set.of(Attributes.ZONE_SPREAD, Attributes.ZONE_SPREAD.ofVoters());
+      facts.removeIf(fact -> zoneSpreadAttributes.contains(fact.attribute()));
     }
     return facts;
   }
@@ -63,33 +65,39 @@ record OperatorClusterFacts(
 
   /** The facts of some of the groups as a whole. */
   private List<ObservedValue<?>> combined(
-      List<OperatorPodGroup> all, Predicate<OperatorPodGroup> isMeant, OperatorBudgets budgets) {
-    List<OperatorPodGroup> meant = all.stream().filter(isMeant).toList();
-    if (meant.isEmpty()) {
+      List<OperatorPodGroup> allGroups,
+      Predicate<OperatorPodGroup> isSelected,
+      OperatorBudgets budgets) {
+    List<OperatorPodGroup> selectedGroups = allGroups.stream().filter(isSelected).toList();
+    if (selectedGroups.isEmpty()) {
       return List.of();
     }
-    List<Group> groups = meant.stream().map(this::factsOf).toList();
+    List<Group> groups = selectedGroups.stream().map(this::factsOf).toList();
     List<ObservedValue<?>> facts = new ArrayList<>();
     Set<Attribute<?>> attributes = new LinkedHashSet<>();
     groups.forEach(group -> attributes.addAll(group.facts().keySet()));
     attributes.remove(Attributes.MEMBERS);
     // Each independent group has data of its own, so the worst one decides, not their sum.
-    boolean isSum =
+    boolean combinesPlacement =
         !profile.has("independent-groups")
-            || meant.stream().filter(OperatorPodGroup::holdsData).count() < 2;
-    if (isSum) {
+            || selectedGroups.stream().filter(OperatorPodGroup::holdsData).count() < 2;
+    if (combinesPlacement) {
       attributes.removeAll(GroupPlacement.ATTRIBUTES);
     }
     attributes.forEach(attribute -> weakest(attribute, groups).ifPresent(facts::add));
-    if (isSum) {
-      List<Group> others = all.stream().filter(isMeant.negate()).map(this::factsOf).toList();
+    if (combinesPlacement) {
+      List<Group> others =
+          allGroups.stream().filter(isSelected.negate()).map(this::factsOf).toList();
       facts.addAll(0, GroupPlacement.combine(groups, others));
     }
-    facts.add(budgets.of(meant));
+    facts.add(budgets.of(selectedGroups));
     return facts;
   }
 
-  /** The least value if all groups have one; what makes a fact of any group unknown. */
+  /**
+   * Returns the least value if all groups have one. A doubt, which makes a fact unknown, counts
+   * even if only one group has it.
+   */
   @SuppressWarnings("unchecked") // The values of one attribute have one comparable type.
   private static Optional<ObservedValue<?>> weakest(Attribute<?> attribute, List<Group> groups) {
     List<ObservedValue<?>> values =
@@ -104,7 +112,7 @@ record OperatorClusterFacts(
     List<ObservedValue<?>> ofOperator =
         profile.facts("group").stream()
             .flatMap(rule -> group.apply(rule).stream())
-            .<ObservedValue<?>>map(fact -> withClass(fact, group))
+            .<ObservedValue<?>>map(fact -> withStorageClass(fact, group))
             .toList();
     return new Group(new OperatorPodPlacement(group, profile).facts(ofOperator));
   }
@@ -116,6 +124,7 @@ record OperatorClusterFacts(
   private Optional<ObservedValue<?>> racksInOwnZones(List<OperatorPodGroup> members) {
     List<String> racks = profile.texts("racks");
     boolean isOneDatacenter =
+        // The path "." means that the resource itself is the one datacenter.
         racks.contains(".") || members.stream().allMatch(group -> group.parent() == 0);
     if (racks.isEmpty() || members.size() < 2 || !isOneDatacenter) {
       return Optional.empty();
@@ -128,7 +137,7 @@ record OperatorClusterFacts(
         .map(zone -> ObservedValue.stated(Attributes.ZONE_AWARE, true, zone.at()));
   }
 
-  private ObservedValue<?> withClass(ObservedValue<?> fact, OperatorPodGroup group) {
+  private ObservedValue<?> withStorageClass(ObservedValue<?> fact, OperatorPodGroup group) {
     return group
         .first(profile.texts("storage-class"))
         .filter(name -> fact.value().equals(Storage.CLAIM))

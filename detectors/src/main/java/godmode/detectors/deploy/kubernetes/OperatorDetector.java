@@ -23,7 +23,7 @@ import java.util.Set;
 @AutoService(Detector.class)
 public final class OperatorDetector implements Detector {
   /** Resources that describe something inside a cluster, or that run elsewhere. */
-  private static final Set<String> PARTS =
+  private static final Set<String> NON_CLUSTER_KINDS =
       Set.of(
           "Consumer",
           "CouchbaseBucket",
@@ -57,19 +57,20 @@ public final class OperatorDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         if (cluster(object, catalog).isPresent()) {
           String name = OperatorStoreNames.of(object, references, catalog);
           for (ConfigNode hosts : coordinators(object)) {
             AddressParser.in(hosts.written()).stream()
+                // All hosts of the list belong to one ensemble, so the first identifies it.
                 .limit(1)
                 .map(address -> references.name(address.host()))
                 .map(
                     host ->
                         new ConnectionSeen(
                             name, host, ConnectionKind.COORDINATION, "zookeeper", List.of()))
-                .forEach(connection -> out.stated(connection, hosts.place()));
+                .forEach(connection -> unitSink.stated(connection, hosts.place()));
           }
         }
       }
@@ -85,23 +86,28 @@ public final class OperatorDetector implements Detector {
 
   /** What an operator runs for this object; empty if it is no cluster. */
   static Optional<CustomResourceMatch> cluster(KubernetesObject object, TechnologyLookup catalog) {
-    return meant(object, catalog.byResource(object.apiVersion(), object.kind()))
+    return chooseMatch(object, catalog.byResource(object.apiVersion(), object.kind()))
         .filter(match -> isCluster(object, match));
   }
 
-  /** The operator of MariaDB makes a cluster of Galera where it is told to, else replicas. */
-  private static Optional<CustomResourceMatch> meant(
-      KubernetesObject object, List<CustomResourceMatch> all) {
-    boolean galera = object.root().text("spec.galera.enabled").filter("true"::equals).isPresent();
-    return all.stream()
-        .filter(match -> all.size() == 1 || match.technology().id().equals("galera") == galera)
+  /**
+   * The operator of MariaDB creates a Galera cluster if the resource enables it, and otherwise
+   * replicas.
+   */
+  private static Optional<CustomResourceMatch> chooseMatch(
+      KubernetesObject object, List<CustomResourceMatch> matches) {
+    boolean isGalera = object.root().text("spec.galera.enabled").filter("true"::equals).isPresent();
+    return matches.stream()
+        .filter(
+            match -> matches.size() == 1 || match.technology().id().equals("galera") == isGalera)
         .findFirst()
-        .or(() -> all.stream().findFirst());
+        .or(() -> matches.stream().findFirst());
   }
 
   /** Routes and policies are resources, too; only what has members or keeps state runs. */
   private static boolean isCluster(KubernetesObject object, CustomResourceMatch match) {
-    boolean runs = match.resource().members().isPresent() || match.technology().type().keepsState();
-    return runs && !PARTS.contains(object.kind());
+    boolean runsPods =
+        match.resource().members().isPresent() || match.technology().type().keepsState();
+    return runsPods && !NON_CLUSTER_KINDS.contains(object.kind());
   }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * node sets and pools of which only some hold data or vote.
  */
 final class OperatorMemberCounter {
-  private static final Set<String> GROUPED =
+  private static final Set<String> GROUPED_KINDS =
       Set.of(
           "ClickHouseInstallation",
           "ClickHouseKeeperInstallation",
@@ -38,38 +38,41 @@ final class OperatorMemberCounter {
           "VitessCluster");
 
   /** What OpenSearch calls a cluster manager was a master before. */
-  private static final Set<String> MASTERS = Set.of("master", "cluster_manager");
+  private static final Set<String> MASTER_ROLES = Set.of("master", "cluster_manager");
 
-  private static final Set<String> WITH_ROLES =
+  private static final Set<String> KINDS_WITH_ROLES =
       Set.of("Elasticsearch", "OpenSearchCluster", "Kafka");
+
+  /** Tells {@link OperatorNodePools#sum} that a group must state its size. */
+  private static final int NO_DEFAULT = -1;
 
   private OperatorMemberCounter() {}
 
   /** Whether the groups of this kind can be counted. */
   static boolean counts(KubernetesObject object) {
-    return GROUPED.contains(object.kind());
+    return GROUPED_KINDS.contains(object.kind());
   }
 
   /** Members, voters and arbiters, as far as every group has a plain number. */
   static List<ObservedValue<?>> of(KubernetesObject object, KubernetesObjects objects) {
     ConfigNode spec = object.root().at("spec").orElse(object.root());
     return switch (object.kind()) {
-      case "Elasticsearch" -> search(OperatorNodePools.in(spec, "nodeSets"), "count");
-      case "OpenSearchCluster" -> search(OperatorNodePools.in(spec, "nodePools"), "replicas");
+      case "Elasticsearch" -> searchNodes(OperatorNodePools.in(spec, "nodeSets"), "count");
+      case "OpenSearchCluster" -> searchNodes(OperatorNodePools.in(spec, "nodePools"), "replicas");
       case "K8ssandraCluster" ->
           OperatorNodePools.list(
               OperatorNodePools.sum(
                   Attributes.MEMBERS,
                   OperatorNodePools.in(spec, "cassandra.datacenters"),
                   "size",
-                  -1));
+                  NO_DEFAULT));
       case "ScyllaCluster" ->
           OperatorNodePools.list(
               OperatorNodePools.sum(
                   Attributes.MEMBERS,
                   OperatorNodePools.in(spec, "datacenter.racks"),
                   "members",
-                  -1));
+                  NO_DEFAULT));
       case "ArangoDeployment" ->
           spec.at("mode").filter(mode -> mode.written().equals("Single")).stream()
               .<ObservedValue<?>>map(
@@ -102,7 +105,7 @@ final class OperatorMemberCounter {
       case "Tenant" ->
           OperatorNodePools.list(
               OperatorNodePools.sum(
-                  Attributes.MEMBERS, OperatorNodePools.in(spec, "pools"), "servers", -1));
+                  Attributes.MEMBERS, OperatorNodePools.in(spec, "pools"), "servers", NO_DEFAULT));
       case "TidbCluster" -> ShardedMemberCounter.tidb(spec);
       case "VitessCluster" -> ShardedMemberCounter.vitess(spec);
       default -> List.of();
@@ -111,15 +114,15 @@ final class OperatorMemberCounter {
 
   /** Whether the pods of a group hold data; all do unless the group has roles. */
   static boolean holdsData(KubernetesObject resource, ConfigNode group) {
-    return !WITH_ROLES.contains(resource.kind())
-        || plays(group, role -> role.startsWith("data") || role.equals("broker"));
+    return !KINDS_WITH_ROLES.contains(resource.kind())
+        || hasRole(group, role -> role.startsWith("data") || role.equals("broker"));
   }
 
   /** Whether the roles of a group let it vote. */
   static boolean votes(KubernetesObject resource, ConfigNode group) {
     return resource.kind().equals("Kafka")
-        ? group.at("roles").isPresent() && plays(group, "controller"::equals)
-        : WITH_ROLES.contains(resource.kind()) && plays(group, MASTERS::contains);
+        ? group.at("roles").isPresent() && hasRole(group, "controller"::equals)
+        : KINDS_WITH_ROLES.contains(resource.kind()) && hasRole(group, MASTER_ROLES::contains);
   }
 
   /** The default size of the profile, unless the operator uses the written one. */
@@ -143,51 +146,59 @@ final class OperatorMemberCounter {
         leaders
             .flatMap(OperatorNodePools::number)
             .flatMap(
-                n ->
+                leaderCount ->
                     followers
                         .flatMap(OperatorNodePools::number)
                         .map(
-                            more ->
+                            followerCount ->
                                 ObservedValue.stated(
-                                    Attributes.MEMBERS, n + more, leaders.get().place()))));
+                                    Attributes.MEMBERS,
+                                    leaderCount + followerCount,
+                                    leaders.get().place()))));
   }
 
   private static List<ObservedValue<?>> valkeyCluster(ConfigNode spec) {
-    int copies = 1 + spec.at("replicas").flatMap(OperatorNodePools::number).orElse(0);
+    int membersPerShard = 1 + spec.at("replicas").flatMap(OperatorNodePools::number).orElse(0);
     return OperatorNodePools.list(
         spec.at("shards")
             .flatMap(
                 shards ->
                     OperatorNodePools.number(shards)
                         .map(
-                            n ->
+                            shardCount ->
                                 ObservedValue.stated(
-                                    Attributes.MEMBERS, n * copies, shards.place()))));
+                                    Attributes.MEMBERS,
+                                    shardCount * membersPerShard,
+                                    shards.place()))));
   }
 
   /** Nodes of Elasticsearch have every role unless their configuration names some. */
-  private static List<ObservedValue<?>> search(List<ConfigNode> sets, String count) {
-    Stream<ConfigNode> data =
-        sets.stream().filter(set -> plays(set, role -> role.startsWith("data")));
-    Stream<ConfigNode> masters = sets.stream().filter(set -> plays(set, MASTERS::contains));
+  private static List<ObservedValue<?>> searchNodes(List<ConfigNode> nodeSets, String countField) {
+    Stream<ConfigNode> dataNodes =
+        nodeSets.stream().filter(set -> hasRole(set, role -> role.startsWith("data")));
+    Stream<ConfigNode> masters =
+        nodeSets.stream().filter(set -> hasRole(set, MASTER_ROLES::contains));
     List<ObservedValue<?>> observed = new ArrayList<>();
-    OperatorNodePools.sum(Attributes.MEMBERS, data.toList(), count, -1).ifPresent(observed::add);
-    OperatorNodePools.sum(Attributes.VOTERS, masters.toList(), count, -1).ifPresent(observed::add);
+    OperatorNodePools.sum(Attributes.MEMBERS, dataNodes.toList(), countField, NO_DEFAULT)
+        .ifPresent(observed::add);
+    OperatorNodePools.sum(Attributes.VOTERS, masters.toList(), countField, NO_DEFAULT)
+        .ifPresent(observed::add);
     return observed;
   }
 
-  private static boolean plays(ConfigNode set, Predicate<String> role) {
-    Optional<ConfigNode> config = set.at("config");
+  private static boolean hasRole(ConfigNode nodeSet, Predicate<String> role) {
+    Optional<ConfigNode> config = nodeSet.at("config");
+    // The key may be written with a dot, or as nested mappings.
     Optional<ConfigNode> roles =
         config
-            .flatMap(c -> c.at("node.roles"))
-            .or(() -> config.flatMap(c -> c.get("node.roles")))
-            .or(() -> set.at("roles"));
+            .flatMap(settings -> settings.at("node.roles"))
+            .or(() -> config.flatMap(settings -> settings.get("node.roles")))
+            .or(() -> nodeSet.at("roles"));
     // Before node.roles, each role had a switch that is on by default.
     boolean isSwitchedOff =
         Stream.of("master", "data")
             .filter(role)
-            .flatMap(name -> OperatorPodGroup.select(set, "config.node." + name).stream())
+            .flatMap(name -> OperatorPodGroup.select(nodeSet, "config.node." + name).stream())
             .anyMatch(flag -> flag.written().equals("false"));
     return roles.isEmpty()
         ? !isSwitchedOff
@@ -214,8 +225,10 @@ final class OperatorMemberCounter {
       }
     }
     List<ObservedValue<?>> observed = new ArrayList<>();
-    OperatorNodePools.sum(Attributes.MEMBERS, brokers, "replicas", -1).ifPresent(observed::add);
-    OperatorNodePools.sum(Attributes.VOTERS, controllers, "replicas", -1).ifPresent(observed::add);
+    OperatorNodePools.sum(Attributes.MEMBERS, brokers, "replicas", NO_DEFAULT)
+        .ifPresent(observed::add);
+    OperatorNodePools.sum(Attributes.VOTERS, controllers, "replicas", NO_DEFAULT)
+        .ifPresent(observed::add);
     return observed;
   }
 
@@ -224,55 +237,65 @@ final class OperatorMemberCounter {
    * self-contained; same-named objects in sibling files are alternative examples.
    */
   static List<KubernetesObject> pools(KubernetesObject kafka, KubernetesObjects objects) {
-    List<KubernetesObject> all =
+    List<KubernetesObject> clusterPools =
         objects.objects().stream()
             .filter(other -> other.kind().equals("KafkaNodePool"))
             .filter(other -> kafka.name().equals(other.labels().get("strimzi.io/cluster")))
             .toList();
-    List<KubernetesObject> beside =
-        all.stream().filter(pool -> pool.at().file().equals(kafka.at().file())).toList();
-    return beside.isEmpty() ? all : beside;
+    List<KubernetesObject> poolsInSameFile =
+        clusterPools.stream().filter(pool -> pool.at().file().equals(kafka.at().file())).toList();
+    return poolsInSameFile.isEmpty() ? clusterPools : poolsInSameFile;
   }
 
   private static List<ObservedValue<?>> mongo(ConfigNode spec) {
     Optional<ConfigNode> members = spec.at("members");
-    Optional<Integer> data = members.flatMap(OperatorNodePools::number);
-    if (data.isEmpty()) {
+    Optional<Integer> dataMembers = members.flatMap(OperatorNodePools::number);
+    if (dataMembers.isEmpty()) {
       return List.of();
     }
     List<ObservedValue<?>> observed = new ArrayList<>();
-    observed.add(ObservedValue.stated(Attributes.MEMBERS, data.get(), members.get().place()));
-    spec.at("arbiters").ifPresent(arbiters -> arbiters(arbiters, data.get(), observed));
+    observed.add(
+        ObservedValue.stated(Attributes.MEMBERS, dataMembers.get(), members.get().place()));
+    spec.at("arbiters").ifPresent(arbiters -> addArbiters(arbiters, dataMembers.get(), observed));
     return observed;
   }
 
-  private static void arbiters(ConfigNode written, int data, List<ObservedValue<?>> into) {
+  private static void addArbiters(
+      ConfigNode written, int dataMembers, List<ObservedValue<?>> facts) {
     OperatorNodePools.number(written)
-        .filter(arbiters -> arbiters > 0)
+        .filter(arbiterCount -> arbiterCount > 0)
         .ifPresent(
-            arbiters -> {
-              into.add(ObservedValue.stated(Attributes.ARBITERS, arbiters, written.place()));
-              into.add(ObservedValue.stated(Attributes.VOTERS, data + arbiters, written.place()));
+            arbiterCount -> {
+              facts.add(ObservedValue.stated(Attributes.ARBITERS, arbiterCount, written.place()));
+              facts.add(
+                  ObservedValue.stated(
+                      Attributes.VOTERS, dataMembers + arbiterCount, written.place()));
             });
   }
 
-  /** One replica set as a whole; of several each has members of its own. */
+  /** Counts the members only if there is one replica set and all of its members run here. */
   private static List<ObservedValue<?>> percona(ConfigNode spec) {
-    List<ConfigNode> sets = OperatorNodePools.in(spec, "replsets");
-    boolean sharded = spec.text("sharding.enabled").filter("true"::equals).isPresent();
-    boolean elsewhere =
+    List<ConfigNode> replicaSets = OperatorNodePools.in(spec, "replsets");
+    boolean isSharded = spec.text("sharding.enabled").filter("true"::equals).isPresent();
+    boolean hasExternalMembers =
         spec.text("unmanaged").filter("true"::equals).isPresent()
-            || sets.stream().anyMatch(set -> !OperatorNodePools.in(set, "externalNodes").isEmpty());
+            || replicaSets.stream()
+                .anyMatch(set -> !OperatorNodePools.in(set, "externalNodes").isEmpty());
     Optional<ConfigNode> size =
-        sets.size() == 1 && !sharded && !elsewhere ? sets.get(0).at("size") : Optional.empty();
-    Optional<Integer> data = size.flatMap(OperatorNodePools::number);
-    if (data.isEmpty()) {
+        replicaSets.size() == 1 && !isSharded && !hasExternalMembers
+            ? replicaSets.get(0).at("size")
+            : Optional.empty();
+    Optional<Integer> dataMembers = size.flatMap(OperatorNodePools::number);
+    if (dataMembers.isEmpty()) {
       return List.of();
     }
     List<ObservedValue<?>> observed = new ArrayList<>();
-    observed.add(ObservedValue.stated(Attributes.MEMBERS, data.get(), size.get().place()));
-    if (sets.get(0).text("arbiter.enabled").filter("true"::equals).isPresent()) {
-      sets.get(0).get("arbiter.size").ifPresent(written -> arbiters(written, data.get(), observed));
+    observed.add(ObservedValue.stated(Attributes.MEMBERS, dataMembers.get(), size.get().place()));
+    if (replicaSets.get(0).text("arbiter.enabled").filter("true"::equals).isPresent()) {
+      replicaSets
+          .get(0)
+          .get("arbiter.size")
+          .ifPresent(written -> addArbiters(written, dataMembers.get(), observed));
     }
     return observed;
   }

@@ -7,7 +7,10 @@ import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.Optional;
 
-/** Groups of nodes, as resources list them. */
+/**
+ * Reads the groups of nodes that an operator's resource lists, such as node pools or racks, and
+ * adds up their sizes.
+ */
 final class OperatorNodePools {
   private OperatorNodePools() {}
 
@@ -16,37 +19,40 @@ final class OperatorNodePools {
     return value.get(path).map(ConfigNode::items).orElse(List.of());
   }
 
-  /** A number of nodes. */
+  /** Reads a number of nodes; empty if it is no number, or outside the plausible range. */
   static Optional<Integer> number(ConfigNode written) {
     return written.number().filter(n -> n >= 0 && n <= 10_000).map(Long::intValue);
   }
 
   /**
-   * The sum of a field of several groups; empty where one of them has no plain number.
+   * Returns the sum of a field of several groups; empty if one of them has no plain number.
    *
-   * @param standard the default for a group that omits the field; negative if it is required
+   * @param defaultSize the size of a group that omits the field; 0 or less if the field is required
    */
   static Optional<ObservedValue<Integer>> sum(
-      Attribute<Integer> attribute, List<ConfigNode> groups, String field, int standard) {
+      Attribute<Integer> attribute, List<ConfigNode> groups, String field, int defaultSize) {
     int sum = 0;
-    Optional<SourceLocation> first = Optional.empty();
+    Optional<SourceLocation> firstLocation = Optional.empty();
     for (ConfigNode group : groups) {
       Optional<ConfigNode> written = group.at(field);
       Optional<Integer> number =
-          written.isEmpty() && standard > 0
-              ? Optional.of(standard)
+          written.isEmpty() && defaultSize > 0
+              ? Optional.of(defaultSize)
               : written.flatMap(OperatorNodePools::number);
       if (number.isEmpty()) {
         return Optional.empty();
       }
       sum += number.get();
-      first = first.or(() -> written.map(ConfigNode::place)).or(() -> Optional.of(group.place()));
+      firstLocation =
+          firstLocation
+              .or(() -> written.map(ConfigNode::place))
+              .or(() -> Optional.of(group.place()));
     }
     int total = sum;
-    return first.map(at -> ObservedValue.stated(attribute, total, at));
+    return firstLocation.map(location -> ObservedValue.stated(attribute, total, location));
   }
 
-  /** What is said, if anything is. */
+  /** Returns the value as a list of one fact, or an empty list. */
   static List<ObservedValue<?>> list(Optional<ObservedValue<Integer>> observed) {
     return observed.<List<ObservedValue<?>>>map(List::of).orElse(List.of());
   }
