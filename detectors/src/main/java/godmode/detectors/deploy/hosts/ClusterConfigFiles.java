@@ -31,41 +31,50 @@ record ClusterConfigFiles(
   private static final Set<String> NOT_DEPLOYED =
       Set.of("doc", "docs", "test", "tests", "testdata", "fixtures", "resources", "node_modules");
 
-  private static final Set<String> WORLDS =
+  private static final Set<String> ENVIRONMENT_NAMES =
       Set.of("prod", "production", "live", "stage", "staging", "dev", "development", "local", "qa");
 
-  private static final Pattern FIRST = Pattern.compile("(?i)(master|primary|[a-z-]0*1)/[^/]+$");
+  /**
+   * Finds the folder of a cluster's first server, as in {@code primary/redis.conf} or {@code
+   * node1/my.cnf}.
+   */
+  private static final Pattern FIRST_SERVER_FOLDER =
+      Pattern.compile("(?i)(master|primary|[a-z-]0*1)/[^/]+$");
 
   ClusterConfigFiles {
     files = List.copyOf(files);
   }
 
   static List<ClusterConfigFiles> of(ParsedRepository repository, TechnologyLookup catalog) {
-    List<ServerConfigFile> all = new ArrayList<>();
+    List<ServerConfigFile> allFiles = new ArrayList<>();
     ServerConfigFileNames names = new ServerConfigFileNames(catalog);
-    ContainerizedServers elsewhere = ContainerizedServers.of(repository, catalog);
+    ContainerizedServers containerized = ContainerizedServers.of(repository, catalog);
     for (SourceFile file : repository.snapshot().files()) {
       if (isInstalled(file, repository)) {
         ServerConfigFile.of(file, names)
-            .filter(server -> elsewhere.names(server.technology().id()).isEmpty())
-            .ifPresent(all::add);
+            // If containers run the product, the file is taken to be theirs.
+            .filter(server -> containerized.names(server.technology().id()).isEmpty())
+            .ifPresent(allFiles::add);
       }
     }
-    List<ServerConfigFile> joining =
-        all.stream().filter(file -> file.joining().isPresent()).toList();
-    return grouped(joining).stream().map(group -> group.withFirst(all)).toList();
+    List<ServerConfigFile> joiningFiles =
+        allFiles.stream().filter(file -> file.joining().isPresent()).toList();
+    return grouped(joiningFiles).stream().map(group -> group.withFirst(allFiles)).toList();
   }
 
-  /** The first server, which the others name, has no setting that joins it to them. */
-  private ClusterConfigFiles withFirst(List<ServerConfigFile> all) {
-    List<ServerConfigFile> together = new ArrayList<>(files);
-    all.stream()
+  /**
+   * Adds the file of the first server. The others name that server, so it has no setting that joins
+   * it to them.
+   */
+  private ClusterConfigFiles withFirst(List<ServerConfigFile> allFiles) {
+    List<ServerConfigFile> clusterFiles = new ArrayList<>(files);
+    allFiles.stream()
         .filter(file -> file.joining().isEmpty() && file.technology().equals(technology))
         .filter(file -> !Collections.disjoint(patterns(file), patterns(files.get(0))))
-        .filter(file -> FIRST.matcher(file.file().path()).find())
+        .filter(file -> FIRST_SERVER_FOLDER.matcher(file.file().path()).find())
         .findFirst()
-        .ifPresent(together::add);
-    return new ClusterConfigFiles(technology, folder, environment, together);
+        .ifPresent(clusterFiles::add);
+    return new ClusterConfigFiles(technology, folder, environment, clusterFiles);
   }
 
   /** Whether each file is that of one numbered host, and not of a role that several may have. */
@@ -79,7 +88,9 @@ record ClusterConfigFiles(
     return files.get(0).isSentinel();
   }
 
-  /** Whether a host gets the file: it is no example, and no image is built where it lies. */
+  /**
+   * Whether the file is installed on a host: it is no example, and no image is built in its folder.
+   */
   static boolean isInstalled(SourceFile file, ParsedRepository repository) {
     String path = file.path();
     String folder = folder(path);
@@ -88,17 +99,21 @@ record ClusterConfigFiles(
         && !repository.files().has(folder.isEmpty() ? "Dockerfile" : folder + "/Dockerfile");
   }
 
+  /** Groups the files by the path pattern that each shares with the most others. */
   private static List<ClusterConfigFiles> grouped(List<ServerConfigFile> files) {
-    Map<String, Integer> alike = new HashMap<>();
-    files.forEach(file -> patterns(file).forEach(pattern -> alike.merge(pattern, 1, Integer::sum)));
+    Map<String, Integer> filesPerPattern = new HashMap<>();
+    files.forEach(
+        file -> patterns(file).forEach(pattern -> filesPerPattern.merge(pattern, 1, Integer::sum)));
     Map<String, List<ServerConfigFile>> groups = new TreeMap<>();
     for (ServerConfigFile file : files) {
-      String own = file.file().path();
+      String path = file.file().path();
       String pattern =
           patterns(file).stream()
-              .filter(one -> alike.getOrDefault(one, 0) > 1)
-              .max(Comparator.comparing((String one) -> alike.getOrDefault(one, 0)))
-              .orElse(own);
+              .filter(candidate -> filesPerPattern.getOrDefault(candidate, 0) > 1)
+              .max(
+                  Comparator.comparing(
+                      (String candidate) -> filesPerPattern.getOrDefault(candidate, 0)))
+              .orElse(path);
       groups
           .computeIfAbsent(pattern + " " + file.technology(), unused -> new ArrayList<>())
           .add(file);
@@ -113,7 +128,10 @@ record ClusterConfigFiles(
         .toList();
   }
 
-  /** The path of a file, with each of its folders in turn left open, and its name at last. */
+  /**
+   * Returns the patterns that a file's path may share with those of other members: its name with
+   * {@code *} for numbers, and its path with each folder in turn replaced by {@code *}.
+   */
   private static List<String> patterns(ServerConfigFile file) {
     String[] segments = file.file().path().split("/", -1);
     List<String> patterns = new ArrayList<>();
@@ -123,18 +141,20 @@ record ClusterConfigFiles(
       patterns.add(folder.isEmpty() ? name : folder + "/" + name);
     }
     for (int i = segments.length - 2; i >= 0; i--) {
-      if (!WORLDS.contains(segments[i].toLowerCase(Locale.ROOT))) {
-        String[] open = segments.clone();
-        open[i] = "*";
-        patterns.add(String.join("/", open));
+      // Files in the folders of different environments belong to different clusters.
+      if (!ENVIRONMENT_NAMES.contains(segments[i].toLowerCase(Locale.ROOT))) {
+        String[] wildcarded = segments.clone();
+        wildcarded[i] = "*";
+        patterns.add(String.join("/", wildcarded));
       }
     }
     return patterns;
   }
 
+  /** Returns the environment that a folder in the path names, or else the default one. */
   static String world(String path) {
     for (String segment : path.toLowerCase(Locale.ROOT).split("/", -1)) {
-      if (WORLDS.contains(segment)) {
+      if (ENVIRONMENT_NAMES.contains(segment)) {
         return segment;
       }
     }

@@ -30,12 +30,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the tools that run beside a store, and reads each as a setting of its servers. The catalog
- * says what follows: a failover manager makes the failover unknown, for example.
+ * Finds the tools that run beside a store, such as Orchestrator for MySQL, and reads each as a
+ * setting of its servers. The catalog says what follows: a failover manager makes the failover
+ * unknown, for example.
  */
 @AutoService(Detector.class)
 public final class CompanionToolDetector implements Detector {
-  /** What distinguishes the names of the members of one store. */
+
+  /**
+   * Finds the parts in which the names of one store's members differ, as in {@code db-primary} and
+   * {@code db-replica-2}.
+   */
   private static final Pattern MEMBER_PART =
       Pattern.compile("(?i)\\d+|master|primary|source|slave|standby|replica|secondary|[-_.]");
 
@@ -61,10 +66,11 @@ public final class CompanionToolDetector implements Detector {
       List<DeployedProgram> servers =
           programs.stream()
               .filter(
-                  it -> tool.products().contains(it.technology().map(Technology::id).orElse("")))
+                  program ->
+                      tool.products().contains(program.technology().map(Technology::id).orElse("")))
               .toList();
       if (!servers.isEmpty()) {
-        accompany(tool, servers, places(tool, programs, configurations), sink);
+        attachToNearestServers(tool, servers, places(tool, programs, configurations), sink);
       }
     }
   }
@@ -97,44 +103,47 @@ public final class CompanionToolDetector implements Detector {
   private static boolean runs(DeployedProgram program, CompanionTool tool) {
     return Stream.concat(
             Stream.of(ProductFromNames.imageName(program.image())),
-            CommandParser.started(program.words()).stream().map(started -> started.get(0)))
+            CommandParser.started(program.words()).stream()
+                .map(commandWords -> commandWords.get(0)))
         .anyMatch(name -> tool.container().matcher(name).find());
   }
 
   /** A repository may hold unrelated systems, so a tool belongs to the servers nearest to it. */
-  private void accompany(
+  private void attachToNearestServers(
       CompanionTool tool,
       List<DeployedProgram> servers,
       List<SourceLocation> places,
       EvidenceSink sink) {
-    Set<String> files = new HashSet<>();
-    Set<DeployedProgram> done = new HashSet<>();
-    for (SourceLocation at : places.stream().filter(it -> files.add(it.file())).toList()) {
-      int nearest = servers.stream().mapToInt(it -> nearness(it.at(), at)).max().orElseThrow();
-      Map<List<?>, List<DeployedProgram>> managed = new LinkedHashMap<>();
+    Set<String> visitedFiles = new HashSet<>();
+    Set<DeployedProgram> assignedServers = new HashSet<>();
+    for (SourceLocation at : places.stream().filter(it -> visitedFiles.add(it.file())).toList()) {
+      int maxNearness = servers.stream().mapToInt(it -> nearness(it.at(), at)).max().orElseThrow();
+      Map<List<?>, List<DeployedProgram>> membersByStore = new LinkedHashMap<>();
       for (DeployedProgram server : servers) {
-        if (nearness(server.at(), at) == nearest
-            && done.add(server)
+        if (nearness(server.at(), at) == maxNearness
+            && assignedServers.add(server)
             && decidesFailover(server, tool, at, sink)) {
           String stem = MEMBER_PART.matcher(server.name()).replaceAll("");
-          managed
+          membersByStore
               .computeIfAbsent(List.of(server.sources(), stem), key -> new ArrayList<>())
               .add(server);
         }
       }
-      managed.values().forEach(members -> join(members, at, sink));
+      membersByStore.values().forEach(members -> join(members, at, sink));
     }
   }
 
   /** The number of folders that the two paths start with. */
-  private static int nearness(SourceLocation one, SourceLocation other) {
-    String[] first = one.file().split("/", -1);
-    String[] second = other.file().split("/", -1);
-    int same = 0;
-    while (same < Math.min(first.length, second.length) - 1 && first[same].equals(second[same])) {
-      same++;
+  private static int nearness(SourceLocation left, SourceLocation right) {
+    String[] first = left.file().split("/", -1);
+    String[] second = right.file().split("/", -1);
+    int sharedFolders = 0;
+    // The last segment is the file's name.
+    while (sharedFolders < Math.min(first.length, second.length) - 1
+        && first[sharedFolders].equals(second[sharedFolders])) {
+      sharedFolders++;
     }
-    return same;
+    return sharedFolders;
   }
 
   /** States what the tool adds to the server's facts, and returns whether it decides failover. */
@@ -142,18 +151,21 @@ public final class CompanionToolDetector implements Detector {
       DeployedProgram server, CompanionTool tool, SourceLocation at, EvidenceSink sink) {
     Technology technology = server.technology().orElseThrow();
     List<RawSetting> settings = new ArrayList<>(server.settings().get());
-    List<ObservedValue<?>> without =
+    List<ObservedValue<?>> factsWithoutTool =
         ServerSettingsReader.described(technology, settings, server.at()).values();
     settings.add(new RawSetting(tool.name(), "true", at));
-    List<ObservedValue<?>> added =
+    List<ObservedValue<?>> addedFacts =
         ServerSettingsReader.described(technology, settings, server.at()).values().stream()
             .filter(
-                fact -> without.stream().noneMatch(it -> it.attribute().equals(fact.attribute())))
+                fact ->
+                    factsWithoutTool.stream()
+                        .noneMatch(it -> it.attribute().equals(fact.attribute())))
             .toList();
     for (Evidence.Source source : server.sources()) {
-      added.forEach(fact -> sink.of(id(), source).attribute(server.name(), fact));
+      addedFacts.forEach(fact -> sink.of(id(), source).attribute(server.name(), fact));
     }
-    return added.stream().anyMatch(it -> it.attribute().equals(Attributes.FAILOVER.unmodelled()));
+    return addedFacts.stream()
+        .anyMatch(it -> it.attribute().equals(Attributes.FAILOVER.unmodelled()));
   }
 
   /** A failover manager sets up replication itself, so no setting need join its servers. */

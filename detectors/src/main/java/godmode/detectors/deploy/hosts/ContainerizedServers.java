@@ -12,16 +12,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What Compose files and manifests deploy, as far as images and resources are known. */
+/** The names of the servers that Compose files and manifests deploy, by technology. */
 final class ContainerizedServers {
-  private final TreeMap<String, Set<String>> names = new TreeMap<>();
+  private final TreeMap<String, Set<String>> namesByTechnology = new TreeMap<>();
 
   private ContainerizedServers() {}
 
   static ContainerizedServers of(ParsedRepository repository, TechnologyLookup catalog) {
-    ContainerizedServers found = new ContainerizedServers();
+    ContainerizedServers servers = new ContainerizedServers();
     for (UnitGroup group : UnitGroups.of(repository, catalog)) {
-      group.units().forEach(unit -> unit.technology().ifPresent(it -> found.add(it, unit.name())));
+      group
+          .units()
+          .forEach(unit -> unit.technology().ifPresent(it -> servers.add(it, unit.name())));
     }
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       objects
@@ -29,22 +31,23 @@ final class ContainerizedServers {
           .forEach(
               chart ->
                   ChartServer.of(chart, catalog)
-                      .ifPresent(server -> found.add(server.technology(), server.names().get(0))));
+                      .ifPresent(
+                          server -> servers.add(server.technology(), server.names().get(0))));
       for (KubernetesObject object : objects.objects()) {
         catalog
             .byResource(object.apiVersion(), object.kind())
-            .forEach(match -> found.add(match.technology(), object.name()));
+            .forEach(match -> servers.add(match.technology(), object.name()));
       }
     }
-    return found;
+    return servers;
   }
 
   private void add(Technology technology, String name) {
-    names.computeIfAbsent(technology.id(), unused -> new TreeSet<>()).add(name);
+    namesByTechnology.computeIfAbsent(technology.id(), unused -> new TreeSet<>()).add(name);
   }
 
   /** What files call the servers of a technology, by its catalog id. */
   Set<String> names(String technology) {
-    return names.getOrDefault(technology, Set.of());
+    return namesByTechnology.getOrDefault(technology, Set.of());
   }
 }

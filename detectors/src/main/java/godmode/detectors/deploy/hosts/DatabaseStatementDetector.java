@@ -46,21 +46,23 @@ public final class DatabaseStatementDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     ContainerizedServers servers = ContainerizedServers.of(repository, catalog);
     for (Technology technology : catalog.all()) {
-      Set<String> deployed = servers.names(technology.id());
+      Set<String> deployedNames = servers.names(technology.id());
       Set<String> names =
-          deployed.isEmpty() && technology.id().equals(CASSANDRA)
+          deployedNames.isEmpty() && technology.id().equals(CASSANDRA)
               ? shownByKeyspace(repository, servers, sink)
-              : deployed;
+              : deployedNames;
       for (FactExtractionPattern extraction :
           names.isEmpty() ? List.<FactExtractionPattern>of() : technology.spelling().patterns()) {
         for (SourceFile file : repository.files().ending(extraction.in())) {
-          for (ObservedValue<String> said : said(technology, extraction, file)) {
-            String unit = said.at() + " " + said.value();
+          for (ObservedValue<String> setting : extractSettings(technology, extraction, file)) {
+            // Each statement is a unit of its own, so that different values do not count as a
+            // dispute.
+            String unit = setting.at() + " " + setting.value();
             EvidenceSink.Scoped out =
                 sink.of(
                     id(),
                     new Evidence.Source(unit, SourceFileKind.APPLICATION, Environment.DEFAULT));
-            names.forEach(name -> out.stated(new AttributeSeen(name, said), said.at()));
+            names.forEach(name -> out.stated(new AttributeSeen(name, setting), setting.at()));
           }
         }
       }
@@ -74,6 +76,7 @@ public final class DatabaseStatementDetector implements Detector {
         repository.files().ending(List.of("cql")).stream()
             .filter(
                 file ->
+                    // ScyllaDB reads the same scripts.
                     servers.names("scylladb").isEmpty()
                         && !isTest(file)
                         && KEYSPACE.matcher(file.text().orElse("")).find())
@@ -98,31 +101,31 @@ public final class DatabaseStatementDetector implements Detector {
     return TestFolders.isIn(file.path()) || file.path().contains("src/test/");
   }
 
-  private static List<ObservedValue<String>> said(
+  private static List<ObservedValue<String>> extractSettings(
       Technology technology, FactExtractionPattern extraction, SourceFile file) {
     String text = isTest(file) ? "" : file.text().orElse("");
     if (extraction.with().stream().noneMatch(text::contains)) {
       return List.of();
     }
-    List<ObservedValue<String>> said = new ArrayList<>();
-    Matcher found = FactExtractionPattern.pattern(extraction.value()).matcher(text);
-    for (int line = 1, from = 0; found.find(); from = found.start(1)) {
-      line += (int) text.substring(from, found.start(1)).chars().filter(c -> c == '\n').count();
+    List<ObservedValue<String>> settings = new ArrayList<>();
+    Matcher matcher = FactExtractionPattern.pattern(extraction.value()).matcher(text);
+    for (int line = 1, from = 0; matcher.find(); from = matcher.start(1)) {
+      line += (int) text.substring(from, matcher.start(1)).chars().filter(c -> c == '\n').count();
       SourceLocation at = new SourceLocation(file.path(), line, 1);
       List<String> groups =
-          IntStream.rangeClosed(1, found.groupCount())
-              .mapToObj(i -> String.valueOf(found.group(i)))
+          IntStream.rangeClosed(1, matcher.groupCount())
+              .mapToObj(i -> String.valueOf(matcher.group(i)))
               .toList();
       extraction
           .says()
           .forEach(
               (key, value) ->
-                  said.add(
+                  settings.add(
                       ObservedValue.stated(
                           Attribute.setting(technology.id(), key),
                           FactExtractionPattern.substitute(value, groups),
                           at)));
     }
-    return said;
+    return settings;
   }
 }

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 /**
  * A program that may be a companion tool or its server: a container, or a server on hosts.
  *
- * @param name of the component that it belongs to
+ * @param name the name of the component that it belongs to
  * @param image empty for a server on hosts
  * @param words entry point and arguments
- * @param sources for which facts about it are stated
+ * @param sources the units and environments for which facts about it are stated
  */
 record DeployedProgram(
     String name,

@@ -29,7 +29,10 @@ import java.util.Optional;
 @AutoService(Detector.class)
 public final class HostHaproxyDetector implements Detector {
   private static final String HAPROXY = "haproxy";
-  private static final List<List<Integer>> SINGLE_PRIMARY = List.of(List.of(5432), List.of(6379));
+
+  /** The port lists of backends with one writable server: PostgreSQL and Redis. */
+  private static final List<List<Integer>> SINGLE_PRIMARY_PORTS =
+      List.of(List.of(5432), List.of(6379));
 
   @Override
   public String id() {
@@ -43,6 +46,7 @@ public final class HostHaproxyDetector implements Detector {
             .filter(file -> ServerConfigFileNames.plain(file.name()).equals("haproxy.cfg"))
             .filter(file -> ClusterConfigFiles.isInstalled(file, repository))
             .toList();
+    // If a container runs HAProxy, the file is taken to be that container's.
     if (files.isEmpty() || !ContainerizedServers.of(repository, catalog).names(HAPROXY).isEmpty()) {
       return;
     }
@@ -52,7 +56,7 @@ public final class HostHaproxyDetector implements Detector {
           sink.of(id(), new Evidence.Source(file.path(), SourceFileKind.CLUSTER, environment));
       HaproxyConfiguration.read(file).stream()
           .filter(section -> section.servers().size() > 1 && !section.isForReads())
-          .filter(section -> SINGLE_PRIMARY.contains(section.ports()))
+          .filter(section -> SINGLE_PRIMARY_PORTS.contains(section.ports()))
           .findFirst()
           .ifPresent(section -> report(section, out));
     }
@@ -63,9 +67,9 @@ public final class HostHaproxyDetector implements Detector {
     out.stated(
         new ComponentSeen(HAPROXY, type, Optional.of(HAPROXY), ExistenceEvidenceKind.DEPLOYED),
         section.at());
-    WriteRouting by = section.asksForRole() ? WriteRouting.ROLE : WriteRouting.LIVENESS;
+    WriteRouting routing = section.asksForRole() ? WriteRouting.ROLE : WriteRouting.LIVENESS;
     ObservedValue<WriteRouting> observed =
-        ObservedValue.stated(Attributes.WRITES_ROUTED_BY, by, section.at());
+        ObservedValue.stated(Attributes.WRITES_ROUTED_BY, routing, section.at());
     out.stated(new AttributeSeen(HAPROXY, observed), observed.at());
   }
 }

@@ -43,7 +43,7 @@ public final class HostInstalledServerDetector implements Detector {
     List<ClusterConfigFiles> groups = groups(repository, catalog);
     RoleHosts roles = new RoleHosts(groups.isEmpty() ? List.of() : repository.snapshot().files());
     for (ClusterConfigFiles group : groups) {
-      cluster(group, name(group, groups), roles, sink);
+      reportCluster(group, name(group, groups), roles, sink);
     }
   }
 
@@ -76,67 +76,78 @@ public final class HostInstalledServerDetector implements Detector {
   }
 
   private static String name(ClusterConfigFiles group, List<ClusterConfigFiles> groups) {
-    long alike =
+    long sameProductCount =
         groups.stream()
             .filter(other -> other.technology().equals(group.technology()))
             .filter(other -> !other.isOfSentinels())
             .count();
-    return alike < 2 ? group.technology().id() : group.name();
+    return sameProductCount < 2 ? group.technology().id() : group.name();
   }
 
-  private void cluster(ClusterConfigFiles group, String name, RoleHosts roles, EvidenceSink sink) {
+  private void reportCluster(
+      ClusterConfigFiles group, String name, RoleHosts roles, EvidenceSink sink) {
     Technology technology = group.technology();
     EvidenceSink.Scoped out = sink.of(id(), source(group, group.folder()));
     for (ServerConfigFile file : group.files()) {
       SourceLocation at = file.joining().orElse(SourceLocation.startOf(file.file().path()));
-      FactsFromSettings reading = ServerSettingsReader.of(technology, file.settings(), at);
-      Optional<Integer> servers = servers(group, reading);
-      boolean votes = technology.type() == ComponentType.DISCOVERY && servers.isPresent();
-      ComponentType type = votes ? ComponentType.COORDINATION : technology.type();
-      ComponentSeen seen =
+      FactsFromSettings facts = ServerSettingsReader.of(technology, file.settings(), at);
+      Optional<Integer> serverCount = servers(group, facts);
+      // A registry with several voting servers, such as Consul, is a coordinator.
+      boolean formsQuorum = technology.type() == ComponentType.DISCOVERY && serverCount.isPresent();
+      ComponentType type = formsQuorum ? ComponentType.COORDINATION : technology.type();
+      ComponentSeen component =
           new ComponentSeen(
               name,
               Optional.of(type),
               Optional.of(technology.id()),
               ExistenceEvidenceKind.DEPLOYED);
-      out.stated(seen, at);
+      out.stated(component, at);
       out.attribute(name, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.MACHINES, at));
-      Attribute<Integer> counted =
+      Attribute<Integer> countAttribute =
           group.isOfSentinels() ? Attributes.SENTINELS : Attributes.MEMBERS;
-      servers.ifPresent(
-          n -> out.inferred(new AttributeSeen(name, ObservedValue.byDefault(counted, n, at)), at));
+      serverCount.ifPresent(
+          count ->
+              out.inferred(
+                  new AttributeSeen(name, ObservedValue.byDefault(countAttribute, count, at)), at));
       if (group.isOfHosts()) {
         out.inferred(
             new AttributeSeen(name, ObservedValue.byDefault(Attributes.JOINED, true, at)), at);
       }
-      if (servers.isEmpty()) {
+      if (serverCount.isEmpty()) {
         file.role()
             .map(roles::of)
             .orElse(List.of())
-            .forEach(in -> hosts(group, seen, counted, in, sink));
+            .forEach(
+                inventoryHosts ->
+                    reportInventory(group, component, countAttribute, inventoryHosts, sink));
       }
       // Report each file separately, because the servers of one cluster may be configured
       // differently.
-      reading.report(name, sink.of(id(), source(group, file.file().path())));
+      facts.report(name, sink.of(id(), source(group, file.file().path())));
     }
   }
 
-  /** Each inventory is an environment, if its path names one. */
-  private void hosts(
+  /**
+   * Reports the hosts that an Ansible inventory lists for the role. Each inventory is an
+   * environment, if its path names one.
+   */
+  private void reportInventory(
       ClusterConfigFiles group,
-      ComponentSeen seen,
-      Attribute<Integer> counted,
+      ComponentSeen component,
+      Attribute<Integer> countAttribute,
       Inventory.Hosts hosts,
       EvidenceSink sink) {
     SourceLocation at = hosts.at();
+    // Dots become separators, so that a file such as prod.ini names its environment too.
     Environment environment =
         Environment.named(ClusterConfigFiles.world(at.file().replace('.', '/')));
     EvidenceSink.Scoped out =
         sink.of(id(), new Evidence.Source(group.folder(), SourceFileKind.CLUSTER, environment));
-    String name = seen.name();
-    out.stated(seen, at);
+    String name = component.name();
+    out.stated(component, at);
     out.attribute(name, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.MACHINES, at));
-    out.stated(new AttributeSeen(name, ObservedValue.stated(counted, hosts.count(), at)), at);
+    out.stated(
+        new AttributeSeen(name, ObservedValue.stated(countAttribute, hosts.count(), at)), at);
     // Each server has a host of its own.
     out.inferred(
         new AttributeSeen(
@@ -149,15 +160,15 @@ public final class HostInstalledServerDetector implements Detector {
    * The number of servers, which is the number of files. A single file stands for all the servers
    * that it lists; a bare count may only be the expected minimum.
    */
-  private static Optional<Integer> servers(ClusterConfigFiles group, FactsFromSettings reading) {
+  private static Optional<Integer> servers(ClusterConfigFiles group, FactsFromSettings facts) {
     if (group.files().size() > 1) {
       return Optional.of(group.files().size());
     }
-    return reading.values().stream()
+    return facts.values().stream()
         .filter(observed -> observed.attribute().equals(Attributes.PEERS))
         .map(observed -> (Integer) observed.value())
         .filter(peers -> peers > 1 && group.technology().quorum("members").isPresent())
-        .filter(peers -> !reading.peers().isEmpty() || group.files().get(0).hosts() == peers)
+        .filter(peers -> !facts.peers().isEmpty() || group.files().get(0).hosts() == peers)
         .findFirst();
   }
 

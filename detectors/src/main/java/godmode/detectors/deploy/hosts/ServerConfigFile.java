@@ -14,39 +14,54 @@ import java.util.stream.Stream;
 
 /** The configuration of one server. */
 record ServerConfigFile(SourceFile file, Technology technology, List<RawSetting> settings) {
-  private static final int CHARACTERS_MAX = 200_000;
+
+  /** A larger file is not taken for the configuration of a server. */
+  private static final int MAX_FILE_BYTES = 200_000;
+
+  /**
+   * Matches a file of an Ansible role, such as {@code roles/redis/templates/redis.conf.j2}; group 1
+   * is the role.
+   */
   private static final Pattern ROLE =
       Pattern.compile("(?:.*/)?roles/(?:.*/)?([^/]+)/(?:templates|files)/.*");
-  private static final Pattern PARTS =
+
+  /**
+   * Finds signs that a template configures its hosts differently: a Jinja condition on the host's
+   * role, or a variable as the value of a setting such as {@code node.roles}.
+   */
+  private static final Pattern VARIES_BY_HOST =
       Pattern.compile(
           "\\{%-?\\s*if\\b[^}]{0,200}(group_names|role|server|master|observer)"
               + "|(?m)^\\W*(server|node\\.(roles|master)|process\\.roles)\\W*[:=].*\\{\\{");
 
   /** Empty for a file that configures no server. */
   static Optional<ServerConfigFile> of(SourceFile file, ServerConfigFileNames names) {
-    List<Technology> possible = file.size() > CHARACTERS_MAX ? List.of() : names.of(file.path());
-    if (possible.isEmpty()) {
+    List<Technology> candidateProducts =
+        file.size() > MAX_FILE_BYTES ? List.of() : names.of(file.path());
+    if (candidateProducts.isEmpty()) {
       return Optional.empty();
     }
     String name = ServerConfigFileNames.plain(file.name());
-    List<RawSetting> written =
+    List<RawSetting> settings =
         RawSettingParser.ofFile(name, file.text().orElse(""), SourceLocation.startOf(file.path()));
-    List<ServerConfigFile> all =
-        possible.stream()
-            .map(technology -> new ServerConfigFile(file, technology, written))
+    List<ServerConfigFile> candidates =
+        candidateProducts.stream()
+            .map(technology -> new ServerConfigFile(file, technology, settings))
             .toList();
+    // A product whose joining setting is in the file wins over one that only has this file name.
     return Stream.concat(
-            all.stream().filter(server -> server.joining().isPresent()),
-            all.stream().filter(server -> server.technology().spelling().files().contains(name)))
+            candidates.stream().filter(server -> server.joining().isPresent()),
+            candidates.stream()
+                .filter(server -> server.technology().spelling().files().contains(name)))
         .findFirst();
   }
 
-  /** The setting that makes it one of several; a primary may have none. */
+  /** Returns the place of the setting that joins the server to others; a primary may have none. */
   Optional<SourceLocation> joining() {
     return settings.stream().filter(this::joins).map(RawSetting::at).findFirst();
   }
 
-  /** How many hosts those settings name; a template fills in one for each setting. */
+  /** Returns how many hosts the joining settings name; a template fills in one for each setting. */
   int hosts() {
     return settings.stream()
         .filter(this::joins)
@@ -57,7 +72,7 @@ record ServerConfigFile(SourceFile file, Technology technology, List<RawSetting>
   /** Its Ansible role, unless the role's hosts have different functions. */
   Optional<String> role() {
     Matcher role = ROLE.matcher(file.path());
-    return role.matches() && !PARTS.matcher(file.text().orElse("")).find()
+    return role.matches() && !VARIES_BY_HOST.matcher(file.text().orElse("")).find()
         ? Optional.of(role.group(1))
         : Optional.empty();
   }

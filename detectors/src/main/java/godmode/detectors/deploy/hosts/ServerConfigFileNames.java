@@ -10,13 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * How configuration files of servers are called: as the product wants it, after a host ({@code
- * redis-6379.conf}, {@code patroni01.yml}), or anyhow in a folder of the product ({@code
- * consul.d/config.json}), or as the variables of its system service ({@code etc/default/etcd}).
+ * Recognizes the configuration files of servers by their paths. A file has the product's own name,
+ * is named after a host ({@code redis-6379.conf}, {@code patroni01.yml}), lies in a folder of the
+ * product ({@code consul.d/config.json}), or holds the variables of its system service ({@code
+ * etc/default/etcd}).
  */
 final class ServerConfigFileNames {
   private static final Pattern TEMPLATE = Pattern.compile("\\.(j2|jinja2?|tmpl|tpl|template|erb)$");
-  private static final Set<String> ENDINGS =
+  private static final Set<String> EXTENSIONS =
       Set.of(
           "conf",
           "config",
@@ -31,40 +32,54 @@ final class ServerConfigFileNames {
           "env");
 
   /**
+   * The paths that the files of one product can have.
+   *
    * @param words every matching path contains one of them; they are faster to search for
    */
   private record Names(Technology technology, List<String> words, Pattern path) {
-    boolean matches(String plain) {
-      return words.stream().anyMatch(plain::contains) && path.matcher(plain).matches();
+    boolean matches(String plainPath) {
+      return words.stream().anyMatch(plainPath::contains) && path.matcher(plainPath).matches();
     }
   }
 
-  private final List<Names> all = new ArrayList<>();
+  private final List<Names> namesOfProducts = new ArrayList<>();
 
   ServerConfigFileNames(TechnologyLookup catalog) {
     for (Technology technology : catalog.all()) {
+      // Only products whose settings can join servers form clusters on hosts.
       if (!technology.spelling().joins().isEmpty()) {
-        String own =
+        String fileNamePattern =
             technology.spelling().files().stream()
-                .map(ServerConfigFileNames::ofHost)
+                .map(ServerConfigFileNames::withHostVariants)
                 .collect(Collectors.joining("|"));
-        String folder = "(.*[/_-])?" + Pattern.quote(technology.id()) + "[^/]*/.*";
-        String defaults = "(.*/)?(default|sysconfig)/" + Pattern.quote(technology.id());
+        String folderPattern = "(.*[/_-])?" + Pattern.quote(technology.id()) + "[^/]*/.*";
+        String serviceVariablesPattern =
+            "(.*/)?(default|sysconfig)/" + Pattern.quote(technology.id());
         List<String> words = new ArrayList<>(List.of(technology.id()));
         technology
             .spelling()
             .files()
             .forEach(name -> words.add(name.substring(0, name.lastIndexOf('.'))));
-        all.add(
+        namesOfProducts.add(
             new Names(
                 technology,
                 words,
-                Pattern.compile("(.*/)?(" + own + ")|" + folder + "|" + defaults)));
+                Pattern.compile(
+                    "(.*/)?("
+                        + fileNamePattern
+                        + ")|"
+                        + folderPattern
+                        + "|"
+                        + serviceVariablesPattern)));
       }
     }
   }
 
-  private static String ofHost(String name) {
+  /**
+   * Returns a pattern for a file name with an optional host or number: {@code redis.conf} also
+   * gives {@code node1-redis.conf} and {@code redis-6379.conf}.
+   */
+  private static String withHostVariants(String name) {
     int dot = name.lastIndexOf('.');
     String stem = Pattern.quote(name.substring(0, dot));
     return "([^/]+[-_.])?" + stem + "([-_.]?\\d+|[-_.][^/]+)?" + Pattern.quote(name.substring(dot));
@@ -75,13 +90,16 @@ final class ServerConfigFileNames {
     return TEMPLATE.matcher(name.toLowerCase(Locale.ROOT)).replaceFirst("");
   }
 
-  /** Whose file it may be, going by its path; what it says must tell the same. */
+  /** Returns the products that the file may configure, judging only by its path. */
   List<Technology> of(String path) {
-    String plain = plain(path);
-    return ENDINGS.contains(plain.substring(plain.lastIndexOf('.') + 1))
-            || plain.contains("default/")
-            || plain.contains("sysconfig/")
-        ? all.stream().filter(names -> names.matches(plain)).map(Names::technology).toList()
+    String plainPath = plain(path);
+    return EXTENSIONS.contains(plainPath.substring(plainPath.lastIndexOf('.') + 1))
+            || plainPath.contains("default/")
+            || plainPath.contains("sysconfig/")
+        ? namesOfProducts.stream()
+            .filter(names -> names.matches(plainPath))
+            .map(Names::technology)
+            .toList()
         : List.of();
   }
 }

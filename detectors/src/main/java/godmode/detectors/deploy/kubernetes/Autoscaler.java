@@ -28,17 +28,22 @@ record Autoscaler(KubernetesObject object) {
     return object.root().text("spec.scaleTargetRef.kind").orElse("Deployment");
   }
 
-  /** Its maximum, if that is its minimum too. A HorizontalPodAutoscaler keeps one by default. */
+  /**
+   * Returns its maximum, if that is its minimum too. The default minimum is 1 for a
+   * HorizontalPodAutoscaler and 0 for KEDA.
+   */
   Optional<ConfigNode> fixedReplicas() {
     ConfigNode root = object.root();
     return root.get("spec.maxReplicas")
-        .filter(most -> most.written().equals(root.text("spec.minReplicas").orElse("1")))
+        .filter(maximum -> maximum.written().equals(root.text("spec.minReplicas").orElse("1")))
         .or(
             () ->
                 root.get("spec.maxReplicaCount")
                     .filter(
-                        most ->
-                            most.written().equals(root.text("spec.minReplicaCount").orElse("0"))));
+                        maximum ->
+                            maximum
+                                .written()
+                                .equals(root.text("spec.minReplicaCount").orElse("0"))));
   }
 
   /** Its maximum, if that is written. */
@@ -52,24 +57,26 @@ record Autoscaler(KubernetesObject object) {
   /** The fewest replicas that it leaves: by default one, and none with KEDA. */
   Optional<ObservedValue<Integer>> fewestReplicas() {
     boolean isKeda = object.kind().equals("ScaledObject");
-    Optional<ConfigNode> written =
+    Optional<ConfigNode> minimum =
         object
             .root()
             .get(isKeda ? "spec.minReplicaCount" : "spec.minReplicas")
             .filter(it -> !it.isNull());
-    if (written.isEmpty()) {
+    if (minimum.isEmpty()) {
       return Optional.of(
           ObservedValue.byDefault(Attributes.FEWEST_MEMBERS, isKeda ? 0 : 1, object.at()));
     }
-    return written
+    return minimum
         .flatMap(OperatorNodePools::number)
-        .filter(n -> n >= 0)
-        .map(n -> ObservedValue.stated(Attributes.FEWEST_MEMBERS, n, written.get().place()));
+        .filter(count -> count >= 0)
+        .map(
+            count -> ObservedValue.stated(Attributes.FEWEST_MEMBERS, count, minimum.get().place()));
   }
 
   private boolean targets(KubernetesObject workload) {
     return targetName().flatMap(ConfigNode::text).filter(workload::hasName).isPresent()
         && targetKind().equals(workload.kind())
+        // An object without a namespace gets one at installation, which may be that of the other.
         && (object.namespace().isEmpty()
             || workload.namespace().isEmpty()
             || object.namespace().equals(workload.namespace()));

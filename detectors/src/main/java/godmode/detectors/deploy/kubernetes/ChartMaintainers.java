@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 
 /** Finds who maintains the template of a chart. */
 final class ChartMaintainers {
+
+  /** Matches a template of a subchart, such as {@code shop/charts/redis/templates/service.yaml}. */
   private static final Pattern SUBCHART =
       Pattern.compile("(?<parent>(?:.*/)?)charts/(?<name>[^/]+)/templates/.*");
 
@@ -17,6 +19,7 @@ final class ChartMaintainers {
 
   /** Whether the template belongs to a chart that comes from elsewhere, packed or unpacked. */
   static boolean isOfOthers(String template, RepositorySnapshot snapshot) {
+    // A packed chart is always a downloaded dependency.
     if (template.contains(".tgz/")) {
       return true;
     }
@@ -28,16 +31,23 @@ final class ChartMaintainers {
             .isPresent();
   }
 
-  /** A dependency with an address; a folder beside the chart is one's own. */
+  /**
+   * Whether the chart lists this dependency with a remote repository. A {@code file://} dependency
+   * is the repository's own.
+   */
   private static boolean isFetched(String name, SourceFile chart) {
     return YamlReader.read(chart).roots().stream()
         .flatMap(root -> root.at("dependencies").stream())
         .flatMap(dependencies -> dependencies.items().stream())
-        .filter(one -> written(one, "name").filter(name::equals).isPresent())
-        .anyMatch(one -> written(one, "repository").filter(at -> at.contains("://")).isPresent());
+        .filter(dependency -> textUnlessLocal(dependency, "name").filter(name::equals).isPresent())
+        .anyMatch(
+            dependency ->
+                textUnlessLocal(dependency, "repository")
+                    .filter(url -> url.contains("://"))
+                    .isPresent());
   }
 
-  private static Optional<String> written(ConfigNode mapping, String key) {
+  private static Optional<String> textUnlessLocal(ConfigNode mapping, String key) {
     return mapping.at(key).map(ConfigNode::written).filter(value -> !value.startsWith("file://"));
   }
 }

@@ -34,13 +34,14 @@ import java.util.stream.Stream;
  */
 final class ChartServerFacts {
   private final String component;
-  private final EvidenceSink.Scoped written;
-  private final EvidenceSink.Scoped standard;
+  private final EvidenceSink.Scoped configuredSink;
+  private final EvidenceSink.Scoped defaultsSink;
 
-  ChartServerFacts(String component, EvidenceSink.Scoped written, EvidenceSink.Scoped standard) {
+  ChartServerFacts(
+      String component, EvidenceSink.Scoped configuredSink, EvidenceSink.Scoped defaultsSink) {
     this.component = component;
-    this.written = written;
-    this.standard = standard;
+    this.configuredSink = configuredSink;
+    this.defaultsSink = defaultsSink;
   }
 
   void members(ChartServer server) {
@@ -48,59 +49,66 @@ final class ChartServerFacts {
     if (members.value().isPresent() && members.value().get() == 0) {
       return; // servers that are switched off, or that an autoscaler starts
     }
-    say(Attributes.MEMBERS, members);
+    report(Attributes.MEMBERS, members);
     if (members.value().isEmpty()) {
       String why = members.gap().orElse("chart " + server.chart().name() + " is set up in parts");
-      written.stated(new AttributeUnread(component, Attributes.MEMBERS, why), server.chart().at());
+      configuredSink.stated(
+          new AttributeUnread(component, Attributes.MEMBERS, why), server.chart().at());
     }
     ResolvedChartValue<Integer> arbiters = server.arbiters();
     if (arbiters.value().isPresent() && members.value().isPresent()) {
       int voters = members.value().get() + arbiters.value().get();
-      say(Attributes.ARBITERS, arbiters);
-      say(
+      report(Attributes.ARBITERS, arbiters);
+      report(
           Attributes.VOTERS,
           new ResolvedChartValue<>(
               Optional.of(voters), members.at(), members.isWritten(), Optional.empty()));
     } else {
-      say(Attributes.VOTERS, server.voters());
+      report(Attributes.VOTERS, server.voters());
     }
-    say(Attributes.SENTINELS, server.sentinels());
-    say(Attributes.SENTINEL_QUORUM, server.sentinelQuorum());
+    report(Attributes.SENTINELS, server.sentinels());
+    report(Attributes.SENTINEL_QUORUM, server.sentinelQuorum());
   }
 
-  private <T> void say(Attribute<T> attribute, ResolvedChartValue<T> value) {
-    value.fact(attribute).ifPresent(this::say);
+  private <T> void report(Attribute<T> attribute, ResolvedChartValue<T> value) {
+    value.fact(attribute).ifPresent(this::report);
   }
 
-  private void say(ObservedValue<?> observed, boolean isWritten) {
+  private void report(ObservedValue<?> observed, boolean isWritten) {
     if (isWritten) {
-      written.stated(new AttributeSeen(component, observed), observed.at());
+      configuredSink.stated(new AttributeSeen(component, observed), observed.at());
     } else {
-      standard.inferred(new AttributeSeen(component, observed), observed.at());
+      defaultsSink.inferred(new AttributeSeen(component, observed), observed.at());
     }
   }
 
-  /** What the chart and Kubernetes do with its pods. */
+  /**
+   * Reports what the chart and Kubernetes do with its pods: storage, placement, budgets and start
+   * order.
+   */
   void platform(ChartServer server, ObjectReferenceResolver references) {
     SourceLocation at = server.chart().at();
-    Storage unnamedClass = StorageClasses.byDefault(server.chart().values(), references);
-    server.facts().forEach((name, value) -> parsed(Attributes.named(name).orElseThrow(), value));
-    written.attribute(
+    Storage defaultClassStorage = StorageClasses.byDefault(server.chart().values(), references);
+    server
+        .facts()
+        .forEach((name, value) -> reportParsed(Attributes.named(name).orElseThrow(), value));
+    configuredSink.attribute(
         component, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.KUBERNETES, at));
+    // A chart joins the members that it deploys, unless the catalog describes when it does.
     if (server.members().value().orElse(0) > 1
         && !server.facts().containsKey(Attributes.JOINED.name())) {
-      say(ObservedValue.byDefault(Attributes.JOINED, true, at), false);
+      report(ObservedValue.byDefault(Attributes.JOINED, true, at), false);
     }
     ChartPodGroup members = server.memberGroup();
 
-    say(Attributes.SHARDS, server.shards());
-    say(
+    report(Attributes.SHARDS, server.shards());
+    report(
         Attributes.START_ORDER,
         members
             .written("podManagementPolicy")
             .map(
                 policy -> policy.equals("Parallel") ? StartOrder.PARALLEL : StartOrder.ONE_BY_ONE));
-    parsed(
+    reportParsed(
         Attributes.SHUTDOWN_GRACE,
         members.written("terminationGracePeriodSeconds").map(seconds -> seconds + "s"));
     Optional<ObservedValue<Storage>> inMemory =
@@ -108,29 +116,30 @@ final class ChartServerFacts {
             server.technology(),
             Stream.concat(server.settings().stream(), server.defaults().stream()).toList(),
             at);
-    inMemory.ifPresent(this::say);
-    group(members, server.members(), unnamedClass, references).stream()
+    inMemory.ifPresent(this::report);
+    groupFacts(members, server.members(), defaultClassStorage, references).stream()
+        // The volume of a server that writes nothing to disk is unused.
         .map(fact -> inMemory.isEmpty() ? fact : StorageKindResolver.unused(fact))
-        .forEach(this::say);
-    say(Attributes.DEDICATED_VOTERS, server.voterGroup().exists());
-    group(server.voterGroup(), server.voters(), unnamedClass, references)
-        .forEach(fact -> say(fact.ofVoters()));
+        .forEach(this::report);
+    report(Attributes.DEDICATED_VOTERS, server.voterGroup().exists());
+    groupFacts(server.voterGroup(), server.voters(), defaultClassStorage, references)
+        .forEach(fact -> report(fact.ofVoters()));
   }
 
-  private <T> void parsed(Attribute<T> attribute, ResolvedChartValue<String> text) {
+  private <T> void reportParsed(Attribute<T> attribute, ResolvedChartValue<String> text) {
     text.value()
         .flatMap(attribute::parse)
-        .ifPresent(value -> say(attribute, text.map(unused -> value)));
+        .ifPresent(value -> report(attribute, text.map(unused -> value)));
   }
 
-  private void say(ObservedValue<?> fact) {
-    say(fact, fact.directness() == InferenceLevel.STATED);
+  private void report(ObservedValue<?> fact) {
+    report(fact, fact.directness() == InferenceLevel.STATED);
   }
 
-  private static List<ObservedValue<?>> group(
+  private static List<ObservedValue<?>> groupFacts(
       ChartPodGroup group,
       ResolvedChartValue<Integer> size,
-      Storage unnamedClass,
+      Storage defaultClassStorage,
       ObjectReferenceResolver references) {
     List<ObservedValue<?>> facts = new ArrayList<>();
     ResolvedChartValue<Boolean> persistent = group.persistent();
@@ -138,7 +147,7 @@ final class ChartServerFacts {
     ResolvedChartValue<Storage> storage =
         persistent.value().orElse(false) && storageClass.value().isPresent()
             ? storageClass.map(name -> StorageClasses.storage(name, references))
-            : persistent.map(kept -> kept ? unnamedClass : Storage.POD);
+            : persistent.map(isPersistent -> isPersistent ? defaultClassStorage : Storage.POD);
     storage.fact(Attributes.STORAGE).ifPresent(facts::add);
     ResolvedChartValue<ChartAntiAffinity> spread = group.spread();
     spread
@@ -153,6 +162,7 @@ final class ChartServerFacts {
         && budget.value().isPresent()
         && size.value().isPresent()) {
       Optional<ConfigNode> limits = budget.value().get().limits();
+      // Without a budget, a drain may evict all members at once.
       Optional<ObservedValue<Integer>> limit =
           limits.isPresent()
               ? DisruptionBudget.in(limits.get(), size.value())
@@ -164,16 +174,17 @@ final class ChartServerFacts {
     return facts;
   }
 
-  private static List<ObservedValue<?>> spread(ChartAntiAffinity spread, SourceLocation decided) {
+  private static List<ObservedValue<?>> spread(ChartAntiAffinity spread, SourceLocation decidedAt) {
     ConfigNode value = spread.written();
     SourceLocation at = value.place();
     if (spread.strength().isPresent()) {
       return List.of(
-          ObservedValue.stated(Attributes.NODE_SPREAD, spread.strength().get(), decided));
+          ObservedValue.stated(Attributes.NODE_SPREAD, spread.strength().get(), decidedAt));
     }
     if (value.isScalar()) {
       return PodPlacement.keptApartBy(value.written(), at).stream().toList();
     }
+    // Spread constraints are a list, whereas an affinity is a mapping.
     String field = value.isSequence() ? "topologySpreadConstraints" : "affinity";
     return PodPlacement.of(List.of(PodPlacement.specWith(field, value)), PodLabels.ofChart(), at)
         .observedValues();
@@ -182,17 +193,20 @@ final class ChartServerFacts {
   /** The configured settings, and the chart's defaults for the others. */
   void settings(ChartServer server) {
     SourceLocation at = server.chart().at();
-    FactsFromSettings reading = ServerSettingsReader.of(server.technology(), server.settings(), at);
-    reading.report(component, written);
+    FactsFromSettings configuredFacts =
+        ServerSettingsReader.of(server.technology(), server.settings(), at);
+    configuredFacts.report(component, configuredSink);
     List<RawSetting> defaults = server.defaults();
     if (!defaults.isEmpty()) {
-      Set<Attribute<?>> known =
-          reading.values().stream().map(ObservedValue::attribute).collect(Collectors.toSet());
-      reading.gaps().forEach(gap -> known.add(gap.attribute()));
+      Set<Attribute<?>> configuredAttributes =
+          configuredFacts.values().stream()
+              .map(ObservedValue::attribute)
+              .collect(Collectors.toSet());
+      configuredFacts.gaps().forEach(gap -> configuredAttributes.add(gap.attribute()));
       for (ObservedValue<?> observed :
           ServerSettingsReader.of(server.technology(), defaults, at).values()) {
-        if (!known.contains(observed.attribute())) {
-          say(observed.asDefault(), false);
+        if (!configuredAttributes.contains(observed.attribute())) {
+          report(observed.asDefault(), false);
         }
       }
     }

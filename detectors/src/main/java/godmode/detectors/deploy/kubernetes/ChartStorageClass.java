@@ -6,7 +6,7 @@ import godmode.formats.yaml.ConfigNode;
 import java.util.Optional;
 
 /**
- * The storage class that a chart from elsewhere installs.
+ * The storage class that a third-party chart installs.
  *
  * @param described the entry for the chart in {@code storage-classes.yaml}
  */
@@ -20,7 +20,10 @@ record ChartStorageClass(ConfigNode described, ExternalChart chart) {
     return value("name").filter(it -> it.written().equals(name)).isPresent();
   }
 
-  /** The value is a switch, or the annotations of the class. */
+  /**
+   * Whether it is the cluster's default class. Charts say that with a flag, or with the annotations
+   * of the class.
+   */
   boolean isDefault() {
     return value("is-default")
         .filter(it -> it.written().equals("true") || StorageClasses.marksDefault(it))
@@ -29,6 +32,7 @@ record ChartStorageClass(ConfigNode described, ExternalChart chart) {
 
   Storage storage() {
     Optional<ConfigNode> replicas = value("replicas");
+    // Without the number of replicas, it is unknown whether the data survives its node.
     if (replicas.filter(ConfigNode::isUnresolved).isPresent()) {
       return Storage.CLAIM;
     }
@@ -38,6 +42,10 @@ record ChartStorageClass(ConfigNode described, ExternalChart chart) {
     return isOnOneNode ? Storage.NODE : Storage.NETWORK;
   }
 
+  /**
+   * Returns the chart's value at the path that the entry gives for this key, or else the entry's
+   * default.
+   */
   private Optional<ConfigNode> value(String key) {
     return described.text(key).stream()
         .flatMap(path -> chart.values().stream().flatMap(values -> values.get(path).stream()))

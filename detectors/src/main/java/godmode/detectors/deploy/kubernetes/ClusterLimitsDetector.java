@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class ClusterLimitsDetector implements Detector {
-  private static final String BALANCED = "LoadBalancer";
+  private static final String LOAD_BALANCER = "LoadBalancer";
 
   @Override
   public String id() {
@@ -70,14 +70,15 @@ public final class ClusterLimitsDetector implements Detector {
     List<Limit> limits = new ArrayList<>();
     for (LimitedProgram controller : IngressSettings.controllers(ingress)) {
       // Of several releases, it is unknown which one serves this Ingress.
-      List<ConfigNode> services = settings.chartValues(controller, "controller.service");
+      List<ConfigNode> controllerServices = settings.chartValues(controller, "controller.service");
       for (PublishedRoute route : PublishedRoute.in(ingress)) {
-        if (services.size() == 1) {
-          ConfigNode service = services.get(0);
-          String type = service.text("type").orElse(BALANCED);
+        if (controllerServices.size() == 1) {
+          ConfigNode service = controllerServices.get(0);
+          String type = service.text("type").orElse(LOAD_BALANCER);
           workload(route.backend(), references)
               .ifPresent(
-                  it -> limits.addAll(ofBalancer(it, type, service, service.at("annotations"))));
+                  owner ->
+                      limits.addAll(ofBalancer(owner, type, service, service.at("annotations"))));
         }
         Section section =
             Section.of(
@@ -92,11 +93,14 @@ public final class ClusterLimitsDetector implements Detector {
     return limits;
   }
 
-  /** The layers of a workload form one way, so a second way past its Ingress is left out. */
+  /**
+   * Returns the limits of the load balancer of a Service. The layers of a workload form a single
+   * path, so a load balancer beside its Ingress is left out.
+   */
   private static List<Limit> ofService(
       KubernetesObject service, ObjectReferenceResolver references) {
     ConfigNode root = service.root();
-    if (root.text("spec.type").filter(BALANCED::equals).isEmpty()) {
+    if (root.text("spec.type").filter(LOAD_BALANCER::equals).isEmpty()) {
       return List.of();
     }
     return references
@@ -113,7 +117,8 @@ public final class ClusterLimitsDetector implements Detector {
                 root.at("spec")
                     .map(
                         spec ->
-                            ofBalancer(owner, BALANCED, spec, root.get("metadata.annotations"))))
+                            ofBalancer(
+                                owner, LOAD_BALANCER, spec, root.get("metadata.annotations"))))
         .orElse(List.of());
   }
 
@@ -128,24 +133,30 @@ public final class ClusterLimitsDetector implements Detector {
         .toList();
   }
 
-  /** An object without a backend describes the store that an operator creates for it. */
+  /**
+   * Returns the limits that the catalog describes for this kind of object. An object without a
+   * backend describes the store that an operator creates for it.
+   */
   private static List<Limit> ofObject(
       KubernetesObject object,
       LimitedProgram program,
       ObjectReferenceResolver references,
       TechnologyLookup catalog) {
-    String hints = "objects." + object.kind() + ".";
+    String hintPrefix = "objects." + object.kind() + ".";
     List<Limit> limits = new ArrayList<>();
     for (ConfigNode part :
-        program.hint(hints + "each").map(object.root()::below).orElse(List.of(object.root()))) {
+        program
+            .hint(hintPrefix + "each")
+            .map(object.root()::below)
+            .orElse(List.of(object.root()))) {
       List<RawSetting> settings = new ArrayList<>(IngressSettings.annotations(object));
       settings.addAll(RawSettingParser.ofTree(part));
-      if (program.hint(hints + "own-defaults").isPresent()) {
+      if (program.hint(hintPrefix + "own-defaults").isPresent()) {
         settings.add(RawSetting.unread("its operator sets defaults of its own", object.at()));
       }
-      String route = texts(part, program.hints(hints + "route")).findFirst().orElse("");
+      String route = texts(part, program.hints(hintPrefix + "route")).findFirst().orElse("");
       Section section = Section.of(settings, Optional.empty(), part.place()).towards("", route);
-      List<String> backends = program.hints(hints + "backend");
+      List<String> backends = program.hints(hintPrefix + "backend");
       Stream<String> owners =
           backends.isEmpty()
               ? Stream.of(OperatorStoreNames.of(object, references, catalog))

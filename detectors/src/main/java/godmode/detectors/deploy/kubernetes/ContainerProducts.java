@@ -30,12 +30,14 @@ final class ContainerProducts {
 
   static ContainerProduct of(
       KubernetesObject object, ConfigNode container, TechnologyLookup catalog) {
-    ContainerProductHints hints = signs(object, container);
+    ContainerProductHints hints = hintsOf(object, container);
     ContainerProduct product = ProductResolver.of(hints, catalog);
     if (isSentinel(container, hints, product)) {
       return ContainerProduct.inferred(
           ComponentType.COORDINATION, Optional.empty(), hints.imageAt());
     }
+    // A container with its own entry point, no ports and a tool's name uses the product's image
+    // only for its clients.
     boolean isToolbox =
         product.isKnown()
             && ProductFromNames.isToolbox(object.name())
@@ -76,10 +78,11 @@ final class ContainerProducts {
   }
 
   private static boolean has(List<RawSetting> variables, String name, String value) {
-    return variables.stream().anyMatch(one -> one.key().equals(name) && one.value().equals(value));
+    return variables.stream()
+        .anyMatch(variable -> variable.key().equals(name) && variable.value().equals(value));
   }
 
-  private static ContainerProductHints signs(KubernetesObject object, ConfigNode container) {
+  private static ContainerProductHints hintsOf(KubernetesObject object, ConfigNode container) {
     List<RawSetting> variables = new ArrayList<>();
     for (ConfigNode variable : OperatorNodePools.in(container, "env")) {
       variable

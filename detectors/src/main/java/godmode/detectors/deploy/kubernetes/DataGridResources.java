@@ -11,7 +11,9 @@ import java.util.List;
 final class DataGridResources {
   private DataGridResources() {}
 
-  /** Its caches are resources of their own, which name it. */
+  /**
+   * Reads the caches of an Infinispan cluster, which are separate resources that name the cluster.
+   */
   static void infinispan(OperatorResource resource, ObjectReferenceResolver references) {
 
     List<RawSetting> caches = new ArrayList<>();
@@ -26,7 +28,10 @@ final class DataGridResources {
     resource.below("infinispan", "infinispan.cacheContainer.caches", caches);
   }
 
-  /** One cache, without the names of what is around it, as XML, YAML or JSON. */
+  /**
+   * Reads the template of one cache. It is XML, YAML or JSON, and lacks the enclosing elements of a
+   * whole configuration.
+   */
   private static List<RawSetting> cache(ConfigNode template) {
     String text = template.written();
     if (!text.stripLeading().startsWith("<")) {
@@ -35,14 +40,17 @@ final class DataGridResources {
     return RawSettingParser.ofXml("<infinispan>" + text + "</infinispan>", template.textPlace());
   }
 
-  /** A ConfigMap may have what the resource has no field for. */
+  /**
+   * Reads Hazelcast's custom ConfigMap, which holds the settings that the resource has no field
+   * for.
+   */
   static void hazelcast(OperatorResource resource, ObjectReferenceResolver references) {
 
     resource
         .spec()
         .text("customConfigCmName")
         .flatMap(name -> references.find("ConfigMap", name))
-        .flatMap(map -> map.root().get("data.hazelcast"))
+        .flatMap(configMap -> configMap.root().get("data.hazelcast"))
         .ifPresent(
             file ->
                 resource.below(

@@ -26,10 +26,10 @@ final class DisruptionBudget {
 
   private static Optional<ObservedValue<Integer>> limit(
       ConfigNode budget, String field, Attribute<Integer> attribute, Optional<Integer> replicas) {
-    Optional<ConfigNode> written = budget.at(field).filter(value -> !value.isNull());
-    return written
+    Optional<ConfigNode> limitNode = budget.at(field).filter(value -> !value.isNull());
+    return limitNode
         .flatMap(value -> number(value.written(), replicas))
-        .map(number -> ObservedValue.stated(attribute, number, written.get().place()));
+        .map(number -> ObservedValue.stated(attribute, number, limitNode.get().place()));
   }
 
   /** An object without a namespace gets one at installation, which may be that of the other. */
@@ -40,13 +40,14 @@ final class DisruptionBudget {
   }
 
   /** A number, or a percentage of the replicas. */
-  static Optional<Integer> number(String written, Optional<Integer> replicas) {
-    String text = written.strip();
+  static Optional<Integer> number(String limit, Optional<Integer> replicas) {
+    String text = limit.strip();
     if (text.matches("\\d{1,5}")) {
       return Optional.of(Integer.valueOf(text));
     }
     if (text.matches("\\d{1,3}%") && replicas.isPresent()) {
       int percent = Integer.parseInt(text.substring(0, text.length() - 1));
+      // Adding 99 rounds up.
       return Optional.of((percent * replicas.get() + 99) / 100);
     }
     return Optional.empty();

@@ -32,8 +32,8 @@ public final class DisruptionBudgetDetector implements Detector {
       if (budgets.isEmpty()) {
         continue;
       }
-      DisruptionBudgetIndex all = new DisruptionBudgetIndex(budgets);
-      DisruptionBudgetIndex own =
+      DisruptionBudgetIndex allBudgets = new DisruptionBudgetIndex(budgets);
+      DisruptionBudgetIndex unitBudgets =
           new DisruptionBudgetIndex(
               objects.objects().stream()
                   .filter(object -> object.kind().equals("PodDisruptionBudget"))
@@ -42,34 +42,37 @@ public final class DisruptionBudgetDetector implements Detector {
         references
             .workload(object)
             .filter(workload -> !workload.isJob() && !object.kind().equals("DaemonSet"))
-            .ifPresent(workload -> budgets(workload, all, own, references, out));
+            .ifPresent(
+                workload -> reportBudgets(workload, allBudgets, unitBudgets, references, out));
       }
     }
   }
 
-  private static void budgets(
+  private static void reportBudgets(
       Workload workload,
-      DisruptionBudgetIndex all,
-      DisruptionBudgetIndex own,
+      DisruptionBudgetIndex allBudgets,
+      DisruptionBudgetIndex unitBudgets,
       ObjectReferenceResolver references,
       EvidenceSink.Scoped out) {
-    List<KubernetesObject> selecting = all.selecting(workload);
+    List<KubernetesObject> selectingBudgets = allBudgets.selecting(workload);
     // Only within one folder or chart: others may be alternatives.
-    List<KubernetesObject> together = own.selecting(workload);
-    if (together.size() > 1) {
-      KubernetesObject second = together.get(1);
+    List<KubernetesObject> selectingInUnit = unitBudgets.selecting(workload);
+    if (selectingInUnit.size() > 1) {
+      KubernetesObject second = selectingInUnit.get(1);
       ObservedValue<String> observed =
           ObservedValue.stated(Attributes.OVERLAPPING_BUDGET, second.name(), second.at());
       out.stated(new AttributeSeen(workload.name(), observed), observed.at());
     }
-    if (selecting.isEmpty()) {
+    // A budget that is named after the workload and selects no workload at all was meant for this
+    // one.
+    if (selectingBudgets.isEmpty()) {
       references.all("PodDisruptionBudget").stream()
           .filter(budget -> (budget.name() + "-").startsWith(workload.name() + "-"))
           .filter(budget -> DisruptionBudget.mayShareNamespace(budget, workload.object()))
           .filter(
               budget ->
                   references.workloads().stream()
-                      .noneMatch(any -> DisruptionBudgetIndex.selects(budget, any)))
+                      .noneMatch(candidate -> DisruptionBudgetIndex.selects(budget, candidate)))
           .flatMap(budget -> budget.root().get("spec.selector").stream())
           .findFirst()
           .map(

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /** Finds the PodDisruptionBudgets of a workload without testing every budget against it. */
 final class DisruptionBudgetIndex {
   private final List<KubernetesObject> budgets;
-  private final Map<Map.Entry<String, String>, List<Integer>> byLabel = new HashMap<>();
-  private final List<Integer> withoutLabels = new ArrayList<>();
+  private final Map<Map.Entry<String, String>, List<Integer>> positionsByLabel = new HashMap<>();
+  private final List<Integer> positionsWithoutLabels = new ArrayList<>();
 
   /** Each budget is filed under the one of its labels that has the fewest budgets so far. */
   DisruptionBudgetIndex(List<KubernetesObject> budgets) {
@@ -24,20 +24,20 @@ final class DisruptionBudgetIndex {
           .flatMap(labels -> KubernetesObject.texts(labels).entrySet().stream())
           .map(
               label ->
-                  byLabel.computeIfAbsent(
+                  positionsByLabel.computeIfAbsent(
                       Map.entry(label.getKey(), label.getValue()), unused -> new ArrayList<>()))
           .min(Comparator.comparingInt(List::size))
-          .orElse(withoutLabels)
+          .orElse(positionsWithoutLabels)
           .add(i);
     }
   }
 
-  /** In the order of the files. */
+  /** Returns the budgets that select a workload, in the order of the files. */
   List<KubernetesObject> selecting(Workload workload) {
     return Stream.concat(
-            withoutLabels.stream(),
+            positionsWithoutLabels.stream(),
             workload.labels().entrySet().stream()
-                .flatMap(label -> byLabel.getOrDefault(label, List.of()).stream()))
+                .flatMap(label -> positionsByLabel.getOrDefault(label, List.of()).stream()))
         .sorted()
         .map(budgets::get)
         .filter(budget -> selects(budget, workload))

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /** Detects Elasticsearch resources whose claim has a name that the operator does not mount. */
 @AutoService(Detector.class)
 public final class ElasticsearchClaimNameDetector implements Detector {
-  private static final String SEARCH_CLAIM = "elasticsearch-data";
-  private static final String SEARCH_DATA = "/usr/share/elasticsearch/data";
+  private static final String DATA_CLAIM_NAME = "elasticsearch-data";
+  private static final String DATA_DIRECTORY = "/usr/share/elasticsearch/data";
 
   @Override
   public String id() {
@@ -41,25 +41,27 @@ public final class ElasticsearchClaimNameDetector implements Detector {
   }
 
   /**
-   * The operator of Elasticsearch mounts the claim of one name. With a claim of another it makes
-   * none of its own, and the data stays in the container.
+   * Returns the facts about the first node set with a misnamed claim. The operator mounts only the
+   * claim of one name. Given another, it creates none of its own, and the data stays in the
+   * container.
    */
-  private static List<ObservedValue<?>> nodeSets(KubernetesObject search) {
+  private static List<ObservedValue<?>> nodeSets(KubernetesObject elasticsearch) {
     List<ObservedValue<?>> observed = new ArrayList<>();
-    for (ConfigNode set :
-        search.root().get("spec.nodeSets").map(ConfigNode::items).orElse(List.of())) {
+    for (ConfigNode nodeSet :
+        elasticsearch.root().get("spec.nodeSets").map(ConfigNode::items).orElse(List.of())) {
       List<ConfigNode> claims =
-          set.at("volumeClaimTemplates").map(ConfigNode::items).orElse(List.of()).stream()
+          nodeSet.at("volumeClaimTemplates").map(ConfigNode::items).orElse(List.of()).stream()
               .flatMap(claim -> claim.get("metadata.name").stream())
               .toList();
-      Optional<ConfigNode> other = claims.stream().findFirst();
-      if (other.flatMap(ConfigNode::text).isPresent()
-          && !placesDataItself(set)
-          && claims.stream().noneMatch(claim -> claim.written().equals(SEARCH_CLAIM))) {
-        observed.add(ObservedValue.byDefault(Attributes.DATA_DIRECTORY, SEARCH_DATA, search.at()));
+      Optional<ConfigNode> firstClaim = claims.stream().findFirst();
+      if (firstClaim.flatMap(ConfigNode::text).isPresent()
+          && !placesDataItself(nodeSet)
+          && claims.stream().noneMatch(claim -> claim.written().equals(DATA_CLAIM_NAME))) {
+        observed.add(
+            ObservedValue.byDefault(Attributes.DATA_DIRECTORY, DATA_DIRECTORY, elasticsearch.at()));
         observed.add(
             ObservedValue.stated(
-                Attributes.MISPLACED_VOLUME, other.get().written(), other.get().place()));
+                Attributes.MISPLACED_VOLUME, firstClaim.get().written(), firstClaim.get().place()));
         return observed;
       }
     }
@@ -69,14 +71,15 @@ public final class ElasticsearchClaimNameDetector implements Detector {
   /** Whether a node set names another data path, defines the data volume or mounts one there. */
   private static boolean placesDataItself(ConfigNode nodeSet) {
     Optional<ConfigNode> config = nodeSet.at("config");
+    // The setting can be one key with a dot, or nested.
     return config.flatMap(it -> it.at("path.data").or(() -> it.get("path.data"))).isPresent()
         || items(nodeSet, "podTemplate.spec.volumes")
-            .anyMatch(volume -> volume.text("name").filter(SEARCH_CLAIM::equals).isPresent())
+            .anyMatch(volume -> volume.text("name").filter(DATA_CLAIM_NAME::equals).isPresent())
         || items(nodeSet, "podTemplate.spec.containers")
             .filter(container -> container.text("name").filter("elasticsearch"::equals).isPresent())
             .flatMap(container -> items(container, "volumeMounts"))
             .flatMap(mount -> mount.text("mountPath").stream())
-            .anyMatch(path -> (path + "/").startsWith(SEARCH_DATA + "/"));
+            .anyMatch(path -> (path + "/").startsWith(DATA_DIRECTORY + "/"));
   }
 
   private static Stream<ConfigNode> items(ConfigNode node, String path) {

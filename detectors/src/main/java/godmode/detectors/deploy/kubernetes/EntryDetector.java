@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 /** Reports routes, open ports, tunnels and schedules as the entries of a cluster. */
 @AutoService(Detector.class)
 public final class EntryDetector implements Detector {
+
+  /** Finds {@code proxy_pass http://api} in an nginx snippet; group 1 is the host. */
   private static final Pattern SNIPPET_TARGET =
       Pattern.compile("\\bproxy_pass\\s+https?://([\\w.-]+)");
 
@@ -40,25 +42,34 @@ public final class EntryDetector implements Detector {
       EvidenceSink.Scoped out = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         List<PublishedRoute> routes = withSnippets(object, PublishedRoute.in(object));
+        // A VirtualService without a gateway routes only inside the mesh.
         if (!routes.isEmpty()
             && (!object.kind().equals("VirtualService") || ServiceDetector.hasGateway(object))) {
           publish(object, routes, objects, repository, references, catalog, out);
         } else if (object.kind().equals("Service")) {
-          port(object, references, out);
+          reportPublishedPort(object, references, out);
         } else if (object.kind().equals("CronJob")) {
-          references.workload(object).ifPresent(job -> schedule(job, out));
+          references.workload(object).ifPresent(job -> reportSchedule(job, out));
         }
       }
-      for (RouteInValues it : RouteInValues.in(objects, references, catalog)) {
-        publish(it.object(), it.routes(), objects, repository, references, catalog, out);
+      for (RouteInValues valuesRoute : RouteInValues.in(objects, references, catalog)) {
+        publish(
+            valuesRoute.object(),
+            valuesRoute.routes(),
+            objects,
+            repository,
+            references,
+            catalog,
+            out);
       }
       for (Tunnel tunnel : Tunnel.of(objects, references)) {
         tunnel.part().ifPresent(part -> out.inferred(new Claim.WiringSeen(part), tunnel.at()));
         tunnel.routes().stream()
+            // A tunnel to an ingress controller is reported with the routes of that controller.
             .filter(
-                it ->
+                route ->
                     references
-                        .technology(references.name(it.backend()), catalog)
+                        .technology(references.name(route.backend()), catalog)
                         .filter(IngressControllers::isController)
                         .isEmpty())
             .forEach(it -> state(it, List.of(tunnel.name()), List.of(), references, catalog, out));
@@ -69,7 +80,7 @@ public final class EntryDetector implements Detector {
   /** An nginx snippet can send some requests of its Ingress to another Service. */
   private static List<PublishedRoute> withSnippets(
       KubernetesObject ingress, List<PublishedRoute> routes) {
-    List<PublishedRoute> all = new ArrayList<>(routes);
+    List<PublishedRoute> allRoutes = new ArrayList<>(routes);
     for (ConfigNode snippet :
         ingress.root().get("metadata.annotations").stream()
             .flatMap(it -> it.entries().stream())
@@ -86,16 +97,19 @@ public final class EntryDetector implements Detector {
         routes.stream()
             .limit(1)
             .forEach(
-                it -> all.add(new PublishedRoute(it.host(), it.path(), host, snippet.place())));
+                firstRoute ->
+                    allRoutes.add(
+                        new PublishedRoute(
+                            firstRoute.host(), firstRoute.path(), host, snippet.place())));
       }
     }
-    return all;
+    return allRoutes;
   }
 
-  private static void port(
+  private static void reportPublishedPort(
       KubernetesObject service, ObjectReferenceResolver references, EvidenceSink.Scoped out) {
     if (service.root().text("spec.type").orElse("").matches("LoadBalancer|NodePort")) {
-      int number =
+      int portNumber =
           service.root().below("spec.ports").stream()
               .flatMap(it -> it.at("port").flatMap(ConfigNode::number).stream())
               .findFirst()
@@ -103,7 +117,7 @@ public final class EntryDetector implements Detector {
               .intValue();
       references
           .behind(service)
-          .map(it -> new PublishedPort(it.name(), number))
+          .map(it -> new PublishedPort(it.name(), portNumber))
           .ifPresent(it -> out.stated(new Claim.WiringSeen(it), service.at()));
     }
   }
@@ -122,7 +136,9 @@ public final class EntryDetector implements Detector {
       Stream<String> tunnel =
           Tunnel.in(objects.environment(), repository, catalog).stream()
               .filter(
-                  it -> proxy.stream().anyMatch(name -> it.carries(route.host(), name, references)))
+                  candidate ->
+                      proxy.stream()
+                          .anyMatch(name -> candidate.carries(route.host(), name, references)))
               .map(Tunnel::name)
               .limit(1);
       state(
@@ -148,6 +164,7 @@ public final class EntryDetector implements Detector {
         .target(service)
         .map(Workload::name)
         .or(() -> product.map(unused -> service))
+        // A route to infrastructure, such as a dashboard or a store, is no function for users.
         .filter(
             unused ->
                 product.map(Technology::type).filter(FunctionNames::isInfrastructure).isEmpty())
@@ -163,8 +180,11 @@ public final class EntryDetector implements Detector {
         .ifPresent(entry -> out.stated(new Claim.WiringSeen(entry), route.at()));
   }
 
-  /** A job that runs the image of a product, such as a database client, does maintenance. */
-  private static void schedule(Workload job, EvidenceSink.Scoped out) {
+  /**
+   * Reports a CronJob as an entry, unless it is suspended or does maintenance, as a job with the
+   * image of a database client does.
+   */
+  private static void reportSchedule(Workload job, EvidenceSink.Scoped out) {
     boolean isSuspended =
         job.object().root().get("spec.suspend").flatMap(ConfigNode::flag).orElse(false);
     String words =

@@ -14,7 +14,7 @@ import java.util.Map;
 final class ExternalChartIndex {
   private record Release(Environment environment, ExternalChart chart) {}
 
-  private final Map<String, List<Release>> byName = new HashMap<>();
+  private final Map<String, List<Release>> releasesByName = new HashMap<>();
 
   ExternalChartIndex(ParsedRepository repository) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
@@ -22,7 +22,7 @@ final class ExternalChartIndex {
         List<String> names = new ArrayList<>(ChartResourceNames.usual(chart));
         names.add(keyOfChart(chart.name()));
         for (String name : names) {
-          byName
+          releasesByName
               .computeIfAbsent(name, unused -> new ArrayList<>())
               .add(new Release(objects.environment(), chart));
         }
@@ -35,10 +35,13 @@ final class ExternalChartIndex {
     return "chart " + chartName;
   }
 
-  /** Those of an environment and of the default one, whichever file releases them. */
+  /**
+   * Returns the charts with that name in an environment and in the default one, whichever file
+   * releases them.
+   */
   List<ExternalChart> named(String name, Environment environment) {
     List<ExternalChart> charts = new ArrayList<>();
-    for (Release release : byName.getOrDefault(name, List.of())) {
+    for (Release release : releasesByName.getOrDefault(name, List.of())) {
       if (release.environment().equals(environment)
           || release.environment().equals(Environment.DEFAULT)) {
         charts.add(release.chart());

@@ -11,18 +11,18 @@ import java.util.stream.Stream;
 /** Finds the workloads that an ingress controller asks whether a request may pass. */
 final class Gatekeepers {
   /** How deep chains of Traefik middlewares are followed; they may form a cycle. */
-  private static final int CHAIN_MAX = 3;
+  private static final int MAX_CHAIN_DEPTH = 3;
 
   private Gatekeepers() {}
 
-  /** Those of one route of an Ingress or a Traefik IngressRoute. */
+  /** Returns the gatekeepers of one route of an Ingress or a Traefik IngressRoute. */
   static List<String> of(
       KubernetesObject object, PublishedRoute route, ObjectReferenceResolver references) {
-    Stream<String> ofTraefik =
+    Stream<String> traefikAuthUrls =
         Stream.concat(ofRule(object, route, references), ofAnnotation(object, references))
-            .flatMap(it -> addresses(it, references, CHAIN_MAX));
+            .flatMap(it -> addresses(it, references, MAX_CHAIN_DEPTH));
     return Stream.concat(
-            annotation(object, "nginx.ingress.kubernetes.io/auth-url").stream(), ofTraefik)
+            annotation(object, "nginx.ingress.kubernetes.io/auth-url").stream(), traefikAuthUrls)
         .flatMap(url -> AddressParser.in(url).stream().limit(1))
         .flatMap(address -> references.target(references.name(address.host())).stream())
         .map(Workload::name)
@@ -58,12 +58,12 @@ final class Gatekeepers {
       ConfigNode owner, String path, ObjectReferenceResolver references) {
     return items(owner, path)
         .flatMap(
-            it ->
-                it
+            reference ->
+                reference
                     .text("namespace")
                     .map(references::in)
                     .orElse(references)
-                    .find("Middleware", it.text("name").orElse(""))
+                    .find("Middleware", reference.text("name").orElse(""))
                     .stream());
   }
 

@@ -21,13 +21,15 @@ import java.util.stream.Stream;
 
 /** Finds the proxy that serves a route, if the repository deploys it. */
 final class IngressControllers {
+
   /**
-   * A product that serves the routes of a class.
+   * A product that serves the routes of an ingress class.
    *
    * @param id of its technology and its chart
-   * @param usualClass the class that it serves unless told otherwise
+   * @param usualClass the class that it serves unless configured otherwise
    * @param classValue the value of its chart that names the class
    * @param defaultValue the value of its chart that makes this the default class
+   * @param isDefault whether it serves an Ingress without a class unless configured otherwise
    */
   private record Product(
       String id, String usualClass, String classValue, String defaultValue, boolean isDefault) {}
@@ -46,6 +48,7 @@ final class IngressControllers {
               "traefik", "traefik", "ingressClass.name", "ingressClass.isDefaultClass", true),
           new Product("kong", "kong", "ingressController.ingressClass", "", false));
 
+  /** Finds an option such as {@code --ingress-class=nginx}; group 1 is the class. */
   private static final Pattern CLASS_OPTION =
       Pattern.compile("(?i)--[\\w.]*ingress-?class=([\\w.-]+)");
 
@@ -71,7 +74,10 @@ final class IngressControllers {
     return PRODUCTS.stream().anyMatch(it -> it.id().equals(technology.id()));
   }
 
-  /** Empty if several may serve it. A proxy that is no component is reported as a part. */
+  /**
+   * Returns the name of the proxy that serves a route; empty if several may. A proxy that is no
+   * component is reported as a part.
+   */
   Optional<String> serving(KubernetesObject route) {
     return only(
         switch (route.kind()) {
@@ -79,6 +85,7 @@ final class IngressControllers {
           case "IngressRoute" -> controllers(it -> it.product().id().equals("traefik"));
           case "VirtualService" ->
               gateways(route, "spec.gateways", ConfigNode::text).flatMap(this::ofIstioGateway);
+          // The other kinds are routes of the Gateway API.
           default ->
               only(gateways(route, "spec.parentRefs", it -> it.text("name"))).stream()
                   .flatMap(this::ofGateway);
@@ -86,12 +93,14 @@ final class IngressControllers {
   }
 
   private static <T> Optional<T> only(Stream<T> candidates) {
-    List<T> all = candidates.distinct().toList();
-    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+    List<T> distinctCandidates = candidates.distinct().toList();
+    return distinctCandidates.size() == 1
+        ? Optional.of(distinctCandidates.get(0))
+        : Optional.empty();
   }
 
   private Stream<String> ofIngress(KubernetesObject ingress) {
-    Optional<String> wanted =
+    Optional<String> ingressClass =
         ingress
             .root()
             .get("spec.ingressClassName")
@@ -103,12 +112,14 @@ final class IngressControllers {
                     only(
                         references.everywhere("IngressClass").stream()
                             .filter(
-                                it ->
-                                    annotation(it, "ingressclass.kubernetes.io/is-default-class")
+                                classObject ->
+                                    annotation(
+                                            classObject,
+                                            "ingressclass.kubernetes.io/is-default-class")
                                         .flatMap(ConfigNode::flag)
                                         .orElse(false))
                             .map(KubernetesObject::name)));
-    return controllers(it -> wanted.map(it.ingressClass()::equals).orElse(it.isDefault()));
+    return controllers(it -> ingressClass.map(it.ingressClass()::equals).orElse(it.isDefault()));
   }
 
   private static Optional<ConfigNode> annotation(KubernetesObject object, String name) {
@@ -125,15 +136,15 @@ final class IngressControllers {
   private Stream<Controller> workloads(Product product) {
     return references.workloads().stream()
         .filter(
-            it ->
-                !it.isJob()
-                    && it.technology().map(Technology::id).equals(Optional.of(product.id())))
+            workload ->
+                !workload.isJob()
+                    && workload.technology().map(Technology::id).equals(Optional.of(product.id())))
         .map(
-            it -> {
-              Matcher option = CLASS_OPTION.matcher(String.join(" ", it.words()));
+            workload -> {
+              Matcher option = CLASS_OPTION.matcher(String.join(" ", workload.words()));
               boolean isNamed = option.find();
               return new Controller(
-                  it.name(),
+                  workload.name(),
                   product,
                   isNamed ? option.group(1) : product.usualClass(),
                   product.isDefault() && !isNamed);
@@ -168,6 +179,7 @@ final class IngressControllers {
       KubernetesObject route, String path, Function<ConfigNode, Optional<String>> name) {
     return OperatorNodePools.in(route.root(), path).stream()
         .flatMap(it -> name.apply(it).stream())
+        // Istio names a Gateway as namespace/name.
         .flatMap(it -> references.find("Gateway", it.substring(it.indexOf('/') + 1)).stream());
   }
 
@@ -175,7 +187,9 @@ final class IngressControllers {
     Map<String, String> selector = ServiceSelector.of(gateway).labels();
     return references.workloads().stream()
         .filter(
-            it -> !selector.isEmpty() && it.labels().entrySet().containsAll(selector.entrySet()))
+            workload ->
+                !selector.isEmpty()
+                    && workload.labels().entrySet().containsAll(selector.entrySet()))
         .map(Workload::name);
   }
 
@@ -203,27 +217,28 @@ final class IngressControllers {
             .flatMap(Optional::stream)
             .flatMap(it -> it.root().get("spec.provider.kubernetes").stream())
             .toList();
-    Optional<ConfigNode> written =
+    Optional<ConfigNode> replicaSetting =
         settings.stream()
             .flatMap(
-                it ->
+                provider ->
                     Stream.of(
                             "envoyDaemonSet",
                             "envoyHpa.minReplicas",
                             "envoyHpa",
                             "envoyDeployment.replicas",
                             "envoyDeployment.patch")
-                        .flatMap(path -> it.get(path).stream()))
+                        .flatMap(path -> provider.get(path).stream()))
             .findFirst();
     String name = gateway.name().contains("gateway") ? gateway.name() : gateway.name() + "-gateway";
-    Optional<Integer> usual =
+    // The default holds only if every EnvoyProxy that is referred to was found.
+    Optional<Integer> defaultReplicas =
         Optional.of(1).filter(unused -> parameters.stream().allMatch(Optional::isPresent));
     Wiring part =
         PodPart.of(
             name,
             "Envoy proxy",
-            written,
-            usual,
+            replicaSetting,
+            defaultReplicas,
             gateway.at(),
             "Set provider.kubernetes.envoyDeployment.replicas to 2 or more in an EnvoyProxy that the Gateway or its class refers to");
     out.inferred(new Claim.WiringSeen(part), gateway.at());
