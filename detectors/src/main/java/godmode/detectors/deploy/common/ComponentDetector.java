@@ -84,8 +84,6 @@ public final class ComponentDetector implements Detector {
         ExistenceEvidenceKind.DEPLOYED);
   }
 
-  /** x */
-
   /**
    * Reports what an image shows. That of a product shows its version; any other may be named after
    * a module.

@@ -94,8 +94,6 @@ public final class LifecycleDetector extends UnitDetector {
     return IGNORES_SERVER.matcher(command.strip()).matches();
   }
 
-  /** x */
-
   /**
    * The program that a probe runs with a timeout of one second, which is the default of Kubernetes.
    */
