@@ -16,10 +16,15 @@ import java.util.regex.Pattern;
  * A group of pods in an operator's resource, such as a node pool, and what the rules of {@code
  * operators.yaml} say about it.
  *
+ * <p>A rule is a value, or conditions with their values, of which the first that holds counts. A
+ * condition is {@code path} (the field is set), {@code path=pattern} or {@code path=several}, and
+ * may be negated with {@code !}. The value {@code $path} is that of a field.
+ *
  * @param layers the group itself, then what it inherits from
  * @param part the component of the resource that it belongs to, such as {@code zookeeper}
  * @param name its own name; empty if it has none
  * @param parent equal for groups that are racks of one group
+ * @param size the number of its pods; empty if unknown
  */
 record OperatorPodGroup(
     KubernetesObject resource,
@@ -33,7 +38,7 @@ record OperatorPodGroup(
 
   private static final String SEVERAL = "=several";
 
-  /** The whole specification. */
+  /** A group that stands for the whole specification of a resource. */
   static OperatorPodGroup whole(KubernetesObject resource) {
     ConfigNode spec = resource.root().at("spec").orElse(resource.root());
     return new OperatorPodGroup(resource, List.of(spec), "", "", 0, Optional.empty(), true, false);
@@ -44,39 +49,51 @@ record OperatorPodGroup(
    * may have dots itself, as settings and annotations do.
    */
   static List<ConfigNode> select(ConfigNode root, String path) {
-    int list = path.indexOf("[]");
-    if (list < 0) {
+    int listMarker = path.indexOf("[]");
+    if (listMarker < 0) {
       return path.isEmpty() || path.equals(".")
           ? List.of(root)
           : find(root, path).filter(value -> !value.isNull()).stream().toList();
     }
-    String rest = path.substring(list + 2).replaceFirst("^\\.", "");
-    return find(root, path.substring(0, list)).map(ConfigNode::items).orElse(List.of()).stream()
+    // Skips the marker, and the dot after it.
+    String rest = path.substring(listMarker + 2).replaceFirst("^\\.", "");
+    return find(root, path.substring(0, listMarker))
+        .map(ConfigNode::items)
+        .orElse(List.of())
+        .stream()
         .flatMap(item -> select(item, rest).stream())
         .toList();
   }
 
   private static Optional<ConfigNode> find(ConfigNode root, String path) {
-    Optional<ConfigNode> found = root.at(path);
+    Optional<ConfigNode> match = root.at(path);
+    // Each dot may separate two keys or belong to one, so every split is tried.
     for (int dot = path.indexOf('.');
-        dot >= 0 && found.isEmpty();
+        dot >= 0 && match.isEmpty();
         dot = path.indexOf('.', dot + 1)) {
       String rest = path.substring(dot + 1);
-      found = root.at(path.substring(0, dot)).flatMap(inner -> find(inner, rest));
+      match = root.at(path.substring(0, dot)).flatMap(inner -> find(inner, rest));
     }
-    return found;
+    return match;
   }
 
-  OperatorPodGroup withSize(Optional<Integer> other) {
-    return new OperatorPodGroup(resource, layers, part, name, parent, other, holdsData, votes);
+  OperatorPodGroup withSize(Optional<Integer> newSize) {
+    return new OperatorPodGroup(resource, layers, part, name, parent, newSize, holdsData, votes);
   }
 
   /** One of its racks, which inherits from it. */
-  OperatorPodGroup rack(ConfigNode rack, Optional<Integer> share) {
-    List<ConfigNode> all = new ArrayList<>(List.of(rack));
-    all.addAll(layers);
+  OperatorPodGroup rack(ConfigNode rack, Optional<Integer> rackSize) {
+    List<ConfigNode> rackLayers = new ArrayList<>(List.of(rack));
+    rackLayers.addAll(layers);
     return new OperatorPodGroup(
-        resource, all, part, rack.text("name").orElse(name), parent, share, holdsData, votes);
+        resource,
+        rackLayers,
+        part,
+        rack.text("name").orElse(name),
+        parent,
+        rackSize,
+        holdsData,
+        votes);
   }
 
   /** The values at a path in the first layer that has any; after a slash, in the whole object. */
@@ -86,7 +103,7 @@ record OperatorPodGroup(
     }
     return layers.stream()
         .map(layer -> select(layer, path))
-        .filter(found -> !found.isEmpty())
+        .filter(values -> !values.isEmpty())
         .findFirst()
         .orElse(List.of());
   }
@@ -112,6 +129,7 @@ record OperatorPodGroup(
     }
     for (ConfigNode.Entry branch : rule.value().entries()) {
       List<String> conditions = conditions(branch.key());
+      // An unreadable field may select this branch, so no later one can be chosen.
       if (conditions.stream().anyMatch(this::isUnreadable)) {
         return Optional.empty();
       }
@@ -127,7 +145,10 @@ record OperatorPodGroup(
     return choose(rule).flatMap(text -> parse(Attributes.named(rule.key()).orElseThrow(), text));
   }
 
-  /** Makes the facts unknown that a rule of the section {@code unmodelled} lists, if it applies. */
+  /**
+   * The markers for the facts that a rule of the section {@code unmodelled} makes unknown, if its
+   * conditions hold.
+   */
   List<ObservedValue<?>> unmodelled(ConfigNode.Entry rule) {
     List<String> conditions = conditions(rule.key());
     if (!conditions.stream().allMatch(this::holds)) {
@@ -135,10 +156,12 @@ record OperatorPodGroup(
     }
     String path = path(conditions.get(0));
     String field =
+        // The field as users write it, without the marker of a list.
         path.startsWith("/") ? path.substring(1) : "spec." + path.replaceFirst("\\[]$", "");
     return rule.value().items().stream()
         .map(fact -> Attributes.named(fact.written()).orElseThrow().unmodelled())
-        .<ObservedValue<?>>map(it -> ObservedValue.stated(it, field, all(path).get(0).place()))
+        .<ObservedValue<?>>map(
+            marker -> ObservedValue.stated(marker, field, all(path).get(0).place()))
         .toList();
   }
 
@@ -151,6 +174,7 @@ record OperatorPodGroup(
     return key.equals("else") ? List.of() : List.of(key.split(" & ", -1));
   }
 
+  /** The value of a rule's branch, located at the field that selected it. */
   private Optional<ObservedValue<String>> chosen(
       String fact, String value, List<String> conditions) {
     Attribute<String> attribute = Attribute.setting("operator", fact);
@@ -165,7 +189,9 @@ record OperatorPodGroup(
     String text = expand(value);
     return Optional.of(
         conditions.stream()
-            .filter(one -> !one.startsWith("!") && !one.startsWith("/apiVersion"))
+            // The last condition that names a written field is the evidence. Without one, the value
+            // is the operator's default.
+            .filter(condition -> !condition.startsWith("!") && !condition.startsWith("/apiVersion"))
             .map(OperatorPodGroup::path)
             .reduce((first, last) -> last)
             .map(key -> ObservedValue.stated(attribute, text, all(key).get(0).place()).withKey(key))
@@ -173,23 +199,26 @@ record OperatorPodGroup(
   }
 
   private static <T> Optional<ObservedValue<?>> parse(
-      Attribute<T> attribute, ObservedValue<String> chosen) {
-    Optional<String> text = Optional.of(chosen.value());
+      Attribute<T> attribute, ObservedValue<String> chosenText) {
+    Optional<String> text = Optional.of(chosenText.value());
     if (attribute.equals(Attributes.VERSION)) {
+      // A plain version is read as the tag of an image.
       text = text.flatMap(it -> VersionFromImageTag.of(it.contains(":") ? it : ":" + it));
     } else if (attribute.type() == Duration.class) {
+      // Fields such as terminationGracePeriodSeconds give seconds without a unit.
       text = text.map(it -> it.endsWith("s") ? it : it + "s");
     }
     return text.flatMap(attribute::parse)
         .map(
-            it ->
-                new ObservedValue<>(attribute, it, chosen.at(), chosen.directness(), chosen.key()));
+            value ->
+                new ObservedValue<>(
+                    attribute, value, chosenText.at(), chosenText.directness(), chosenText.key()));
   }
 
   private static String path(String condition) {
-    int equals = condition.indexOf('=');
+    int equalsIndex = condition.indexOf('=');
     return condition.substring(
-        condition.startsWith("!") ? 1 : 0, equals < 0 ? condition.length() : equals);
+        condition.startsWith("!") ? 1 : 0, equalsIndex < 0 ? condition.length() : equalsIndex);
   }
 
   private boolean isUnreadable(String condition) {
@@ -206,20 +235,22 @@ record OperatorPodGroup(
     if (condition.endsWith(SEVERAL)) {
       return values.size() > 1;
     }
-    int equals = condition.indexOf('=');
-    if (equals < 0) {
+    int equalsIndex = condition.indexOf('=');
+    if (equalsIndex < 0) {
+      // The leading "!" inverts the result.
       return condition.startsWith("!") != values.stream().anyMatch(OperatorPodGroup::isSet);
     }
-    Pattern wanted =
+    Pattern valuePattern =
         Pattern.compile(
             condition
-                .substring(equals + 1)
+                .substring(equalsIndex + 1)
                 .replace("{zone}", PodPlacement.ZONE.pattern())
                 .replace("{name}", Pattern.quote(resource.name())));
     return condition.startsWith("!")
-        != values.stream().anyMatch(value -> wanted.matcher(value.written()).matches());
+        != values.stream().anyMatch(value -> valuePattern.matcher(value.written()).matches());
   }
 
+  /** Whether a field is switched on: it is not false, 0 or empty. */
   private static boolean isSet(ConfigNode value) {
     return value.isSequence()
         ? !value.items().isEmpty()

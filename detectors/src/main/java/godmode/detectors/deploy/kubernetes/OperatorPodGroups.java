@@ -13,7 +13,10 @@ import java.util.stream.IntStream;
 final class OperatorPodGroups {
   private final KubernetesObject resource;
   private final OperatorProfile profile;
+
+  /** The group that stands for the whole specification, from which all others inherit. */
   private final OperatorPodGroup whole;
+
   private final List<OperatorPodGroup> groups = new ArrayList<>();
 
   private OperatorPodGroups(KubernetesObject resource, OperatorProfile profile) {
@@ -22,30 +25,39 @@ final class OperatorPodGroups {
     this.whole = OperatorPodGroup.whole(resource);
   }
 
-  /** Never empty: a resource that lists no groups is one itself. */
+  /**
+   * The groups of a resource. The list is never empty: a resource that lists no groups is one
+   * itself.
+   */
   static List<OperatorPodGroup> of(
       KubernetesObject resource,
-      CustomResource described,
+      CustomResource catalogEntry,
       OperatorProfile profile,
       KubernetesObjects objects) {
-    OperatorPodGroups found = new OperatorPodGroups(resource, profile);
-    List<String> members = profile.texts("members");
-    (members.isEmpty() ? List.of(".") : members).forEach(path -> found.addMembers(path, objects));
-    if (found.groups.isEmpty()) {
-      found.groups.add(found.whole);
+    OperatorPodGroups finder = new OperatorPodGroups(resource, profile);
+    List<String> memberPaths = profile.texts("members");
+    // The path "." is the whole specification.
+    (memberPaths.isEmpty() ? List.of(".") : memberPaths)
+        .forEach(path -> finder.addMembers(path, objects));
+    if (finder.groups.isEmpty()) {
+      finder.groups.add(finder.whole);
     }
-    if (found.groups.size() == 1 && found.groups.get(0).size().isEmpty()) {
-      found.groups.set(0, found.groups.get(0).withSize(found.membersOf(described)));
+    // For a single group, the catalog may know the field with its size, or the default.
+    if (finder.groups.size() == 1 && finder.groups.get(0).size().isEmpty()) {
+      finder.groups.set(0, finder.groups.get(0).withSize(finder.membersOf(catalogEntry)));
     }
-    profile.texts("voters").forEach(found::addVoters);
-    return found.groups.stream().flatMap(group -> found.racks(group).stream()).toList();
+    profile.texts("voters").forEach(finder::addVoters);
+    return finder.groups.stream().flatMap(group -> finder.racks(group).stream()).toList();
   }
 
-  private Optional<Integer> membersOf(CustomResource described) {
-    Optional<ConfigNode> written = described.members().flatMap(resource.root()::get);
-    return written.isPresent()
-        ? OperatorNodePools.number(written.get())
-        : described.membersStandard().filter(n -> n.matches("\\d{1,4}")).map(Integer::valueOf);
+  private Optional<Integer> membersOf(CustomResource catalogEntry) {
+    Optional<ConfigNode> sizeField = catalogEntry.members().flatMap(resource.root()::get);
+    return sizeField.isPresent()
+        ? OperatorNodePools.number(sizeField.get())
+        : catalogEntry
+            .membersStandard()
+            .filter(text -> text.matches("\\d{1,4}"))
+            .map(Integer::valueOf);
   }
 
   /** Node pools of Strimzi are resources of their own, which inherit from the cluster. */
@@ -54,18 +66,18 @@ final class OperatorPodGroups {
         resource.kind().equals("Kafka")
             ? OperatorMemberCounter.pools(resource, objects)
             : List.of();
-    List<ConfigNode> written = whole.all(path);
+    List<ConfigNode> writtenGroups = whole.all(path);
     for (KubernetesObject pool : pools) {
-      pool.root().at("spec").ifPresent(spec -> addMember(spec, written, path, pool.name()));
+      pool.root().at("spec").ifPresent(spec -> addMember(spec, writtenGroups, path, pool.name()));
     }
     if (!pools.isEmpty()) {
       return;
     }
     // An operator creates a component with its defaults even if the resource leaves it out.
-    boolean isOmitted = written.isEmpty() && !path.contains("[]");
+    boolean isOmitted = writtenGroups.isEmpty() && !path.contains("[]");
     List<ConfigNode> inherited = whole.first(profile.texts("inherits")).stream().toList();
     for (ConfigNode group :
-        isOmitted ? List.of(ConfigNode.mapping(resource.at(), List.of())) : written) {
+        isOmitted ? List.of(ConfigNode.mapping(resource.at(), List.of())) : writtenGroups) {
       String name = group.text("name").or(() -> group.text("component")).orElse("");
       addMember(group, inherited, path, name);
     }
@@ -75,12 +87,12 @@ final class OperatorPodGroups {
     Optional<ConfigNode> arbiters =
         profile.texts("arbiters").stream()
             .flatMap(field -> group.at(field).stream())
-            .filter(written -> written.text("enabled").filter("true"::equals).isPresent())
+            .filter(arbiterSpec -> arbiterSpec.text("enabled").filter("true"::equals).isPresent())
             .findFirst();
     boolean holdsData = OperatorMemberCounter.holdsData(resource, group);
     boolean votes = arbiters.isPresent() || OperatorMemberCounter.votes(resource, group);
     add(group, inherited, path, name, holdsData, votes);
-    arbiters.ifPresent(written -> add(written, List.of(), "arbiter", name, false, true));
+    arbiters.ifPresent(arbiterSpec -> add(arbiterSpec, List.of(), "arbiter", name, false, true));
   }
 
   private void addVoters(String path) {
@@ -88,13 +100,13 @@ final class OperatorPodGroups {
   }
 
   private void add(
-      ConfigNode own,
+      ConfigNode groupSpec,
       List<ConfigNode> inherited,
       String path,
       String name,
       boolean holdsData,
       boolean votes) {
-    List<ConfigNode> layers = new ArrayList<>(List.of(own));
+    List<ConfigNode> layers = new ArrayList<>(List.of(groupSpec));
     layers.addAll(inherited);
     layers.addAll(whole.layers());
     String part =
@@ -117,15 +129,19 @@ final class OperatorPodGroups {
   private List<OperatorPodGroup> racks(OperatorPodGroup group) {
     List<ConfigNode> racks =
         profile.texts("racks").stream()
+            // The path "." says that each group is a rack itself.
             .filter(path -> !path.equals("."))
             .flatMap(path -> group.all(path).stream())
             .toList();
-    int count = racks.size();
+    int rackCount = racks.size();
     return racks.isEmpty()
         ? List.of(group)
-        : IntStream.range(0, count)
+        : IntStream.range(0, rackCount)
             .mapToObj(
-                i -> group.rack(racks.get(i), group.size().map(n -> (n + count - 1 - i) / count)))
+                i ->
+                    group.rack(
+                        racks.get(i),
+                        group.size().map(size -> (size + rackCount - 1 - i) / rackCount)))
             .toList();
   }
 }

@@ -13,26 +13,30 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where the pods of one group may run: by what the resource says and what its operator adds. */
+/**
+ * Finds where the pods of one group in an operator's resource may run, from what the resource says
+ * and what the operator adds.
+ */
 record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
   /** What a group inherits one by one if it is a pod specification itself. */
-  private static final List<String> FIELDS =
+  private static final List<String> PLACEMENT_FIELDS =
       List.of("affinity", "topologySpreadConstraints", "nodeSelector", "nodeName", "schedulerName");
 
   /** The labels that the operator sets, and those that the resource adds. */
   PodLabels labels() {
     KubernetesObject resource = group.resource();
-    Map<String, String> known = new HashMap<>();
+    Map<String, String> knownLabels = new HashMap<>();
     // Operators differ in whether they pass on the labels of the resource.
-    resource.labels().keySet().forEach(key -> known.put(key, PodLabels.UNKNOWN_VALUE));
+    resource.labels().keySet().forEach(key -> knownLabels.put(key, PodLabels.UNKNOWN_VALUE));
     profile.texts("labels-from").stream()
         .flatMap(path -> group.all(path).stream())
-        .forEach(labels -> known.putAll(KubernetesObject.texts(labels)));
-    List<ConfigNode.Entry> own = profile.facts("labels");
-    own.forEach(label -> known.put(label.key(), group.expand(label.value().written())));
+        .forEach(labels -> knownLabels.putAll(KubernetesObject.texts(labels)));
+    List<ConfigNode.Entry> operatorLabels = profile.facts("labels");
+    operatorLabels.forEach(
+        label -> knownLabels.put(label.key(), group.expand(label.value().written())));
     return new PodLabels(
-        known,
-        own.isEmpty() ? PodLabels.Others.NAMED_AFTER_OWNER : PodLabels.Others.PREFIXED,
+        knownLabels,
+        operatorLabels.isEmpty() ? PodLabels.Others.NAMED_AFTER_OWNER : PodLabels.Others.PREFIXED,
         resource.namespace(),
         resource.name());
   }
@@ -45,11 +49,11 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
   Map<Attribute<?>, ObservedValue<?>> facts(List<ObservedValue<?>> ofOperator) {
     Map<Attribute<?>, ObservedValue<?>> facts = new LinkedHashMap<>();
     ofOperator.forEach(fact -> facts.put(fact.attribute(), fact));
-    Map<Attribute<?>, ObservedValue<?>> written = new LinkedHashMap<>();
-    written().forEach(fact -> written.put(fact.attribute(), fact));
-    keepStronger(Attributes.NODE_SPREAD, Attributes.NODE_SPREAD_SCOPE, facts, written);
-    keepStronger(Attributes.ZONE_SPREAD, Attributes.ZONE_SPREAD_SCOPE, facts, written);
-    facts.putAll(written);
+    Map<Attribute<?>, ObservedValue<?>> writtenFacts = new LinkedHashMap<>();
+    factsOfPodSpecs().forEach(fact -> writtenFacts.put(fact.attribute(), fact));
+    keepStronger(Attributes.NODE_SPREAD, Attributes.NODE_SPREAD_SCOPE, facts, writtenFacts);
+    keepStronger(Attributes.ZONE_SPREAD, Attributes.ZONE_SPREAD_SCOPE, facts, writtenFacts);
+    facts.putAll(writtenFacts);
     // Where the operator's own scheduling is known, it has no other constraint on zones.
     if (!profile.texts("source").isEmpty() && facts.containsKey(Attributes.NODE_SPREAD)) {
       facts.putIfAbsent(
@@ -65,23 +69,27 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
   }
 
   /**
-   * Both constraints apply. The rules of a profile say where a written one replaces the default.
+   * Drops the written spread where that of the operator is stronger, because both constraints
+   * apply. The rules of a profile say where a written one replaces the default.
    */
   private static void keepStronger(
       Attribute<SpreadConstraint> spread,
       Attribute<String> scope,
       Map<Attribute<?>, ObservedValue<?>> ofOperator,
-      Map<Attribute<?>, ObservedValue<?>> written) {
-    SpreadConstraint own = strength(ofOperator.get(spread));
-    SpreadConstraint theirs = strength(written.get(spread));
-    if (own == SpreadConstraint.ONE_EACH
-        || theirs == SpreadConstraint.NONE
-        || (theirs != SpreadConstraint.PINNED && own.compareTo(theirs) > 0)) {
-      written.remove(spread);
-      written.remove(scope);
+      Map<Attribute<?>, ObservedValue<?>> writtenFacts) {
+    SpreadConstraint operatorSpread = strength(ofOperator.get(spread));
+    SpreadConstraint writtenSpread = strength(writtenFacts.get(spread));
+    if (operatorSpread == SpreadConstraint.ONE_EACH
+        || writtenSpread == SpreadConstraint.NONE
+        || (writtenSpread != SpreadConstraint.PINNED
+            && operatorSpread.compareTo(writtenSpread) > 0)) {
+      writtenFacts.remove(spread);
+      writtenFacts.remove(scope);
     }
-    if (own == SpreadConstraint.ONE_EACH) {
-      written.computeIfPresent(
+    // Unmodeled fields cannot weaken a required anti-affinity; only another scheduler can ignore
+    // it.
+    if (operatorSpread == SpreadConstraint.ONE_EACH) {
+      writtenFacts.computeIfPresent(
           spread.unmodelled(),
           (unused, cause) -> cause.value().equals("schedulerName") ? cause : null);
     }
@@ -91,7 +99,7 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
     return fact == null ? SpreadConstraint.NONE : (SpreadConstraint) fact.value();
   }
 
-  private List<ObservedValue<?>> written() {
+  private List<ObservedValue<?>> factsOfPodSpecs() {
     List<ConfigNode> specs = new ArrayList<>();
     for (ConfigNode.Entry field : profile.facts("pod-fields")) {
       group
@@ -99,19 +107,20 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
           .forEach(value -> specs.add(PodPlacement.specWith(field.value().written(), value)));
     }
     for (String path : profile.texts("pod")) {
-      List<ConfigNode> found = group.all(path);
+      List<ConfigNode> podSpecs = group.all(path);
       if (path.equals(".")) {
-        for (String field : FIELDS) {
+        for (String field : PLACEMENT_FIELDS) {
           group.all(field).forEach(value -> specs.add(PodPlacement.specWith(field, value)));
         }
-      } else if (found.stream().map(it -> values(read(List.of(it)))).distinct().count() > 1) {
+      } else if (podSpecs.stream().map(it -> values(read(List.of(it)))).distinct().count() > 1) {
+        // The pod specifications differ in placement, and it is unknown which pods use which.
         String cause = "which pods use which of spec." + path;
         return List.of(Attributes.NODE_SPREAD, Attributes.ZONE_SPREAD).stream()
             .<ObservedValue<?>>map(
-                it -> ObservedValue.stated(it.unmodelled(), cause, found.get(0).place()))
+                spread -> ObservedValue.stated(spread.unmodelled(), cause, podSpecs.get(0).place()))
             .toList();
       } else {
-        specs.addAll(found);
+        specs.addAll(podSpecs);
       }
     }
     return read(specs);
@@ -122,9 +131,9 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
   }
 
   private List<ObservedValue<?>> read(List<ConfigNode> specs) {
-    List<ConfigNode> complete =
+    List<ConfigNode> completedSpecs =
         profile.has("adds-selector") ? specs.stream().map(this::withSelectors).toList() : specs;
-    return PodPlacement.of(complete, labels(), group.resource().at()).observedValues();
+    return PodPlacement.of(completedSpecs, labels(), group.resource().at()).observedValues();
   }
 
   /** Spread constraints without a selector get one for the pods of this group. */
@@ -137,11 +146,13 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
         OperatorNodePools.in(spec, field).stream().map(this::withSelector).toList();
     List<ConfigNode.Entry> entries = new ArrayList<>(spec.entries());
     entries.replaceAll(
-        it ->
-            it.key().equals(field)
+        entry ->
+            entry.key().equals(field)
                 ? new ConfigNode.Entry(
-                    field, it.keyPlace(), ConfigNode.sequence(it.value().place(), constraints))
-                : it);
+                    field,
+                    entry.keyPlace(),
+                    ConfigNode.sequence(entry.value().place(), constraints))
+                : entry);
     return ConfigNode.mapping(spec.place(), entries);
   }
 
@@ -149,17 +160,17 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
     if (constraint.at("labelSelector").isPresent()) {
       return constraint;
     }
-    List<ConfigNode.Entry> own = new ArrayList<>();
+    List<ConfigNode.Entry> matchLabels = new ArrayList<>();
     for (ConfigNode.Entry label : profile.facts("labels")) {
       String value = group.expand(label.value().written());
-      own.add(
+      matchLabels.add(
           new ConfigNode.Entry(
               label.key(), constraint.place(), ConfigNode.scalar(constraint.place(), value, true)));
     }
     List<ConfigNode.Entry> entries = new ArrayList<>(constraint.entries());
     entries.addAll(
         PodPlacement.specWith(
-                "labelSelector.matchLabels", ConfigNode.mapping(constraint.place(), own))
+                "labelSelector.matchLabels", ConfigNode.mapping(constraint.place(), matchLabels))
             .entries());
     return ConfigNode.mapping(constraint.place(), entries);
   }

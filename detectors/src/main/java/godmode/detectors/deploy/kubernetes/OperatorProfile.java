@@ -18,7 +18,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What an operator makes of one kind of resource: an entry of {@code operators.yaml}. */
+/**
+ * Describes what an operator creates for one kind of resource. It is an entry of {@code
+ * operators.yaml}, whose header explains the keys.
+ */
 record OperatorProfile(ConfigNode entry) {
   private static final String FILE = "operators.yaml";
   private static final ConfigNode TABLE = read();
@@ -33,7 +36,7 @@ record OperatorProfile(ConfigNode entry) {
     return TABLE.entries();
   }
 
-  /** The texts under a key; one may stand without brackets. */
+  /** The texts under a key, whose value is a list or a single text. */
   List<String> texts(String key) {
     return entry.get(key).stream()
         .flatMap(value -> value.isSequence() ? value.items().stream() : Stream.of(value))
@@ -67,28 +70,34 @@ record OperatorProfile(ConfigNode entry) {
   Map<String, ClientFailover.Endpoint> services(String name) {
     Map<String, ClientFailover.Endpoint> services = new LinkedHashMap<>();
     texts("services.primary")
-        .forEach(one -> services.put(one.replace("{name}", name), ClientFailover.Endpoint.PRIMARY));
+        .forEach(
+            pattern ->
+                services.put(pattern.replace("{name}", name), ClientFailover.Endpoint.PRIMARY));
     texts("services.any-member")
         .forEach(
-            one -> services.put(one.replace("{name}", name), ClientFailover.Endpoint.ANY_MEMBER));
+            pattern ->
+                services.put(pattern.replace("{name}", name), ClientFailover.Endpoint.ANY_MEMBER));
     texts("services.other")
-        .forEach(one -> services.put(one.replace("{name}", name), ClientFailover.Endpoint.UNKNOWN));
+        .forEach(
+            pattern ->
+                services.put(pattern.replace("{name}", name), ClientFailover.Endpoint.UNKNOWN));
     return services;
   }
 
   /** The address under a key of a Secret, if the operator creates that Secret for the resource. */
   Optional<String> addressInSecret(String name, String secret, String key) {
-    boolean createsIt =
+    boolean isCreatedByOperator =
         texts("secrets.names").stream()
             .map(pattern -> pattern.replace("{name}", name))
             .anyMatch(
                 pattern ->
+                    // A final star stands for any text, such as the name of a user.
                     pattern.endsWith("*")
                         ? secret.startsWith(pattern.substring(0, pattern.length() - 1))
                         : secret.equals(pattern));
     return entry
         .get("secrets.addresses")
-        .filter(unused -> createsIt)
+        .filter(unused -> isCreatedByOperator)
         .flatMap(addresses -> addresses.at(key))
         .map(address -> address.written().replace("{name}", name));
   }

@@ -18,9 +18,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One custom resource of an operator, and the claims about the cluster that it creates.
+ * Reads the settings in one custom resource of an operator, and reports them as claims about the
+ * cluster that the operator creates.
  *
- * @param name of the component
+ * @param name the name of the component
  * @param spec the specification; all paths begin below it
  */
 record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
@@ -29,12 +30,12 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
     return new OperatorResource(name, other, out);
   }
 
-  /** A mapping of settings; keys below keys are joined by dots. */
+  /** Reads a mapping of settings; nested keys are joined by dots. */
   void settings(String technology, String path) {
     spec.get(path).ifPresent(value -> read(technology, RawSettingParser.ofTree(value)));
   }
 
-  /** A configuration file as a text. */
+  /** Reads a field that holds the text of a configuration file. */
   void text(String technology, String path, String fileName) {
     spec.get(path)
         .ifPresent(
@@ -48,63 +49,66 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
                                 RawSettingParser.ofFile(fileName, text, value.textPlace()))));
   }
 
-  /** A ConfigMap with configuration files, by its name. */
+  /** Reads the configuration files of the ConfigMap that a field names. */
   void configMap(String technology, String path, ObjectReferenceResolver references) {
-    List<RawSetting> written = new ArrayList<>();
+    List<RawSetting> settings = new ArrayList<>();
     spec.text(path)
-        .flatMap(map -> references.find("ConfigMap", map))
-        .flatMap(map -> map.root().at("data"))
+        .flatMap(mapName -> references.find("ConfigMap", mapName))
+        .flatMap(configMap -> configMap.root().at("data"))
         .map(ConfigNode::entries)
         .orElse(List.of())
         .forEach(
             file ->
-                written.addAll(
+                settings.addAll(
                     RawSettingParser.ofFile(
                         file.key(), file.value().written(), file.value().textPlace())));
-    read(technology, written);
+    read(technology, settings);
   }
 
-  /** A list of lines of a configuration file. */
+  /** Reads a list of lines of a configuration file. */
   void lines(String technology, String path) {
-    List<RawSetting> written = new ArrayList<>();
+    List<RawSetting> settings = new ArrayList<>();
     for (ConfigNode line : items(path)) {
       line.text()
           .ifPresent(
-              text -> written.addAll(RawSettingParser.ofFile("lines", text, line.textPlace())));
+              text -> settings.addAll(RawSettingParser.ofFile("lines", text, line.textPlace())));
     }
-    read(technology, written);
+    read(technology, settings);
   }
 
-  /** This specification as a variable of the environment, with a name and a value. */
+  /** Reads this specification as an environment variable, with a name and a value. */
   void variable(String technology) {
+    // A value from a reference is unknown, which the placeholder expresses.
     String value = spec.text("value").orElse("${valueFrom}");
     spec.text("name")
         .ifPresent(key -> read(technology, List.of(new RawSetting(key, value, spec.place()))));
   }
 
-  /** A list of options of a command line. */
+  /** Reads a list of command-line options. */
   void arguments(String technology, String path) {
     read(technology, RawSettingParser.ofArguments(items(path)));
   }
 
-  /** Settings of a part of a configuration, whose keys are below others in the whole. */
-  void below(String technology, String keys, List<RawSetting> written) {
+  /**
+   * Reads the settings of one section of a configuration, whose keys get the section's as a prefix.
+   */
+  void below(String technology, String keyPrefix, List<RawSetting> settings) {
     read(
         technology,
-        written.stream()
-            .map(it -> new RawSetting(keys + "." + it.key(), it.value(), it.at()))
+        settings.stream()
+            .map(it -> new RawSetting(keyPrefix + "." + it.key(), it.value(), it.at()))
             .toList());
   }
 
-  private void read(String technology, List<RawSetting> written) {
-    FactsFromSettings reading = ServerSettingsReader.of(technology, written);
-    reading.values().forEach(this::say);
-    for (FactsFromSettings.Gap gap : reading.gaps()) {
+  private void read(String technology, List<RawSetting> settings) {
+    FactsFromSettings facts = ServerSettingsReader.of(technology, settings);
+    facts.values().forEach(this::say);
+    for (FactsFromSettings.Gap gap : facts.gaps()) {
       out.stated(new AttributeUnread(name, gap.attribute(), gap.why()), gap.at());
     }
   }
 
-  /** States that storage is ephemeral on purpose, which hazards ask for. */
+  /** Reports that storage is ephemeral on purpose, which the catalog's hazards ask for. */
   void ephemeral(String path) {
     spec.get(path)
         .filter(type -> type.written().equals("ephemeral"))
@@ -120,14 +124,14 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
     return items(path).stream().map(this::with).toList();
   }
 
-  /** How many Sentinels watch another component. */
+  /** Reports how many Sentinels watch another component. */
   void sentinels(String path, String watched) {
-    about(watched, Attributes.SENTINELS, path);
+    reportNumber(watched, Attributes.SENTINELS, path);
   }
 
-  /** How many Sentinels have to agree. */
+  /** Reports how many Sentinels must agree that the watched component is down. */
   void quorum(String path, String watched) {
-    about(watched, Attributes.SENTINEL_QUORUM, path);
+    reportNumber(watched, Attributes.SENTINEL_QUORUM, path);
   }
 
   /** The text at a path, if it has one. */
@@ -135,24 +139,26 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
     return spec.text(path).map(List::of).orElse(List.of());
   }
 
-  private void about(String component, Attribute<Integer> attribute, String path) {
-    Optional<SourceLocation> at = spec.get(path).map(ConfigNode::place);
+  private void reportNumber(String component, Attribute<Integer> attribute, String path) {
+    Optional<SourceLocation> location = spec.get(path).map(ConfigNode::place);
     number(path)
         .ifPresent(
-            n ->
-                at.ifPresent(
+            number ->
+                location.ifPresent(
                     place ->
                         out.stated(
-                            new AttributeSeen(component, ObservedValue.stated(attribute, n, place)),
+                            new AttributeSeen(
+                                component, ObservedValue.stated(attribute, number, place)),
                             place)));
   }
 
-  void say(ObservedValue<?> said) {
-    AttributeSeen claim = new AttributeSeen(name, said);
-    if (said.directness() == InferenceLevel.STATED) {
-      out.stated(claim, said.at());
+  /** Reports a fact about the cluster. A default of the operator counts as inferred. */
+  void say(ObservedValue<?> fact) {
+    AttributeSeen claim = new AttributeSeen(name, fact);
+    if (fact.directness() == InferenceLevel.STATED) {
+      out.stated(claim, fact.at());
     } else {
-      out.inferred(claim, said.at());
+      out.inferred(claim, fact.at());
     }
   }
 

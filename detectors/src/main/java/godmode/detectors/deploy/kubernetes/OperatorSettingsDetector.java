@@ -23,7 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The server settings in the resources of operators, and how their writes are replicated. */
+/**
+ * Reports the server settings in the resources of operators, and how their writes are replicated.
+ */
 @AutoService(Detector.class)
 public final class OperatorSettingsDetector implements Detector {
   @Override
@@ -35,44 +37,48 @@ public final class OperatorSettingsDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       for (KubernetesObject object : objects.objects()) {
-        boolean operated = !catalog.byResource(object.apiVersion(), object.kind()).isEmpty();
+        boolean hasOperator = !catalog.byResource(object.apiVersion(), object.kind()).isEmpty();
         Optional<ConfigNode> spec = object.root().at("spec");
-        if (operated && spec.isPresent()) {
+        if (hasOperator && spec.isPresent()) {
           ObjectReferenceResolver references =
               ObjectReferenceResolver.around(objects, repository, catalog);
-          // a connector is set up for the workers that its label names
+          // A Strimzi connector configures the Kafka Connect workers that its label names.
+          // A Strimzi connector configures the Kafka Connect workers that its label names.
           String name =
               object.kind().equals("KafkaConnector")
                   ? object.labels().getOrDefault("strimzi.io/cluster", object.name())
                   : OperatorStoreNames.of(object, references, catalog);
           OperatorResource resource =
               new OperatorResource(name, spec.get(), sink.of(id(), objects.source()));
-          described(resource, object, catalog);
-          read(resource, object, objects);
-          named(resource, object, references);
+          readCatalogSettings(resource, object, catalog);
+          readSpecificFields(resource, object, objects);
+          readReferencedObjects(resource, object, references);
         }
       }
     }
   }
 
-  /** What the catalog says of the resource: where its settings are. */
-  private static void described(
+  /** Reads the settings at the places that the catalog names for the resource. */
+  private static void readCatalogSettings(
       OperatorResource resource, KubernetesObject object, TechnologyLookup catalog) {
     for (CustomResourceMatch match : catalog.byResource(object.apiVersion(), object.kind())) {
-      List<RawSetting> written = new ArrayList<>(fields(object, match));
+      List<RawSetting> rawSettings = new ArrayList<>(fields(object, match));
       match
           .resource()
           .sets()
-          .forEach((name, value) -> written.add(new RawSetting(name, value, object.at())));
-      if (!written.isEmpty()) {
-        FactsFromSettings reading =
-            ServerSettingsReader.described(match.technology(), written, object.at());
-        reading.values().forEach(resource::say);
+          .forEach((name, value) -> rawSettings.add(new RawSetting(name, value, object.at())));
+      if (!rawSettings.isEmpty()) {
+        FactsFromSettings facts =
+            ServerSettingsReader.described(match.technology(), rawSettings, object.at());
+        facts.values().forEach(resource::say);
       }
     }
   }
 
-  /** Where the catalog names a path, and settings whose keys are paths themselves. */
+  /**
+   * The settings at the paths that the catalog names, and those whose keys are paths themselves,
+   * such as {@code spec.replicas}.
+   */
   private static List<RawSetting> fields(KubernetesObject object, CustomResourceMatch match) {
     Map<String, String> paths = new TreeMap<>(match.resource().paths());
     match.technology().settings().stream()
@@ -84,17 +90,19 @@ public final class OperatorSettingsDetector implements Detector {
         .map(HazardCondition::subject)
         .filter(key -> key.startsWith("spec."))
         .forEach(key -> paths.put(key, key));
-    List<RawSetting> written = new ArrayList<>();
+    List<RawSetting> rawSettings = new ArrayList<>();
     paths.forEach(
         (name, path) ->
             object
                 .root()
                 .get(path)
-                .ifPresent(value -> written.addAll(settings(name, value, match))));
+                .ifPresent(value -> rawSettings.addAll(settings(name, value, match))));
+    // The operator writes the configuration file, so a setting that is missing here need not have
+    // the product's default.
     if (!paths.containsKey("config") && !match.technology().spelling().files().isEmpty()) {
-      written.add(RawSetting.unseen("its operator sets defaults of its own", object.at()));
+      rawSettings.add(RawSetting.unseen("its operator sets defaults of its own", object.at()));
     }
-    return written;
+    return rawSettings;
   }
 
   /** The path called {@code config} has all settings, any other one setting of that name. */
@@ -102,6 +110,7 @@ public final class OperatorSettingsDetector implements Detector {
       String name, ConfigNode value, CustomResourceMatch match) {
     if (!name.equals("config")) {
       boolean isPlain = value.isScalar() || name.startsWith("spec.");
+      // For a nested value only its presence counts.
       String text = value.isScalar() ? value.written() : "{}";
       return isPlain ? List.of(new RawSetting(name, text, value.place())) : List.of();
     }
@@ -111,8 +120,8 @@ public final class OperatorSettingsDetector implements Detector {
         : RawSettingParser.ofTree(value);
   }
 
-  /** What stands in other objects, which the resource names or which pick its pods. */
-  private static void named(
+  /** Reads the settings in other objects, which the resource names or which select its pods. */
+  private static void readReferencedObjects(
       OperatorResource resource, KubernetesObject object, ObjectReferenceResolver references) {
     switch (object.kind()) {
       case "RedisReplication", "RedisCluster" ->
@@ -123,7 +132,8 @@ public final class OperatorSettingsDetector implements Detector {
     }
   }
 
-  private static void read(
+  /** Reads the fields that are specific to one kind of resource. */
+  private static void readSpecificFields(
       OperatorResource resource, KubernetesObject object, KubernetesObjects objects) {
     switch (object.kind()) {
       case "Kafka" -> {
@@ -136,11 +146,13 @@ public final class OperatorSettingsDetector implements Detector {
                         .ifPresent(spec -> resource.with(spec).ephemeral("storage.type")));
       }
       case "Cluster" -> {
+        // Many operators have a kind called Cluster.
         if (object.group().equals("postgresql.cnpg.io")) {
           resource.settings("postgresql", "postgresql.parameters");
           OperatorSynchronousReplication.cloudNativePg(resource);
         }
       }
+      // This is the kind of Zalando's operator, which runs Patroni.
       case "postgresql" -> {
         resource.settings("patroni", "patroni");
         resource.settings("patroni", "postgresql.parameters");
@@ -156,7 +168,7 @@ public final class OperatorSettingsDetector implements Detector {
       case "PerconaServerMongoDB" ->
           resource
               .each("replsets")
-              .forEach(set -> set.text("mongodb", "configuration", "mongod.yaml"));
+              .forEach(replicaSet -> replicaSet.text("mongodb", "configuration", "mongod.yaml"));
       case "Tenant" -> resource.each("env").forEach(variable -> variable.variable("minio"));
       case "TidbCluster" -> {
         resource.text("tidb", "pd.config", "pd.toml");
@@ -185,6 +197,7 @@ public final class OperatorSettingsDetector implements Detector {
                 property ->
                     property
                         .written()
+                        // Matches "HAPolicyConfiguration=REPLICATION_PRIMARY" and the like.
                         .matches("HAPolicyConfiguration=(REPLICATION|SHARED_STORE).*"));
     resource
         .spec()

@@ -22,9 +22,9 @@ final class OperatorStoreNames {
 
   /** For a name by which another object refers to the resource. */
   static String of(String name, Technology technology, ObjectReferenceResolver references) {
-    boolean taken =
+    boolean isNameTaken =
         technology.type().keepsState()
             && references.workload(name).filter(it -> !it.keepsState()).isPresent();
-    return taken ? name + "-" + technology.id() : name;
+    return isNameTaken ? name + "-" + technology.id() : name;
   }
 }

@@ -15,13 +15,17 @@ import java.util.Optional;
 final class OperatorSynchronousReplication {
   private OperatorSynchronousReplication() {}
 
-  /** PostgreSQL waits for a number of copies, unless it prefers to go on without them. */
+  /**
+   * Reports the replication of a CloudNativePG cluster. PostgreSQL waits for a number of replicas,
+   * unless it prefers to continue without them.
+   */
   static void cloudNativePg(OperatorResource resource) {
-    if (!waits(resource, "postgresql.synchronous.number") && !waits(resource, "minSyncReplicas")) {
-      alone(resource);
+    if (!reportIfSynchronous(resource, "postgresql.synchronous.number")
+        && !reportIfSynchronous(resource, "minSyncReplicas")) {
+      reportAsynchronousDefault(resource);
     }
     // minSyncReplicas shrinks with the copies that are there, and so does "preferred".
-    boolean strict =
+    boolean isStrict =
         resource
             .spec()
             .text("postgresql.synchronous.dataDurability")
@@ -29,68 +33,75 @@ final class OperatorSynchronousReplication {
             .isEmpty();
     resource
         .number("postgresql.synchronous.number")
-        .filter(copies -> copies > 0 && strict)
-        .ifPresent(copies -> waitsFor(resource, copies, "postgresql.synchronous.number"));
+        .filter(copies -> copies > 0 && isStrict)
+        .ifPresent(
+            copies -> reportSynchronousCopies(resource, copies, "postgresql.synchronous.number"));
   }
 
-  /** Whether a path has a number of replicas; reports it if so. */
-  private static boolean waits(OperatorResource resource, String path) {
-    Optional<SourceLocation> at =
+  /**
+   * Reports synchronous replication if a path has a positive number of replicas, and returns
+   * whether it has.
+   */
+  private static boolean reportIfSynchronous(OperatorResource resource, String path) {
+    Optional<SourceLocation> location =
         resource
             .number(path)
             .filter(n -> n > 0)
             .flatMap(n -> resource.spec().get(path))
             .map(ConfigNode::place);
-    at.ifPresent(
+    location.ifPresent(
         place ->
             resource.say(
                 ObservedValue.stated(
                     Attributes.REPLICATION_MODE, ReplicationMode.SYNCHRONOUS, place)));
-    return at.isPresent();
+    return location.isPresent();
   }
 
   /**
-   * "Synchronous replication is disabled by default"; a cluster that follows another has no say.
+   * Reports asynchronous replication, which is the operator's default. A replica cluster only
+   * follows another one, so it has no mode of its own.
    */
-  private static void alone(OperatorResource resource) {
-    boolean copied = resource.number("instances").filter(n -> n > 1).isPresent();
-    if (copied && resource.spec().at("replica").isEmpty()) {
+  private static void reportAsynchronousDefault(OperatorResource resource) {
+    boolean hasReplicas = resource.number("instances").filter(n -> n > 1).isPresent();
+    if (hasReplicas && resource.spec().at("replica").isEmpty()) {
       resource
           .spec()
           .at("instances")
           .map(
-              at ->
+              instances ->
                   ObservedValue.byDefault(
-                      Attributes.REPLICATION_MODE, ReplicationMode.ASYNCHRONOUS, at.place()))
+                      Attributes.REPLICATION_MODE, ReplicationMode.ASYNCHRONOUS, instances.place()))
           .ifPresent(resource::say);
     }
   }
 
-  private static void waitsFor(OperatorResource resource, int copies, String path) {
+  private static void reportSynchronousCopies(OperatorResource resource, int copies, String path) {
     resource
         .spec()
         .get(path)
         .ifPresent(
-            at ->
+            field ->
                 resource.say(
-                    ObservedValue.stated(Attributes.SYNCHRONOUS_COPIES, copies, at.place())));
+                    ObservedValue.stated(Attributes.SYNCHRONOUS_COPIES, copies, field.place())));
   }
 
   /**
-   * The policy of each keyspace of Vitess; one that waits for nothing decides. But for {@code
-   * none}, each asks for one tablet that has the write, however long it takes.
+   * Reports the durability policy of Vitess; the weakest keyspace decides. Every policy but {@code
+   * none} waits until one other tablet has the write, however long that takes.
    */
   static void vitess(OperatorResource resource) {
     List<ConfigNode> policies =
         resource.each("keyspaces").stream()
             .flatMap(keyspace -> keyspace.spec().at("durabilityPolicy").stream())
             .toList();
-    Optional<ConfigNode> lax =
+    Optional<ConfigNode> asynchronousPolicy =
         policies.stream().filter(policy -> policy.written().equals("none")).findFirst();
-    if (lax.isPresent()) {
+    if (asynchronousPolicy.isPresent()) {
       resource.say(
           ObservedValue.stated(
-              Attributes.REPLICATION_MODE, ReplicationMode.ASYNCHRONOUS, lax.get().place()));
+              Attributes.REPLICATION_MODE,
+              ReplicationMode.ASYNCHRONOUS,
+              asynchronousPolicy.get().place()));
     } else if (!policies.isEmpty()) {
       SourceLocation at = policies.get(0).place();
       resource.say(

@@ -31,7 +31,9 @@ import java.util.stream.Stream;
 
 /** Converts the resources of operators to units. Their workloads are not in the repository. */
 final class OperatorUnits {
-  private static final Set<Attribute<?>> OF_PLACEMENT =
+
+  /** The attributes that describe placement, also for voters and in their unmodeled form. */
+  private static final Set<Attribute<?>> PLACEMENT_ATTRIBUTES =
       Stream.concat(
               GroupPlacement.ATTRIBUTES.stream(),
               Stream.of(Attributes.MEMBERS_PER_NODE, Attributes.MEMBERS_PER_ZONE))
@@ -83,35 +85,40 @@ final class OperatorUnits {
           .facts(OperatorPodGroups.of(object, resource, profile, objects))
           .forEach(fact -> facts.putIfAbsent(fact.attribute(), profile.graded(fact)));
     }
-    Function<Attribute<?>, Optional<ObservedValue<?>>> take =
+    // A fact that has a field of its own is removed, so that only the other facts remain.
+    Function<Attribute<?>, Optional<ObservedValue<?>>> takeFact =
         attribute -> Optional.ofNullable(facts.remove(attribute));
     List<ObservedValue<?>> constraints =
-        facts.values().stream().filter(fact -> OF_PLACEMENT.contains(fact.attribute())).toList();
-    facts.keySet().removeAll(OF_PLACEMENT);
+        facts.values().stream()
+            .filter(fact -> PLACEMENT_ATTRIBUTES.contains(fact.attribute()))
+            .toList();
+    facts.keySet().removeAll(PLACEMENT_ATTRIBUTES);
     Placement placement =
         new Placement(
             () -> constraints,
-            take.apply(Attributes.MAX_UNAVAILABLE).or(() -> take.apply(Attributes.MIN_AVAILABLE)),
+            takeFact
+                .apply(Attributes.MAX_UNAVAILABLE)
+                .or(() -> takeFact.apply(Attributes.MIN_AVAILABLE)),
             /* mayMove= */ false);
     UpdatePolicy update =
         new UpdatePolicy(
             Optional.empty(),
-            take.apply(Attributes.STOPPED_PER_UPDATE),
-            take.apply(Attributes.SHUTDOWN_GRACE));
-    List<ObservedValue<?>> ofGroups = OperatorMemberCounter.of(object, objects);
+            takeFact.apply(Attributes.STOPPED_PER_UPDATE),
+            takeFact.apply(Attributes.SHUTDOWN_GRACE));
+    List<ObservedValue<?>> groupFacts = OperatorMemberCounter.of(object, objects);
     return new Orchestration(
         Orchestrator.KUBERNETES,
-        ofGroups.isEmpty() ? count(object, resource) : count(ofGroups),
+        groupFacts.isEmpty() ? count(object, resource) : count(groupFacts),
         placement,
         update,
         Probes.NONE,
         List.copyOf(facts.values()));
   }
 
-  private static InstanceCount count(List<ObservedValue<?>> ofGroups) {
+  private static InstanceCount count(List<ObservedValue<?>> groupFacts) {
     List<ObservedValue<Integer>> members = new ArrayList<>();
     List<ObservedValue<?>> details = new ArrayList<>();
-    for (ObservedValue<?> fact : ofGroups) {
+    for (ObservedValue<?> fact : groupFacts) {
       if (fact.attribute().equals(Attributes.MEMBERS) && fact.value() instanceof Integer number) {
         members.add(
             new ObservedValue<>(
@@ -125,6 +132,7 @@ final class OperatorUnits {
 
   /** The count of a resource that has one field for it. */
   private static InstanceCount count(KubernetesObject object, CustomResource resource) {
+    // A path with other characters, such as "nodeSets[].count", runs over several groups.
     if (resource.members().filter(path -> !path.matches("[\\w.]+")).isPresent()) {
       // Groups may differ in what they do: data, voting, coordination. Their sum says little.
       return InstanceCount.unknown(
@@ -133,8 +141,8 @@ final class OperatorUnits {
               : "its node groups are not supported yet",
           object.at());
     }
-    Optional<ConfigNode> written = resource.members().flatMap(path -> object.root().get(path));
-    if (written.isEmpty()) {
+    Optional<ConfigNode> sizeField = resource.members().flatMap(path -> object.root().get(path));
+    if (sizeField.isEmpty()) {
       return resource
           .membersStandard()
           .filter(number -> number.matches("\\d{1,4}"))
@@ -144,12 +152,12 @@ final class OperatorUnits {
           .map(InstanceCount::of)
           .orElse(InstanceCount.NONE);
     }
-    return InstanceCount.written(List.of(written.get()), object.at())
+    return InstanceCount.written(List.of(sizeField.get()), object.at())
         .fixed()
         .map(InstanceCount::of)
         .orElseGet(
             () ->
                 InstanceCount.unknown(
-                    "the number of members is not a plain number", written.get().place()));
+                    "the number of members is not a plain number", sizeField.get().place()));
   }
 }

@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
  * All configuration text of a pod, including its init containers: arguments, variables and mounted
  * files.
  *
- * @param isComplete whether all of it is in the repository
+ * @param hosts the names under which the pods address each other: those of the workload and its
+ *     Service
+ * @param isComplete whether all of the text is in the repository
  */
 record PodConfigurationText(List<Text> texts, List<String> hosts, boolean isComplete) {
   /** A file that the shell chooses, such as one for each member: {@code $(hostname).conf}. */
@@ -29,19 +31,19 @@ record PodConfigurationText(List<Text> texts, List<String> hosts, boolean isComp
   static PodConfigurationText of(Workload workload, ObjectReferenceResolver references) {
     KubernetesObject object = workload.object();
     List<Text> texts = new ArrayList<>();
-    boolean complete = true;
+    boolean isComplete = true;
     ConfigNode spec = PodSpecs.of(object).orElse(object.root());
-    for (String group : List.of("containers", "initContainers")) {
-      for (ConfigNode container : items(spec, group)) {
-        complete &= container(container, references, texts);
+    for (String containerField : List.of("containers", "initContainers")) {
+      for (ConfigNode container : items(spec, containerField)) {
+        isComplete &= collectContainer(container, references, texts);
       }
     }
     for (ConfigNode volume : items(spec, "volumes")) {
-      complete &= volume(volume, references, texts);
+      isComplete &= collectVolume(volume, references, texts);
     }
     List<String> hosts =
         List.of(object.name(), object.root().text("spec.serviceName").orElse(object.name()));
-    return new PodConfigurationText(List.copyOf(texts), hosts, complete);
+    return new PodConfigurationText(List.copyOf(texts), hosts, isComplete);
   }
 
   /** The location of the setting through which the members discover each other. */
@@ -52,52 +54,64 @@ record PodConfigurationText(List<Text> texts, List<String> hosts, boolean isComp
         .findFirst();
   }
 
-  private static boolean container(
-      ConfigNode container, ObjectReferenceResolver references, List<Text> into) {
+  /** Collects the texts of a container, and returns whether all of them are in the repository. */
+  private static boolean collectContainer(
+      ConfigNode container, ObjectReferenceResolver references, List<Text> collected) {
     StringBuilder words = new StringBuilder();
     for (String field : List.of("command", "args")) {
       for (ConfigNode word : items(container, field)) {
         words.append(word.written()).append(' ');
       }
     }
-    into.add(new Text(words.toString(), container.place()));
-    boolean complete = !CHOSEN_FILE.matcher(words).find();
+    collected.add(new Text(words.toString(), container.place()));
+    boolean isComplete = !CHOSEN_FILE.matcher(words).find();
     for (ConfigNode variable : items(container, "env")) {
       String value = variable.text("value").orElse("?");
-      into.add(new Text(variable.text("name").orElse("") + "=" + value, variable.place()));
-      complete &=
-          texts(variable.text("valueFrom.configMapKeyRef.name"), "ConfigMap", references, into);
+      collected.add(new Text(variable.text("name").orElse("") + "=" + value, variable.place()));
+      isComplete &=
+          collectEntries(
+              variable.text("valueFrom.configMapKeyRef.name"), "ConfigMap", references, collected);
     }
-    for (ConfigNode from : items(container, "envFrom")) {
-      complete &= texts(from.text("configMapRef.name"), "ConfigMap", references, into);
-      complete &= texts(from.text("secretRef.name"), "Secret", references, into);
+    for (ConfigNode source : items(container, "envFrom")) {
+      isComplete &=
+          collectEntries(source.text("configMapRef.name"), "ConfigMap", references, collected);
+      isComplete &= collectEntries(source.text("secretRef.name"), "Secret", references, collected);
     }
-    return complete;
+    return isComplete;
   }
 
-  private static boolean volume(
-      ConfigNode volume, ObjectReferenceResolver references, List<Text> into) {
-    boolean complete = volume.at("projected").isEmpty() && volume.at("csi").isEmpty();
-    complete &= texts(volume.text("configMap.name"), "ConfigMap", references, into);
-    complete &= texts(volume.text("secret.secretName"), "Secret", references, into);
-    return complete;
+  /** Collects the files of a volume, and returns whether all of them are in the repository. */
+  private static boolean collectVolume(
+      ConfigNode volume, ObjectReferenceResolver references, List<Text> collected) {
+    // The contents of projected and CSI volumes are not followed.
+    boolean isComplete = volume.at("projected").isEmpty() && volume.at("csi").isEmpty();
+    isComplete &= collectEntries(volume.text("configMap.name"), "ConfigMap", references, collected);
+    isComplete &= collectEntries(volume.text("secret.secretName"), "Secret", references, collected);
+    return isComplete;
   }
 
-  /** False if the object is named and not in the repository, or unreadable there. */
-  private static boolean texts(
-      Optional<String> name, String kind, ObjectReferenceResolver references, List<Text> into) {
+  /**
+   * Collects the entries of a ConfigMap or Secret. Returns false if it is named, and is missing
+   * from the repository or unreadable there.
+   */
+  private static boolean collectEntries(
+      Optional<String> name,
+      String kind,
+      ObjectReferenceResolver references,
+      List<Text> collected) {
     if (name.isEmpty()) {
       return true;
     }
     Optional<ConfigNode> data =
         references
             .find(kind, name.get())
+            // The "data" of a Secret is Base64, so only its "stringData" is readable.
             .flatMap(object -> object.root().at(kind.equals("Secret") ? "stringData" : "data"));
     data.map(ConfigNode::entries)
         .orElse(List.of())
         .forEach(
             entry ->
-                into.add(
+                collected.add(
                     new Text(entry.key() + "=" + entry.value().written(), entry.value().place())));
     return data.isPresent();
   }

@@ -19,11 +19,19 @@ record PodLabels(Map<String, String> known, Others others, String namespace, Str
   /** Which labels the pods may have besides the known ones. */
   enum Others {
     NONE,
-    /** Those of other versions of their operator, which have a prefix. */
+
+    /** Labels with a prefix, which other versions of their operator may set. */
     PREFIXED,
-    /** Any. Operators label pods with the name of the resource, so selecting on it matches. */
+
+    /**
+     * Any labels. Operators label pods with the name of the resource, so a selector with that name
+     * matches.
+     */
     NAMED_AFTER_OWNER,
-    /** Any, and the selectors in a chart's values are taken to be written for them. */
+
+    /**
+     * Any labels, and the selectors in a chart's values are assumed to be written for these pods.
+     */
     SELECTED
   }
 
@@ -52,12 +60,14 @@ record PodLabels(Map<String, String> known, Others others, String namespace, Str
 
   Match selectedBy(ConfigNode selector) {
     if (!selector.isMapping()) {
+      // A null selector selects nothing, whereas an empty one selects everything.
       return selector.isNull() ? Match.NO : Match.UNKNOWN;
     }
     List<LabelSelector.Requirement> requirements = LabelSelector.requirements(selector);
     boolean namesOwner =
         requirements.stream()
             .flatMap(requirement -> requirement.values().stream())
+            // The owner's name must be a whole word of the value, as "shop" is in "shop-kafka".
             .anyMatch(value -> ("-" + value + "-").contains("-" + owner + "-"));
     if (others == Others.SELECTED || (others == Others.NAMED_AFTER_OWNER && namesOwner)) {
       return Match.YES;
@@ -71,6 +81,7 @@ record PodLabels(Map<String, String> known, Others others, String namespace, Str
         known.containsKey(key)
             ? UNKNOWN_VALUE.equals(known.get(key))
             : others == Others.NAMED_AFTER_OWNER
+                // A label's prefix ends with a slash, as in "strimzi.io/cluster".
                 || (others == Others.PREFIXED && key.contains("/"));
     if (isUnknown) {
       return Match.UNKNOWN;
@@ -86,26 +97,29 @@ record PodLabels(Map<String, String> known, Others others, String namespace, Str
 
   /** Whether the namespaces of an affinity term include that of the pods, as they do by default. */
   Match areInNamespacesOf(ConfigNode term) {
-    List<ConfigNode> listed = term.at("namespaces").map(ConfigNode::items).orElse(List.of());
+    List<ConfigNode> listedNamespaces =
+        term.at("namespaces").map(ConfigNode::items).orElse(List.of());
     Optional<ConfigNode> selector = term.at("namespaceSelector").filter(ConfigNode::isMapping);
-    if (listed.isEmpty() && selector.isEmpty()) {
+    if (listedNamespaces.isEmpty() && selector.isEmpty()) {
       return Match.YES;
     }
     Match byName = Match.NO;
-    for (ConfigNode name : listed) {
-      boolean isOpen = namespace.isEmpty() || (name.written() + namespace).contains("${");
+    for (ConfigNode name : listedNamespaces) {
+      boolean isUnresolved = namespace.isEmpty() || (name.written() + namespace).contains("${");
       byName =
           byName.or(
-              name.written().equals(namespace) ? Match.YES : isOpen ? Match.UNKNOWN : Match.NO);
+              name.written().equals(namespace)
+                  ? Match.YES
+                  : isUnresolved ? Match.UNKNOWN : Match.NO);
     }
     // Of the labels of a namespace, only the one with its name is known.
     String name = namespace.isEmpty() ? UNKNOWN_VALUE : namespace;
-    PodLabels ofNamespace =
+    PodLabels namespaceLabels =
         new PodLabels(
             Map.of("kubernetes.io/metadata.name", name),
             Others.NAMED_AFTER_OWNER,
             "",
             UNKNOWN_VALUE);
-    return byName.or(selector.map(ofNamespace::selectedBy).orElse(Match.NO));
+    return byName.or(selector.map(namespaceLabels::selectedBy).orElse(Match.NO));
   }
 }

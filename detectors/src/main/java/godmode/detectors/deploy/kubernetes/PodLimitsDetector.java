@@ -22,11 +22,17 @@ import java.util.stream.Stream;
 /** Reports how long the pods of a workload take to stop, and how many an autoscaler starts. */
 @AutoService(Detector.class)
 public final class PodLimitsDetector implements Detector {
-  /** A sleep that runs in any case: the whole command, or its first statement. */
+
+  /**
+   * Matches a sleep that runs in any case, as the whole command or its first statement: {@code sh
+   * -c sleep 10 && stop}. Group 1 is the time.
+   */
   private static final Pattern SLEEP =
       Pattern.compile("(?:\\S*sh -c )?(?:/\\S*/)?sleep ([^\\s;&|]+)\\s*(?:$|;|&&|\\n)");
 
+  /** Matches {@code 10}, {@code 10s} or {@code 2m}; group 1 is the amount, and group 2 the unit. */
   private static final Pattern TIME = Pattern.compile("(\\d{1,6})([sm]?)");
+
   private static final Pattern COUNT = Pattern.compile("\\d{1,6}");
   private static final String GRACE_PERIOD = "terminationGracePeriodSeconds";
 
@@ -46,14 +52,17 @@ public final class PodLimitsDetector implements Detector {
           .flatMap(object -> workloads.get(object).stream())
           .filter(workload -> !workload.isJob())
           .flatMap(
-              it ->
+              workload ->
                   Stream.of(
-                      stopDelay(it), unreadableGracePeriod(it), mostInstances(it, references)))
+                      stopDelay(workload),
+                      unreadableGracePeriod(workload),
+                      mostInstances(workload, references)))
           .flatMap(Optional::stream)
           .forEach(limit -> out.stated(new Claim.WiringSeen(limit), limit.setting().at()));
     }
   }
 
+  /** How long the preStop hook sleeps before the container is told to stop. */
   private static Optional<Limit> stopDelay(Workload workload) {
     Optional<ConfigNode> hook = workload.container().get("lifecycle.preStop");
     Optional<ConfigNode> seconds = hook.flatMap(it -> it.get("sleep.seconds"));
@@ -81,20 +90,22 @@ public final class PodLimitsDetector implements Detector {
     return limit(workload, "preStop", Limit.Kind.STOP_DELAY, value, "sleep", at);
   }
 
-  /** A readable grace period is a fact of the workload. */
+  /**
+   * An unknown limit for a grace period that is no number. Another detector reports a readable one.
+   */
   private static Optional<Limit> unreadableGracePeriod(Workload workload) {
     return PodSpecs.of(workload.object())
         .flatMap(spec -> spec.at(GRACE_PERIOD))
         .filter(it -> !it.isNull() && it.number().isEmpty())
         .map(
-            it ->
+            field ->
                 limit(
                     workload,
                     "Kubernetes",
                     Limit.Kind.GRACE_PERIOD,
                     Limit.Value.UNKNOWN,
                     GRACE_PERIOD,
-                    it.place()));
+                    field.place()));
   }
 
   private static Optional<Limit> mostInstances(
@@ -102,14 +113,14 @@ public final class PodLimitsDetector implements Detector {
     return Autoscaler.of(workload.object(), references)
         .flatMap(Autoscaler::mostReplicas)
         .map(
-            most ->
+            maxReplicas ->
                 limit(
                     workload,
                     "autoscaler",
                     Limit.Kind.INSTANCES,
-                    count(most.value().written()),
-                    most.key(),
-                    most.value().place()));
+                    count(maxReplicas.value().written()),
+                    maxReplicas.key(),
+                    maxReplicas.value().place()));
   }
 
   private static Limit.Value count(String text) {

@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** Converts the volume mounts of a pod to mounts, following claims to their kind of storage. */
 final class PodMounts {
+
+  /** The fields of a PersistentVolume that show whether it lies on a node or on the network. */
   private static final List<String> VOLUME_SOURCES =
       List.of(
           "hostPath local nfs iscsi rbd cephfs gcePersistentDisk awsElasticBlockStore azureDisk azureFile"
@@ -25,11 +27,14 @@ final class PodMounts {
     } else if (volume.isEmpty()) {
       kind = Mount.Kind.CONFIGURATION;
     } else {
+      // A volume that lives as long as the pod, such as emptyDir, is only a folder that its
+      // containers share.
       kind = volume.get().kind() == Storage.POD ? Mount.Kind.SHARED_FOLDER : Mount.Kind.VOLUME;
     }
-    ConfigNode written = mount.written();
-    return new Mount(mount.path(), written.text("name").orElse(""), kind, volume, written.place())
-        .withSubPath(written.at("subPath").or(() -> written.at("subPathExpr")));
+    ConfigNode mountSpec = mount.written();
+    return new Mount(
+            mount.path(), mountSpec.text("name").orElse(""), kind, volume, mountSpec.place())
+        .withSubPath(mountSpec.at("subPath").or(() -> mountSpec.at("subPathExpr")));
   }
 
   private static Optional<Volume> volume(VolumeMount mount, ObjectReferenceResolver references) {
@@ -39,6 +44,7 @@ final class PodMounts {
     for (ConfigNode.Entry source : mount.volume().map(ConfigNode::entries).orElse(List.of())) {
       SourceLocation at = source.keyPlace();
       switch (source.key()) {
+        // The name is no source, and the other sources hold read-only configuration.
         case "name", "configMap", "secret", "downwardAPI", "projected", "image" -> {}
         case "emptyDir", "ephemeral" -> {
           return Optional.of(new Volume(mount.path(), Storage.POD, at));
@@ -73,6 +79,7 @@ final class PodMounts {
     return volume
         .text("spec.csi.driver")
         .map(StorageClasses::ofDriver)
+        // CLAIM stands for a driver whose storage is unknown.
         .filter(storage -> storage != Storage.CLAIM)
         .or(
             () ->
@@ -94,14 +101,17 @@ final class PodMounts {
                 () ->
                     claim
                         .get("metadata.annotations")
-                        .flatMap(all -> all.at("volume.beta.kubernetes.io/storage-class")));
+                        // This annotation is the predecessor of storageClassName.
+                        .flatMap(
+                            annotations ->
+                                annotations.at("volume.beta.kubernetes.io/storage-class")));
     Optional<String> className = storageClass.flatMap(ConfigNode::text);
-    Optional<String> named = claim.text("spec.volumeName");
+    Optional<String> volumeName = claim.text("spec.volumeName");
     Storage kind =
         references.all("PersistentVolume").stream()
             .filter(
                 volume ->
-                    named
+                    volumeName
                         .map(volume::hasName)
                         .orElseGet(
                             () ->

@@ -37,16 +37,18 @@ final class PodNetwork implements Network {
   /** A pod of a StatefulSet is called after it, whatever Service gives the pod its domain. */
   @Override
   public Optional<DeployedUnit> unitAt(String host) {
-    String set = host.replaceFirst("-\\d+(\\..*)?$", "");
+    // Cuts "kafka-0.kafka-headless" to "kafka".
+    String statefulSetName = host.replaceFirst("-\\d+(\\..*)?$", "");
     return references
         .target(references.name(host))
-        .or(() -> references.workload(set).filter(WorkloadUnits::isStatefulSet))
+        .or(() -> references.workload(statefulSetName).filter(WorkloadUnits::isStatefulSet))
         .map(units::unit);
   }
 
   /** The members of a cluster often have one headless Service in common. */
   @Override
   public List<DeployedUnit> peersAt(DeployedUnit member, String host) {
+    // The first label of a host name is that of the Service or the pod.
     String label = host.replaceFirst("\\..*$", "");
     return references.isBehind(units.workload(member), label)
         ? references.allBehind(label).stream().map(units::unit).toList()
@@ -68,26 +70,28 @@ final class PodNetwork implements Network {
             .filter(references::knows)
             .orElseGet(() -> references.name(address.host()));
     if (!references.knows(name)) {
+      // A name that was shortened is one inside the cluster, which the repository does not define.
       return Optional.of(
           name.equals(address.host())
               ? AddressedHost.Destination.external(address)
               : new AddressedHost.Destination(
                   name, AddressedHost.Scope.PLATFORM, Optional.empty()));
     }
-    ObjectReferenceResolver meant =
+    ObjectReferenceResolver targetNamespace =
         references.namespace(address.host()).map(references::in).orElse(references);
-    Optional<Workload> there = meant.target(name);
+    Optional<Workload> targetWorkload = targetNamespace.target(name);
+    // An address of the client itself is no connection.
     if (address.isLocal()
         || name.equals(client.name())
         || references.isBehind(client, name)
-        || there.filter(other -> other.name().equals(client.name())).isPresent()) {
+        || targetWorkload.filter(other -> other.name().equals(client.name())).isPresent()) {
       return Optional.empty();
     }
     Optional<ContainerProduct> product =
-        meant
+        targetNamespace
             .technology(name, catalog)
             .map(it -> ContainerProduct.stated(it.type(), it, setting.at()))
-            .or(() -> there.map(other -> ContainerProduct.unknown(other.object().at())));
+            .or(() -> targetWorkload.map(other -> ContainerProduct.unknown(other.object().at())));
     return Optional.of(
         new AddressedHost.Destination(name, AddressedHost.Scope.REPOSITORY, product));
   }
@@ -98,7 +102,8 @@ final class PodNetwork implements Network {
   }
 
   @Override
-  public boolean isUnproven(DeployedUnit client, AddressedHost host, List<AddressedHost> all) {
+  public boolean isUnproven(
+      DeployedUnit client, AddressedHost host, List<AddressedHost> addressedHosts) {
     SharedConfigMapVariables shared =
         repository.shared(
             SharedConfigMapVariables.class, it -> new SharedConfigMapVariables(it, catalog));
@@ -109,20 +114,24 @@ final class PodNetwork implements Network {
 
   @Override
   public ClientFailover.Endpoint endpoint(
-      DeployedUnit client, AddressedHost host, List<AddressedHost> all) {
+      DeployedUnit client, AddressedHost host, List<AddressedHost> addressedHosts) {
     return references.endpoint(host.address().host(), catalog);
   }
 
   /** Pods are independent servers if all their configuration is known and none of it joins them. */
   @Override
   public Discovery discovery(DeployedUnit unit) {
-    PodConfigurationText all = PodConfigurationText.of(units.workload(unit), references);
-    Optional<SourceLocation> joining = all.joining();
+    PodConfigurationText configuration = PodConfigurationText.of(units.workload(unit), references);
+    Optional<SourceLocation> joining = configuration.joining();
     return new Discovery(
-        all.texts().stream().map(text -> new RawSetting("", text.text(), text.at())).toList(),
+        configuration.texts().stream()
+            .map(text -> new RawSetting("", text.text(), text.at()))
+            .toList(),
         Optional.of(
                 ObservedValue.byDefault(
                     Attributes.JOINED, joining.isPresent(), joining.orElse(unit.at())))
-            .filter(joined -> joined.value() || (all.isComplete() && unit.product().isStateful())));
+            .filter(
+                joined ->
+                    joined.value() || (configuration.isComplete() && unit.product().isStateful())));
   }
 }

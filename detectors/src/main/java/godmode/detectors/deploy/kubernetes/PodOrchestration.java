@@ -34,7 +34,7 @@ final class PodOrchestration {
         Orchestrator.KUBERNETES,
         pods.count(),
         pods.placement(budgets),
-        PodUpdates.of(workload, pods.fewest()),
+        PodUpdates.of(workload, pods.fewestPods()),
         Probes.of(
             workload.container(),
             isServed ? Optional.of(pods.holdsBackTraffic()) : Optional.empty()),
@@ -51,24 +51,30 @@ final class PodOrchestration {
   }
 
   /** How many pods it has while it serves; for a service, at the minimum of its autoscaler. */
-  private Optional<Integer> fewest() {
+  private Optional<Integer> fewestPods() {
     return isScaledService()
+        // A service that scales to zero has one pod as soon as it has work.
         ? autoscaler.flatMap(Autoscaler::fewestReplicas).map(it -> Math.max(1, it.value()))
         : workload.replicas().map(ObservedValue::value);
   }
 
+  /**
+   * How many pods a disruption budget lets a drain evict while the service is at its autoscaler's
+   * minimum.
+   */
   private Optional<ObservedValue<?>> drainOfFewest(DisruptionBudgetIndex budgets) {
-    Optional<Integer> pods = fewest().filter(unused -> isScaledService());
-    return pods.flatMap(unused -> budgets.selecting(workload).stream().findFirst())
+    Optional<Integer> podCount = fewestPods().filter(unused -> isScaledService());
+    return podCount
+        .flatMap(unused -> budgets.selecting(workload).stream().findFirst())
         .flatMap(budget -> budget.root().at("spec"))
-        .flatMap(spec -> DisruptionBudget.in(spec, pods))
+        .flatMap(spec -> DisruptionBudget.in(spec, podCount))
         .map(
             limit ->
                 ObservedValue.stated(
                     Attributes.DRAINED_OF_FEWEST,
                     limit.attribute().equals(Attributes.MAX_UNAVAILABLE)
                         ? limit.value()
-                        : Math.max(0, pods.orElseThrow() - limit.value()),
+                        : Math.max(0, podCount.orElseThrow() - limit.value()),
                     limit.at()));
   }
 
@@ -79,19 +85,21 @@ final class PodOrchestration {
     if (object.kind().equals("DaemonSet")) {
       return InstanceCount.unknown("a DaemonSet runs one on each node", object.at());
     }
-    Optional<ConfigNode> written =
+    Optional<ConfigNode> replicasField =
         autoscaler
             .flatMap(Autoscaler::fixedReplicas)
             .or(() -> object.root().get("spec.replicas").filter(value -> !value.isNull()));
+    // The count is fixed without an autoscaler, or with one whose bounds are equal.
     if (autoscaler.filter(it -> it.fixedReplicas().isEmpty()).isEmpty()) {
-      return InstanceCount.written(written.stream().toList(), object.at());
+      return InstanceCount.written(replicasField.stream().toList(), object.at());
     }
     KubernetesObject scaler = autoscaler.orElseThrow().object();
     String why = scaler.kind() + " " + scaler.name() + " decides how many run";
     return new InstanceCount(
         List.of(),
         Optional.of(
-            new InstanceCount.Obstacle(why, written.map(ConfigNode::place).orElse(object.at()))),
+            new InstanceCount.Obstacle(
+                why, replicasField.map(ConfigNode::place).orElse(object.at()))),
         Stream.<ObservedValue<?>>concat(
                 Stream.of(
                     ObservedValue.stated(Attributes.AUTOSCALED_BY, scaler.name(), scaler.at())),
@@ -102,6 +110,7 @@ final class PodOrchestration {
   private Placement placement(DisruptionBudgetIndex budgets) {
     Optional<ConfigNode> spec = PodSpecs.of(object);
     boolean isOnEachNode = object.kind().equals("DaemonSet");
+    // A store in a DaemonSet has one member on each node, and stays there.
     if (spec.isEmpty() || (isOnEachNode && workload.isStateful())) {
       return Placement.NONE;
     }
@@ -120,7 +129,8 @@ final class PodOrchestration {
     Optional<Integer> replicas = workload.replicas().map(ObservedValue::value);
     if (budgets.isEmpty()) {
       return replicas.map(
-          all -> ObservedValue.byDefault(Attributes.MAX_UNAVAILABLE, all, object.at()));
+          replicaCount ->
+              ObservedValue.byDefault(Attributes.MAX_UNAVAILABLE, replicaCount, object.at()));
     }
     // Whether the budget of a service blocks a drain depends on how far it is scaled.
     boolean isScaledService = autoscaler.isPresent() && !workload.keepsState();
@@ -156,15 +166,20 @@ final class PodOrchestration {
         Attributes.READINESS_PROBE, check.isPresent(), check.orElse(workload.container()).place());
   }
 
-  /** When a StatefulSet deletes the claims of a store. */
+  /**
+   * The event, such as {@code whenScaled}, on which a StatefulSet deletes the claims of a store.
+   */
   private Optional<ObservedValue<?>> claimDeletion() {
     return object.root().get("spec.persistentVolumeClaimRetentionPolicy").stream()
         .flatMap(policy -> policy.entries().stream())
-        .filter(when -> workload.keepsState() && when.value().written().equals("Delete"))
+        .filter(
+            policyEntry -> workload.keepsState() && policyEntry.value().written().equals("Delete"))
         .findFirst()
         .map(
-            when ->
+            policyEntry ->
                 ObservedValue.stated(
-                    Attributes.CLAIM_DELETION_POLICY, when.key(), when.value().place()));
+                    Attributes.CLAIM_DELETION_POLICY,
+                    policyEntry.key(),
+                    policyEntry.value().place()));
   }
 }

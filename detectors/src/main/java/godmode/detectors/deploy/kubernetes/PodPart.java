@@ -14,24 +14,25 @@ import java.util.Optional;
 final class PodPart {
   private PodPart() {}
 
-  /** {@code usual} is the number of pods if none is written. */
+  /** Creates the part. {@code defaultCount} is the number of pods if none is written. */
   static Wiring.Part of(
       String name,
       String noun,
-      Optional<ConfigNode> written,
-      Optional<Integer> usual,
+      Optional<ConfigNode> writtenCount,
+      Optional<Integer> defaultCount,
       SourceLocation at,
       String fix) {
     List<ObservedValue<?>> facts = new ArrayList<>();
     facts.add(ObservedValue.inferred(Attributes.ORCHESTRATOR, Orchestrator.KUBERNETES, at));
-    written.ifPresentOrElse(
+    writtenCount.ifPresentOrElse(
         count ->
             OperatorNodePools.number(count)
                 .filter(it -> it > 0)
                 .ifPresent(
                     it -> facts.add(ObservedValue.stated(Attributes.MEMBERS, it, count.place()))),
         () ->
-            usual.ifPresent(it -> facts.add(ObservedValue.byDefault(Attributes.MEMBERS, it, at))));
+            defaultCount.ifPresent(
+                it -> facts.add(ObservedValue.byDefault(Attributes.MEMBERS, it, at))));
     return new Wiring.Part(name, noun, facts, "", fix);
   }
 }
