@@ -39,33 +39,39 @@ import java.util.stream.Stream;
  * or if another scheduler places the pods.
  */
 final class PodPlacement {
-  /** The well-known label, and those of storage drivers and users that are named like it. */
+
+  /**
+   * Matches {@code topology.kubernetes.io/zone}, and labels of storage drivers and users that are
+   * named like it.
+   */
   static final Pattern ZONE = Pattern.compile("(.*[/._-])?zone");
 
+  /** Matches {@code topology.kubernetes.io/region} and labels that are named like it. */
   private static final Pattern REGION = Pattern.compile("(.*[/._-])?region");
-  private static final String NODE = "kubernetes.io/hostname";
+
+  private static final String NODE_LABEL = "kubernetes.io/hostname";
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
   private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
   /** The labels whose value differs for each pod of a StatefulSet. */
-  private static final Set<String> OF_ONE_POD =
+  private static final Set<String> PER_POD_LABELS =
       Set.of("statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index");
 
   /** The labels that controllers add; outside an update, all pods have the same value. */
-  private static final Set<String> OF_REVISION =
+  private static final Set<String> REVISION_LABELS =
       Set.of("pod-template-hash", "controller-revision-hash");
 
   /** With members on so many nodes, no node has a majority of them. */
-  private static final int NODES_MIN = 3;
+  private static final int MIN_NODES_FOR_EVEN_SPREAD = 3;
 
   private final List<ConfigNode> specs;
   private final PodLabels labels;
-  private final SourceLocation at;
+  private final SourceLocation defaultLocation;
 
-  private PodPlacement(List<ConfigNode> specs, PodLabels labels, SourceLocation at) {
+  private PodPlacement(List<ConfigNode> specs, PodLabels labels, SourceLocation defaultLocation) {
     this.specs = specs;
     this.labels = labels;
-    this.at = at;
+    this.defaultLocation = defaultLocation;
   }
 
   /**
@@ -78,7 +84,10 @@ final class PodPlacement {
     return new PodPlacement(specs, labels, at);
   }
 
-  /** A pod specification that has only this value, under keys with dots between. */
+  /**
+   * A pod specification that has only this value, at a path such as {@code
+   * affinity.podAntiAffinity}.
+   */
   static ConfigNode specWith(String path, ConfigNode value) {
     int dot = path.indexOf('.');
     ConfigNode inner = dot < 0 ? value : specWith(path.substring(dot + 1), value);
@@ -97,13 +106,14 @@ final class PodPlacement {
       return Optional.of(
           ObservedValue.stated(Attributes.ZONE_SPREAD, SpreadConstraint.ONE_EACH, at));
     }
+    // Some operators accept the key "none" to turn anti-affinity off.
     return key.equals("none")
         ? Optional.of(ObservedValue.stated(Attributes.NODE_SPREAD, SpreadConstraint.NONE, at))
         : Optional.empty();
   }
 
   private static boolean isNode(String key) {
-    return key.equals(NODE);
+    return key.equals(NODE_LABEL);
   }
 
   private static boolean isZone(String key) {
@@ -116,30 +126,31 @@ final class PodPlacement {
     Optional<Places> nodes = nodes();
     Optional<Places> zones = confinedTo(PodPlacement::isZone);
     List<ObservedValue<?>> observed = new ArrayList<>();
-    Function<SourceLocation, ObservedValue<SpreadConstraint>> pinned =
+    Function<SourceLocation, ObservedValue<SpreadConstraint>> pinnedAt =
         at -> ObservedValue.stated(Attributes.NODE_SPREAD, SpreadConstraint.PINNED, at);
-    Optional<ObservedValue<SpreadConstraint>> pin =
+    Optional<ObservedValue<SpreadConstraint>> pinning =
         nodes
-            .filter(named -> named.names().size() == 1)
+            .filter(places -> places.names().size() == 1)
             .map(Places::at)
-            .map(pinned)
+            .map(pinnedAt)
             .or(
                 () ->
                     keptTogether(PodPlacement::isNode)
-                        .map(pinned)
-                        .map(it -> it.withKey("podAffinity")));
+                        .map(pinnedAt)
+                        .map(pinned -> pinned.withKey("podAffinity")));
     observed.addAll(
         spread(Attributes.NODE_SPREAD, Attributes.NODE_SPREAD_SCOPE, terms, PodPlacement::isNode));
-    if (pin.isPresent() && observed.get(0).value() != SpreadConstraint.ONE_EACH) {
+    // The first value is the node spread. Pinning replaces it, unless a node can take only one pod.
+    if (pinning.isPresent() && observed.get(0).value() != SpreadConstraint.ONE_EACH) {
       observed.clear();
-      observed.add(pin.get());
+      observed.add(pinning.get());
     }
     observed.addAll(
         spread(Attributes.ZONE_SPREAD, Attributes.ZONE_SPREAD_SCOPE, terms, PodPlacement::isZone));
-    nodes.ifPresent(named -> observed.add(named.as(Attributes.NODE_NAMES)));
-    zones.ifPresent(named -> observed.add(named.as(Attributes.ZONE_NAMES)));
+    nodes.ifPresent(places -> observed.add(places.as(Attributes.NODE_NAMES)));
+    zones.ifPresent(places -> observed.add(places.as(Attributes.ZONE_NAMES)));
     zones
-        .map(named -> ObservedValue.stated(Attributes.ZONES, named.names().size(), named.at()))
+        .map(places -> ObservedValue.stated(Attributes.ZONES, places.names().size(), places.at()))
         .or(
             () ->
                 keptTogether(PodPlacement::isZone)
@@ -150,8 +161,9 @@ final class PodPlacement {
   }
 
   /**
-   * Something that keeps pods apart.
+   * A rule that keeps pods apart: an anti-affinity term, a spread constraint or a host port.
    *
+   * @param key the topology key, which is the node label whose values separate the pods
    * @param scope which pods it counts
    * @param doubt the field that makes it unknown whether it counts these pods
    */
@@ -182,27 +194,30 @@ final class PodPlacement {
 
   /** "DoNotSchedule" is the default, and a larger skew enforces little. */
   private static SpreadConstraint strength(ConfigNode constraint) {
-    boolean enforced =
+    boolean isEnforced =
         constraint.text("whenUnsatisfiable").orElse("DoNotSchedule").equals("DoNotSchedule");
-    boolean tight = constraint.at("maxSkew").flatMap(ConfigNode::number).orElse(1L) == 1;
-    if (!enforced || !tight) {
+    boolean hasMinimalSkew = constraint.at("maxSkew").flatMap(ConfigNode::number).orElse(1L) == 1;
+    if (!isEnforced || !hasMinimalSkew) {
       return SpreadConstraint.PREFERRED;
     }
-    boolean isFixed =
+    boolean hasEnoughDomains =
         !isNode(constraint.text("topologyKey").orElse(""))
-            || constraint.at("minDomains").flatMap(ConfigNode::number).orElse(0L) >= NODES_MIN;
-    return isFixed ? SpreadConstraint.EVEN : SpreadConstraint.EXISTING;
+            || constraint.at("minDomains").flatMap(ConfigNode::number).orElse(0L)
+                >= MIN_NODES_FOR_EVEN_SPREAD;
+    return hasEnoughDomains ? SpreadConstraint.EVEN : SpreadConstraint.EXISTING;
   }
 
   /** Empty if it does not count the other pods of this specification. */
   private Optional<Term> term(SpreadConstraint constraint, ConfigNode term) {
     Optional<ConfigNode> key = term.at("topologyKey");
     Optional<ConfigNode> selector = term.at("labelSelector");
-    List<String> same = texts(term, "matchLabelKeys");
+    List<String> matchLabelKeys = texts(term, "matchLabelKeys");
+    // Matching a per-pod label, or excluding a label that all the pods share, leaves none to count.
     boolean skipsOwnPods =
-        same.stream().anyMatch(OF_ONE_POD::contains)
+        matchLabelKeys.stream().anyMatch(PER_POD_LABELS::contains)
             || texts(term, "mismatchLabelKeys").stream()
-                .anyMatch(it -> labels.known().containsKey(it) || OF_REVISION.contains(it));
+                .anyMatch(
+                    label -> labels.known().containsKey(label) || REVISION_LABELS.contains(label));
     Match byLabels = selector.map(labels::selectedBy).orElse(Match.NO);
     Match byNamespace = labels.areInNamespacesOf(term);
     if (key.isEmpty() || skipsOwnPods || byLabels.and(byNamespace) == Match.NO) {
@@ -218,9 +233,13 @@ final class PodPlacement {
     String scope =
         Stream.concat(
                 LabelSelector.requirements(selector.orElseThrow()).stream().map(String::valueOf),
-                same.stream()
-                    .filter(it -> OF_REVISION.contains(it) || labels.known().containsKey(it))
-                    .map(it -> it + " In " + labels.known().getOrDefault(it, labels.owner())))
+                matchLabelKeys.stream()
+                    .filter(
+                        label ->
+                            REVISION_LABELS.contains(label) || labels.known().containsKey(label))
+                    .map(
+                        label ->
+                            label + " In " + labels.known().getOrDefault(label, labels.owner())))
             .sorted()
             .distinct()
             .collect(Collectors.joining(", "));
@@ -235,17 +254,17 @@ final class PodPlacement {
 
   /** Two pods cannot bind the same port of a node; on its network, each port is one of the node. */
   private Optional<Term> hostPort() {
-    boolean onHost = values("hostNetwork").anyMatch(flag -> flag.written().equals("true"));
+    boolean usesHostNetwork = values("hostNetwork").anyMatch(flag -> flag.written().equals("true"));
     return items("containers").stream()
         .flatMap(container -> OperatorNodePools.in(container, "ports").stream())
-        .flatMap(port -> port.at(onHost ? "containerPort" : "hostPort").stream())
+        .flatMap(port -> port.at(usesHostNetwork ? "containerPort" : "hostPort").stream())
         .filter(port -> port.number().orElse(0L) > 0)
         .findFirst()
         .map(
             port ->
                 new Term(
                     SpreadConstraint.ONE_EACH,
-                    NODE,
+                    NODE_LABEL,
                     "host port " + port.written(),
                     Optional.empty(),
                     port.place()));
@@ -254,20 +273,21 @@ final class PodPlacement {
   /** The strongest constraint on one level comes first, then its scope or what may exceed it. */
   private List<ObservedValue<?>> spread(
       Attribute<SpreadConstraint> attribute,
-      Attribute<String> scope,
+      Attribute<String> scopeAttribute,
       List<Term> terms,
       Predicate<String> isLevel) {
-    boolean ofZones = attribute.equals(Attributes.ZONE_SPREAD);
-    Predicate<Term> applies =
+    boolean isZoneSpread = attribute.equals(Attributes.ZONE_SPREAD);
+    // Pods in different regions are in different zones, too.
+    Predicate<Term> appliesToLevel =
         term ->
             isLevel.test(term.key())
-                || (ofZones
+                || (isZoneSpread
                     && term.constraint() == SpreadConstraint.ONE_EACH
                     && REGION.matcher(term.key()).matches());
     // Of equally strong terms, the one with the shortest selector is likely to count most pods.
     Optional<Term> strongest =
         terms.stream()
-            .filter(term -> applies.test(term) && term.doubt().isEmpty())
+            .filter(term -> appliesToLevel.test(term) && term.doubt().isEmpty())
             .max(
                 Comparator.comparing(Term::constraint)
                     .thenComparing(term -> -term.scope().length()));
@@ -276,38 +296,41 @@ final class PodPlacement {
     observed.add(
         strongest
             .map(term -> ObservedValue.stated(attribute, constraint, term.at()))
-            .orElseGet(() -> ObservedValue.byDefault(attribute, constraint, at)));
+            .orElseGet(() -> ObservedValue.byDefault(attribute, constraint, defaultLocation)));
     strongest
         .filter(term -> constraint != SpreadConstraint.PREFERRED)
-        .ifPresent(term -> observed.add(ObservedValue.stated(scope, term.scope(), term.at())));
+        .ifPresent(
+            term -> observed.add(ObservedValue.stated(scopeAttribute, term.scope(), term.at())));
     otherScheduler()
         .map(name -> ObservedValue.stated(attribute.unmodelled(), "schedulerName", name.place()))
         .or(
             () ->
                 terms.stream()
                     .filter(term -> term.constraint().compareTo(constraint) > 0)
-                    .flatMap(term -> doubt(term, attribute, applies).stream())
+                    .flatMap(term -> doubt(term, attribute, appliesToLevel).stream())
                     .findFirst())
         .ifPresent(observed::add);
     return observed;
   }
 
   private static Optional<ObservedValue<String>> doubt(
-      Term term, Attribute<SpreadConstraint> attribute, Predicate<Term> applies) {
-    boolean isOtherKey =
+      Term term, Attribute<SpreadConstraint> attribute, Predicate<Term> appliesToLevel) {
+    // A custom key, such as a rack label, may separate the pods on any level.
+    boolean hasCustomKey =
         !isNode(term.key())
             && !isZone(term.key())
             && !REGION.matcher(term.key()).matches()
             && term.constraint() != SpreadConstraint.PREFERRED;
     Optional<String> cause =
-        isOtherKey
+        hasCustomKey
             ? Optional.of("the topologyKey " + term.key())
-            : term.doubt().filter(unused -> applies.test(term));
+            : term.doubt().filter(unused -> appliesToLevel.test(term));
     return cause.map(text -> ObservedValue.stated(attribute.unmodelled(), text, term.at()));
   }
 
   private Optional<ConfigNode> otherScheduler() {
     return values("schedulerName")
+        // An empty name also means the default scheduler.
         .filter(name -> !name.written().matches("|default-scheduler"))
         .findFirst();
   }
@@ -315,6 +338,8 @@ final class PodPlacement {
   /** A required affinity of the pods to each other. */
   private Optional<SourceLocation> keptTogether(Predicate<String> isLevel) {
     return items("affinity.podAffinity." + REQUIRED).stream()
+        // If the selectors also match other workloads, the pods may follow those instead of each
+        // other.
         .filter(unused -> labels.others() != PodLabels.Others.SELECTED)
         .flatMap(term -> term(SpreadConstraint.PINNED, term).stream())
         .filter(term -> isLevel.test(term.key()) && term.doubt().isEmpty())
@@ -322,7 +347,7 @@ final class PodPlacement {
         .findFirst();
   }
 
-  /** Nodes or zones. */
+  /** The names of the nodes or zones to which the pods are confined. */
   private record Places(Set<String> names, SourceLocation at) {
     static Places of(List<ConfigNode> names, SourceLocation at) {
       return new Places(
@@ -333,6 +358,7 @@ final class PodPlacement {
     Places and(Places other) {
       Set<String> both = new TreeSet<>(names);
       both.retainAll(other.names);
+      // Contradictory constraints would schedule nothing, so the first one is kept.
       return both.isEmpty() ? this : new Places(both, at);
     }
 
@@ -362,7 +388,9 @@ final class PodPlacement {
             .flatMap(selector -> selector.entries().stream())
             .filter(label -> isLevel.test(label.key()))
             .map(ConfigNode.Entry::value)
-            .map(it -> Places.of(it.isSequence() ? it.items() : List.of(it), it.place()));
+            .map(
+                value ->
+                    Places.of(value.isSequence() ? value.items() : List.of(value), value.place()));
     Stream<Places> byAffinity =
         values("affinity.nodeAffinity." + REQUIRED + ".nodeSelectorTerms")
             .flatMap(terms -> allowedByAny(terms.items(), isLevel).stream());
@@ -392,12 +420,16 @@ final class PodPlacement {
   /** An enforced spread with {@code minDomains} schedules nothing in fewer zones. */
   private Optional<ObservedValue<Integer>> minimumOfZones() {
     for (ConfigNode constraint : items("topologySpreadConstraints")) {
-      boolean zones = constraint.text("topologyKey").filter(PodPlacement::isZone).isPresent();
-      Optional<ConfigNode> least = constraint.at("minDomains");
-      Optional<Long> number = least.flatMap(ConfigNode::number).filter(n -> n > 0 && n < 100);
-      if (zones && number.isPresent() && strength(constraint) == SpreadConstraint.EVEN) {
+      boolean isAboutZones =
+          constraint.text("topologyKey").filter(PodPlacement::isZone).isPresent();
+      Optional<ConfigNode> minDomains = constraint.at("minDomains");
+      // A count of 100 or more is not a plausible number of zones.
+      Optional<Long> number =
+          minDomains.flatMap(ConfigNode::number).filter(count -> count > 0 && count < 100);
+      if (isAboutZones && number.isPresent() && strength(constraint) == SpreadConstraint.EVEN) {
         return Optional.of(
-            ObservedValue.stated(Attributes.ZONES, number.get().intValue(), least.get().place()));
+            ObservedValue.stated(
+                Attributes.ZONES, number.get().intValue(), minDomains.get().place()));
       }
     }
     return Optional.empty();

@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /** Reads what replaces the pods of a workload, and how long they stay on a dead node. */
 final class PodReplacement {
-  private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
+  private static final String UNREACHABLE_TAINT = "node.kubernetes.io/unreachable";
 
-  private static final Map<String, Controller> CONTROLLERS =
+  private static final Map<String, Controller> CONTROLLERS_BY_KIND =
       Map.of(
           "Pod", Controller.NONE,
           "StatefulSet", Controller.STATEFUL_SET,
@@ -32,7 +32,7 @@ final class PodReplacement {
 
   static List<ObservedValue<?>> of(KubernetesObject workload) {
     List<ObservedValue<?>> facts = new ArrayList<>();
-    Controller controller = CONTROLLERS.get(workload.kind());
+    Controller controller = CONTROLLERS_BY_KIND.get(workload.kind());
     if (controller != null) {
       facts.add(ObservedValue.stated(Attributes.CONTROLLER, controller, workload.at()));
     }
@@ -41,7 +41,7 @@ final class PodReplacement {
         .flatMap(spec -> OperatorNodePools.in(spec, "tolerations").stream())
         .filter(PodReplacement::toleratesDeadNode)
         .findFirst()
-        .map(PodReplacement::limit)
+        .map(PodReplacement::tolerationTime)
         .ifPresent(facts::add);
     return facts;
   }
@@ -49,20 +49,24 @@ final class PodReplacement {
   private static boolean toleratesDeadNode(ConfigNode toleration) {
     String key = toleration.text("key").orElse("");
     boolean isAnyValue = toleration.text("operator").filter("Exists"::equals).isPresent();
+    // An empty effect matches all effects, and an empty key with Exists matches all taints.
     return toleration.text("effect").orElse("").matches("|NoExecute")
-        && (key.isEmpty() ? isAnyValue : key.equals(UNREACHABLE))
+        && (key.isEmpty() ? isAnyValue : key.equals(UNREACHABLE_TAINT))
         && toleration.text("value").orElse("").isEmpty();
   }
 
-  private static ObservedValue<?> limit(ConfigNode toleration) {
-    Optional<ConfigNode> written = toleration.at("tolerationSeconds").filter(it -> !it.isNull());
-    if (written.isEmpty()) {
+  private static ObservedValue<?> tolerationTime(ConfigNode toleration) {
+    Optional<ConfigNode> secondsField =
+        toleration.at("tolerationSeconds").filter(it -> !it.isNull());
+    if (secondsField.isEmpty()) {
       return ObservedValue.stated(Attributes.NEVER_EVICTED, true, toleration.place());
     }
-    SourceLocation at = written.get().place();
-    Optional<Long> seconds = written.get().number().filter(n -> n <= Integer.MAX_VALUE);
+    SourceLocation at = secondsField.get().place();
+    Optional<Long> seconds =
+        secondsField.get().number().filter(value -> value <= Integer.MAX_VALUE);
     return seconds.isPresent()
         ? ObservedValue.stated(
+            // Kubernetes treats a negative value as zero, and evicts at once.
             Attributes.TOLERATION, Duration.ofSeconds(Math.max(0, seconds.get())), at)
         : ObservedValue.stated(
             Attributes.TOLERATION.unmodelled(), "a tolerationSeconds that is no number", at);

@@ -14,12 +14,13 @@ import java.util.Optional;
 /** Converts the update strategy and the grace period of a workload. */
 final class PodUpdates {
   /** The default of terminationGracePeriodSeconds (API reference, PodSpec). */
-  private static final long GRACE = 30;
+  private static final long DEFAULT_GRACE_SECONDS = 30;
 
   private PodUpdates() {}
 
   /**
-   * Other controllers delete a pod first, unless a DaemonSet has a maxSurge.
+   * The update policy of a workload. Controllers other than Deployments delete a pod first, unless
+   * a DaemonSet has a maxSurge.
    *
    * @param pods how many pods the update finds; empty if that is unknown
    */
@@ -32,7 +33,7 @@ final class PodUpdates {
                     ObservedValue.byDefault(
                         Attributes.UPDATE_ORDER, UpdateOrder.STOP_FIRST, object.at()))
                 .filter(
-                    it ->
+                    unused ->
                         object.root().get("spec.updateStrategy.rollingUpdate.maxSurge").isEmpty()),
         stoppedAtOnce(workload, pods),
         Optional.of(shutdownGrace(object)));
@@ -50,21 +51,22 @@ final class PodUpdates {
   static ObservedValue<UpdateOrder> order(KubernetesObject object) {
     Optional<ConfigNode> strategy = object.root().get("spec.strategy");
     Optional<ConfigNode> type =
-        strategy.flatMap(s -> s.at("type")).filter(t -> t.text().isPresent());
+        strategy.flatMap(node -> node.at("type")).filter(value -> value.text().isPresent());
     SourceLocation at = type.map(ConfigNode::place).orElseGet(object::at);
-    if (type.filter(t -> t.written().equals("Recreate")).isPresent()) {
+    if (type.filter(value -> value.written().equals("Recreate")).isPresent()) {
       return ObservedValue.stated(Attributes.UPDATE_ORDER, UpdateOrder.STOP_FIRST, at);
     }
     Optional<ConfigNode> limits =
-        strategy.flatMap(s -> s.at("rollingUpdate").or(() -> s.at("rollingParams")));
+        // OpenShift's DeploymentConfig calls the same block rollingParams.
+        strategy.flatMap(node -> node.at("rollingUpdate").or(() -> node.at("rollingParams")));
     int replicas =
         object.root().get("spec.replicas").flatMap(ConfigNode::number).orElse(1L).intValue();
-    int added = share(limits, "maxSurge", replicas, true);
-    int away = share(limits, "maxUnavailable", replicas, false);
+    int surge = podCount(limits, "maxSurge", replicas, true);
+    int unavailable = podCount(limits, "maxUnavailable", replicas, false);
     UpdateOrder order =
-        added == 0
+        surge == 0
             ? UpdateOrder.STOP_FIRST
-            : away >= replicas ? UpdateOrder.SWAP : UpdateOrder.OVERLAP;
+            : unavailable >= replicas ? UpdateOrder.SWAP : UpdateOrder.OVERLAP;
     return type.isPresent() || limits.isPresent()
         ? ObservedValue.stated(Attributes.UPDATE_ORDER, order, at)
         : ObservedValue.byDefault(Attributes.UPDATE_ORDER, order, at);
@@ -74,35 +76,44 @@ final class PodUpdates {
   private static Optional<ObservedValue<?>> stoppedAtOnce(
       Workload workload, Optional<Integer> pods) {
     ConfigNode root = workload.object().root();
-    boolean rolls = rolls(workload.object());
-    Optional<ConfigNode> strategy = root.get(rolls ? "spec.strategy" : "spec.updateStrategy");
+    boolean isDeployment = rolls(workload.object());
+    Optional<ConfigNode> strategy =
+        root.get(isDeployment ? "spec.strategy" : "spec.updateStrategy");
     Optional<ConfigNode> recreate =
         strategy
             .flatMap(it -> it.at("type"))
-            .filter(type -> rolls && type.written().equals("Recreate"));
+            .filter(type -> isDeployment && type.written().equals("Recreate"));
     Optional<ConfigNode> limits =
         strategy.flatMap(it -> it.at("rollingUpdate").or(() -> it.at("rollingParams")));
-    Optional<ConfigNode> written = recreate.or(() -> limits.flatMap(it -> it.at("maxUnavailable")));
-    if (written
+    Optional<ConfigNode> decidingField =
+        recreate.or(() -> limits.flatMap(it -> it.at("maxUnavailable")));
+    if (decidingField
         .filter(
-            it -> recreate.isEmpty() && !it.isNull() && !it.written().strip().matches("\\d{1,4}%?"))
+            // A valid value is a number such as 1, or a percentage such as 25%.
+            maxUnavailable ->
+                recreate.isEmpty()
+                    && !maxUnavailable.isNull()
+                    && !maxUnavailable.written().strip().matches("\\d{1,4}%?"))
         .isPresent()) {
       return Optional.of(
           ObservedValue.stated(
               Attributes.STOPPED_PER_UPDATE.unmodelled(),
               "a maxUnavailable that is neither a number nor a percentage",
-              written.get().place()));
+              decidingField.get().place()));
     }
     return pods.map(
         replicas -> {
-          int away = recreate.isPresent() ? replicas : stopped(limits, replicas, rolls);
-          int takes = Math.min(away, replicas);
-          return written
-              .map(it -> ObservedValue.stated(Attributes.STOPPED_PER_UPDATE, takes, it.place()))
+          int unavailable =
+              recreate.isPresent() ? replicas : stopped(limits, replicas, isDeployment);
+          int stoppedCount = Math.min(unavailable, replicas);
+          return decidingField
+              .map(
+                  it ->
+                      ObservedValue.stated(Attributes.STOPPED_PER_UPDATE, stoppedCount, it.place()))
               .orElseGet(
                   () ->
                       ObservedValue.byDefault(
-                          Attributes.STOPPED_PER_UPDATE, takes, workload.object().at()));
+                          Attributes.STOPPED_PER_UPDATE, stoppedCount, workload.object().at()));
         });
   }
 
@@ -114,12 +125,14 @@ final class PodUpdates {
     if (!isDeployment && limits.flatMap(it -> it.text("maxUnavailable")).isEmpty()) {
       return 1;
     }
-    boolean mayAdd = isDeployment && share(limits, "maxSurge", replicas, true) > 0;
-    return Math.max(mayAdd ? 0 : 1, share(limits, "maxUnavailable", replicas, false));
+    boolean mayAdd = isDeployment && podCount(limits, "maxSurge", replicas, true) > 0;
+    return Math.max(mayAdd ? 0 : 1, podCount(limits, "maxUnavailable", replicas, false));
   }
 
-  private static int share(Optional<ConfigNode> limits, String field, int replicas, boolean up) {
-    String written = limits.flatMap(l -> l.text(field)).orElse("25%").strip();
+  /** The number of pods that maxSurge or maxUnavailable stands for. Both default to 25%. */
+  private static int podCount(
+      Optional<ConfigNode> limits, String field, int replicas, boolean roundsUp) {
+    String written = limits.flatMap(node -> node.text(field)).orElse("25%").strip();
     if (written.matches("\\d{1,4}")) {
       return Integer.parseInt(written);
     }
@@ -127,18 +140,19 @@ final class PodUpdates {
         written.matches("\\d{1,3}%")
             ? Integer.parseInt(written.substring(0, written.length() - 1))
             : 25;
-    return (percent * replicas + (up ? 99 : 0)) / 100;
+    return (percent * replicas + (roundsUp ? 99 : 0)) / 100;
   }
 
   private static ObservedValue<Duration> shutdownGrace(KubernetesObject object) {
-    Optional<ConfigNode> written =
+    Optional<ConfigNode> graceField =
         PodSpecs.of(object).flatMap(spec -> spec.at("terminationGracePeriodSeconds"));
     Optional<Long> seconds =
-        written.flatMap(ConfigNode::number).filter(n -> n >= 0 && n < 100_000_000);
+        // The upper bound only keeps absurd values out of later arithmetic.
+        graceField.flatMap(ConfigNode::number).filter(value -> value >= 0 && value < 100_000_000);
     return seconds.isPresent()
         ? ObservedValue.stated(
-            Attributes.SHUTDOWN_GRACE, Duration.ofSeconds(seconds.get()), written.get().place())
+            Attributes.SHUTDOWN_GRACE, Duration.ofSeconds(seconds.get()), graceField.get().place())
         : ObservedValue.byDefault(
-            Attributes.SHUTDOWN_GRACE, Duration.ofSeconds(GRACE), object.at());
+            Attributes.SHUTDOWN_GRACE, Duration.ofSeconds(DEFAULT_GRACE_SECONDS), object.at());
   }
 }

@@ -38,17 +38,19 @@ public final class PortMismatchDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped objectsSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         references
             .workload(object)
             .filter(workload -> !workload.isJob())
             .filter(workload -> !isSwitchedOff(object, references))
-            .ifPresent(workload -> addresses(workload, applications, references, out));
+            .ifPresent(workload -> checkAddresses(workload, applications, references, objectsSink));
         if (object.kind().equals("Service")) {
           references
               .behind(object)
-              .ifPresent(workload -> target(object, workload, applications, references, out));
+              .ifPresent(
+                  workload ->
+                      checkTargetPort(object, workload, applications, references, objectsSink));
         }
       }
     }
@@ -74,11 +76,11 @@ public final class PortMismatchDetector implements Detector {
             .noneMatch(workload.name()::equals);
   }
 
-  private static void addresses(
+  private static void checkAddresses(
       Workload workload,
       WorkloadSpringConfigurations applications,
       ObjectReferenceResolver references,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped objectsSink) {
     List<RawSetting> settings = MainContainerSettings.environment(workload, references);
     for (RawSetting setting : applications.settings(workload, settings)) {
       if (setting.value().strip().matches("(?s).*\\s.*")) {
@@ -88,16 +90,25 @@ public final class PortMismatchDetector implements Detector {
         Optional<KubernetesObject> service =
             references
                 .service(address.host(), workload.object().namespace())
-                .filter(found -> !references.isBehind(workload, found.name()));
+                // A workload may name its own Service with any port of its pods, as peers of a
+                // cluster do.
+                .filter(candidate -> !references.isBehind(workload, candidate.name()));
         if (service.isPresent()
             && isMissing(address.port(), service.get())
+            // A port that the workload itself exposes is probably its own address, not one that it
+            // calls.
             && !references.exposes(workload, address.port())) {
           ConfigNode ports = service.get().root().get("spec.ports").orElseThrow();
-          String at = address.host() + ":" + address.port();
+          String hostAndPort = address.host() + ":" + address.port();
           report(
-              workload, ObservedValue.stated(Attributes.UNSERVED_ADDRESS, at, setting.at()), out);
-          String served = String.join(", ", served(service.get()));
-          report(workload, ObservedValue.stated(Attributes.SERVED_PORTS, served, port(ports)), out);
+              workload,
+              ObservedValue.stated(Attributes.UNSERVED_ADDRESS, hostAndPort, setting.at()),
+              objectsSink);
+          String portList = String.join(", ", servedPorts(service.get()));
+          report(
+              workload,
+              ObservedValue.stated(Attributes.SERVED_PORTS, portList, firstPortLocation(ports)),
+              objectsSink);
           return;
         }
       }
@@ -105,16 +116,17 @@ public final class PortMismatchDetector implements Detector {
   }
 
   private static boolean isMissing(String port, KubernetesObject service) {
-    boolean passesOn =
+    boolean forwardsPorts =
         service.root().get("spec.selector").isPresent()
             && service.root().text("spec.type").filter("ExternalName"::equals).isEmpty()
             && service.root().text("spec.clusterIP").filter("None"::equals).isEmpty();
-    SortedSet<String> served = served(service);
-    boolean known = !served.isEmpty() && served.stream().allMatch(one -> one.matches("\\d+"));
-    return passesOn && known && port.matches("\\d+") && !served.contains(port);
+    SortedSet<String> served = servedPorts(service);
+    boolean arePortsKnown =
+        !served.isEmpty() && served.stream().allMatch(entry -> entry.matches("\\d+"));
+    return forwardsPorts && arePortsKnown && port.matches("\\d+") && !served.contains(port);
   }
 
-  private static SortedSet<String> served(KubernetesObject service) {
+  private static SortedSet<String> servedPorts(KubernetesObject service) {
     SortedSet<String> ports = new TreeSet<>();
     for (ConfigNode port :
         service.root().get("spec.ports").map(ConfigNode::items).orElse(List.of())) {
@@ -123,32 +135,38 @@ public final class PortMismatchDetector implements Detector {
     return ports;
   }
 
-  private static SourceLocation port(ConfigNode ports) {
+  private static SourceLocation firstPortLocation(ConfigNode ports) {
     return ports.items().get(0).at("port").map(ConfigNode::place).orElse(ports.place());
   }
 
-  private static void target(
+  private static void checkTargetPort(
       KubernetesObject service,
       Workload workload,
       WorkloadSpringConfigurations applications,
       ObjectReferenceResolver references,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped objectsSink) {
     List<ConfigNode> ports =
         service.root().get("spec.ports").map(ConfigNode::items).orElse(List.of());
-    Optional<RawSetting> listens = applications.port(workload, references);
-    if (listens.isEmpty() || ports.size() != 1) {
+    Optional<RawSetting> listenPort = applications.port(workload, references);
+    // With several ports, the others may belong to sidecars or to a management endpoint.
+    if (listenPort.isEmpty() || ports.size() != 1) {
       return;
     }
     Optional<ConfigNode> target = ports.get(0).at("targetPort").or(() -> ports.get(0).at("port"));
-    String number = target.flatMap(ConfigNode::text).orElse("");
-    if (number.matches("\\d{1,5}")
-        && !number.equals(listens.get().value())
-        && !declares(workload, number)) {
+    String targetPort = target.flatMap(ConfigNode::text).orElse("");
+    if (targetPort.matches("\\d{1,5}")
+        && !targetPort.equals(listenPort.get().value())
+        && !declares(workload, targetPort)) {
       SourceLocation at = target.orElseThrow().place();
       report(
-          workload, ObservedValue.stated(Attributes.TARGET_PORT, Integer.valueOf(number), at), out);
-      Integer port = Integer.valueOf(listens.get().value());
-      report(workload, ObservedValue.stated(Attributes.LISTEN_PORT, port, listens.get().at()), out);
+          workload,
+          ObservedValue.stated(Attributes.TARGET_PORT, Integer.valueOf(targetPort), at),
+          objectsSink);
+      Integer port = Integer.valueOf(listenPort.get().value());
+      report(
+          workload,
+          ObservedValue.stated(Attributes.LISTEN_PORT, port, listenPort.get().at()),
+          objectsSink);
     }
   }
 
@@ -156,11 +174,11 @@ public final class PortMismatchDetector implements Detector {
   private static boolean declares(Workload workload, String port) {
     return workload.container().at("ports").stream()
         .flatMap(ports -> ports.items().stream())
-        .anyMatch(one -> one.text("containerPort").filter(port::equals).isPresent());
+        .anyMatch(entry -> entry.text("containerPort").filter(port::equals).isPresent());
   }
 
   private static void report(
-      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped out) {
-    out.stated(new AttributeSeen(workload.name(), observed), observed.at());
+      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped objectsSink) {
+    objectsSink.stated(new AttributeSeen(workload.name(), observed), observed.at());
   }
 }

@@ -34,12 +34,16 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class PublishedChartDefaultsDetector implements Detector {
-  /** Values that place pods, by their conventional names. */
+
+  /** Matches a use of the values that place pods, such as {@code .Values.primary.affinity}. */
   private static final Pattern PLACEMENT =
       Pattern.compile("(?i)\\.Values\\.[\\w.]*(affinity|topologySpreadConstraints)");
 
-  /** The whole object depends on a value. */
-  private static final Pattern OPTIONAL =
+  /**
+   * Matches a template that begins, after comments, with a condition such as <code>
+   * {{- if .Values.enabled }}</code>, so that the whole object depends on a value.
+   */
+  private static final Pattern CONDITIONAL_TEMPLATE =
       Pattern.compile(
           "\\A(\\s|#.*|\\{\\{-?\\s*/\\*[\\s\\S]*?\\*/\\s*-?}})*+\\{\\{-?\\s*if\\b[^}]*\\.Values\\.");
 
@@ -50,33 +54,34 @@ public final class PublishedChartDefaultsDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    List<KubernetesObjects> all = repository.of(KubernetesObjects.class);
-    Set<String> deployed = new HashSet<>();
-    for (KubernetesObjects objects : all) {
+    List<KubernetesObjects> units = repository.of(KubernetesObjects.class);
+    Set<String> deployedNames = new HashSet<>();
+    // A chart that the repository also installs has its choices made there.
+    for (KubernetesObjects objects : units) {
       if (!objects.offered()) {
-        objects.objects().forEach(object -> deployed.add(object.name()));
-        objects.absent().forEach(chart -> deployed.add(ChartResourceNames.name(chart)));
+        objects.objects().forEach(object -> deployedNames.add(object.name()));
+        objects.absent().forEach(chart -> deployedNames.add(ChartResourceNames.name(chart)));
       }
     }
-    for (KubernetesObjects objects : all) {
+    for (KubernetesObjects objects : units) {
       if (objects.offered()) {
-        EvidenceSink.Scoped out = sink.of(id(), objects.source());
+        EvidenceSink.Scoped objectsSink = sink.of(id(), objects.source());
         if (!objects.environment().equals(Environment.CLUSTER_MODE)) {
-          maintainers(objects, repository.snapshot(), out);
+          reportMaintainers(objects, repository.snapshot(), objectsSink);
         }
         for (KubernetesObject object : objects.objects()) {
-          if (!deployed.contains(object.name())
+          if (!deployedNames.contains(object.name())
               && Workloads.of(repository, catalog)
                   .get(object)
                   .filter(workload -> workload.keepsState())
                   .isPresent()) {
-            report(object.name(), choices(object, repository.snapshot()), object.at(), out);
+            report(object.name(), choices(object, repository.snapshot()), object.at(), objectsSink);
           }
         }
         for (ExternalChart chart : objects.absent()) {
           String name = ChartResourceNames.name(chart);
-          if (!deployed.contains(name) && ChartServer.of(chart, catalog).isPresent()) {
-            report(name, List.of("members", "placement"), chart.at(), out);
+          if (!deployedNames.contains(name) && ChartServer.of(chart, catalog).isPresent()) {
+            report(name, List.of("members", "placement"), chart.at(), objectsSink);
           }
         }
       }
@@ -84,28 +89,30 @@ public final class PublishedChartDefaultsDetector implements Detector {
   }
 
   /** States for each template who maintains it. */
-  private static void maintainers(
-      KubernetesObjects objects, RepositorySnapshot snapshot, EvidenceSink.Scoped out) {
+  private static void reportMaintainers(
+      KubernetesObjects objects, RepositorySnapshot snapshot, EvidenceSink.Scoped objectsSink) {
     Set<String> templates = new TreeSet<>();
     objects.objects().forEach(object -> templates.add(object.at().file()));
-    String chart = objects.unit().equals(".") ? "" : objects.unit() + "/";
+    String chartPrefix = objects.unit().equals(".") ? "" : objects.unit() + "/";
     for (String template : templates) {
       if (ChartMaintainers.isOfOthers(template, snapshot)) {
-        String values = template.substring(0, template.lastIndexOf("/templates/")) + "/values.yaml";
-        out.stated(new ChartOfOthers(), SourceLocation.startOf(template));
-        out.stated(new ChartOfOthers(), SourceLocation.startOf(values));
-      } else if (template.startsWith(chart + "templates/")) {
-        out.stated(new PublishedTemplate(), SourceLocation.startOf(template));
+        String valuesFile =
+            template.substring(0, template.lastIndexOf("/templates/")) + "/values.yaml";
+        objectsSink.stated(new ChartOfOthers(), SourceLocation.startOf(template));
+        objectsSink.stated(new ChartOfOthers(), SourceLocation.startOf(valuesFile));
+      } else if (template.startsWith(chartPrefix + "templates/")) {
+        objectsSink.stated(new PublishedTemplate(), SourceLocation.startOf(template));
       }
     }
   }
 
   private static void report(
-      String name, List<String> choices, SourceLocation at, EvidenceSink.Scoped out) {
+      String name, List<String> choices, SourceLocation at, EvidenceSink.Scoped objectsSink) {
     if (!choices.isEmpty()) {
-      String all = String.join(", ", choices);
-      out.inferred(
-          new AttributeSeen(name, ObservedValue.inferred(Attributes.CHOSEN_BY_INSTALLER, all, at)),
+      String choiceList = String.join(", ", choices);
+      objectsSink.inferred(
+          new AttributeSeen(
+              name, ObservedValue.inferred(Attributes.CHOSEN_BY_INSTALLER, choiceList, at)),
           at);
     }
   }
@@ -118,7 +125,7 @@ public final class PublishedChartDefaultsDetector implements Detector {
     String text = template.get();
     List<String> choices = new ArrayList<>();
     Optional<ConfigNode> members = object.root().get("spec.replicas");
-    if (OPTIONAL.matcher(text).find()
+    if (CONDITIONAL_TEMPLATE.matcher(text).find()
         || members.filter(value -> isComputed(value.place(), text)).isPresent()) {
       choices.add("members");
     }
@@ -129,6 +136,10 @@ public final class PublishedChartDefaultsDetector implements Detector {
   }
 
   private static boolean isComputed(SourceLocation at, String text) {
-    return text.lines().skip(at.line() - 1L).findFirst().filter(l -> l.contains("{{")).isPresent();
+    return text.lines()
+        .skip(at.line() - 1L)
+        .findFirst()
+        .filter(line -> line.contains("{{"))
+        .isPresent();
   }
 }

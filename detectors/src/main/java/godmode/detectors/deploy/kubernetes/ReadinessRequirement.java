@@ -15,26 +15,28 @@ import java.util.stream.Collectors;
  * ConfigMap runs them.
  */
 final class ReadinessRequirement {
+
   /**
    * One kind of probe for a product.
    *
-   * @param technology catalog id
-   * @param asks what the command or the path contains
+   * @param technology the catalog id of the product
+   * @param requestPattern what the command or the HTTP path of the probe contains
    */
-  private record Probe(String technology, Pattern asks, ReadinessDependency needs) {
-    static Probe majority(String technology, String asks) {
-      return new Probe(technology, Pattern.compile(asks), ReadinessDependency.MAJORITY);
+  private record Probe(String technology, Pattern requestPattern, ReadinessDependency needs) {
+    static Probe majority(String technology, String regex) {
+      return new Probe(technology, Pattern.compile(regex), ReadinessDependency.MAJORITY);
     }
 
-    static Probe itself(String technology, String asks) {
-      return new Probe(technology, Pattern.compile(asks), ReadinessDependency.ITSELF);
+    static Probe itself(String technology, String regex) {
+      return new Probe(technology, Pattern.compile(regex), ReadinessDependency.ITSELF);
     }
   }
 
-  private static final Pattern SCRIPT = Pattern.compile("[\\w.-]{1,100}\\.sh\\b");
+  /** Matches the name of a shell script, such as {@code ready.sh}. */
+  private static final Pattern SCRIPT_NAME = Pattern.compile("[\\w.-]{1,100}\\.sh\\b");
 
   /** The first match applies. */
-  private static final List<Probe> KNOWN =
+  private static final List<Probe> KNOWN_PROBES =
       List.of(
           // A node that starts waits for the one that stopped last before it counts as running.
           Probe.itself("rabbitmq", "diagnostics .*\\bping\\b|ctl .*\\bping\\b"),
@@ -61,26 +63,28 @@ final class ReadinessRequirement {
   /** Empty if the probe is not recognized. */
   static Optional<ReadinessDependency> needs(
       String technology, ConfigNode probe, PodConfigurationText texts) {
-    String asked = asked(probe) + script(asked(probe), texts);
-    return KNOWN.stream()
-        .filter(question -> question.technology().equals(technology))
-        .filter(question -> question.asks().matcher(asked).find())
+    String request = requestOf(probe) + script(requestOf(probe), texts);
+    return KNOWN_PROBES.stream()
+        .filter(known -> known.technology().equals(technology))
+        .filter(known -> known.requestPattern().matcher(request).find())
         .map(Probe::needs)
         .findFirst();
   }
 
   /** The commands of the mounted script that a probe names. */
   private static String script(String command, PodConfigurationText texts) {
-    Matcher script = SCRIPT.matcher(command);
-    String start = script.find() ? script.group() + "=" : "\0";
+    Matcher script = SCRIPT_NAME.matcher(command);
+    // Mounted files have the form "name=content". Without a script name, NUL matches no text.
+    String keyPrefix = script.find() ? script.group() + "=" : "\0";
     return texts.texts().stream()
-        .filter(text -> text.text().startsWith(start))
-        .flatMap(text -> text.text().substring(start.length()).lines())
+        .filter(text -> text.text().startsWith(keyPrefix))
+        .flatMap(text -> text.text().substring(keyPrefix.length()).lines())
         .filter(line -> !line.strip().startsWith("#"))
         .collect(Collectors.joining("\n", "\n", ""));
   }
 
-  private static String asked(ConfigNode probe) {
+  /** The command or the HTTP path of a probe. */
+  private static String requestOf(ConfigNode probe) {
     String command =
         probe.get("exec.command").map(ConfigNode::items).orElse(List.of()).stream()
             .map(ConfigNode::written)

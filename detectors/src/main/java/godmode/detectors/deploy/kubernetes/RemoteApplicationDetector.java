@@ -25,21 +25,21 @@ public final class RemoteApplicationDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    List<KubernetesObjects> all = repository.of(KubernetesObjects.class);
-    Set<SourceLocation> followed =
-        all.stream()
-            .flatMap(it -> it.destination().requests().stream())
-            .map(it -> it.object().at())
+    List<KubernetesObjects> units = repository.of(KubernetesObjects.class);
+    Set<SourceLocation> resolvedApplications =
+        units.stream()
+            .flatMap(unit -> unit.destination().requests().stream())
+            .map(request -> request.object().at())
             .collect(Collectors.toSet());
-    for (KubernetesObjects objects : all) {
+    for (KubernetesObjects objects : units) {
       for (KubernetesObject object : objects.objects()) {
         if (object.kind().equals("Application")
             && object.group().equals("argoproj.io")
-            && !followed.contains(object.at())
+            && !resolvedApplications.contains(object.at())
             && object
                 .root()
                 .text("spec.source.path")
-                .filter(it -> isAbsent(it, repository))
+                .filter(path -> isAbsent(path, repository))
                 .isPresent()) {
           sink.of(id(), objects.source())
               .stated(new Claim.Omitted(Omission.Kind.APPLICATION, object.name()), object.at());
@@ -48,9 +48,13 @@ public final class RemoteApplicationDetector implements Detector {
     }
   }
 
-  /** The reviewed directory may lie below the root of the repository, so only the end counts. */
+  /**
+   * Whether no manifest of the repository lies in the folder. The reviewed directory may lie below
+   * the root of the repository, so only the last segment of the path counts.
+   */
   private static boolean isAbsent(String path, ParsedRepository repository) {
     String folder = "/" + RepositoryPath.name(path.replaceFirst("/+$", "")) + "/";
+    // A path such as "." or a template names no folder that could be looked for.
     return folder.matches("/\\w[\\w.-]*/")
         && repository.files().ending("yaml", "yml", "json", "jsonnet").stream()
             .noneMatch(it -> ("/" + it.path()).contains(folder));

@@ -19,13 +19,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * An Ingress or a Gateway route that the values of a chart outside the repository ask for.
+ * An Ingress or a Gateway route that is configured in the values of a chart outside the repository.
  *
- * @param object as much of it as tells which proxy serves it
+ * @param object a stand-in for the Kubernetes object, with just enough to tell which proxy serves
+ *     it
  */
 record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
 
-  /** Those of the unit's releases that have a component. */
+  /** The routes of those releases among the objects that deploy a known component. */
   static List<RouteInValues> in(
       KubernetesObjects objects, ObjectReferenceResolver references, TechnologyLookup catalog) {
     Stream<RouteInValues> ofServers =
@@ -33,9 +34,10 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
     Stream<RouteInValues> ofAppTemplate =
         objects
             .release()
-            .filter(it -> it.chart().filter(AppTemplateChartExpander::matches).isPresent())
+            .filter(
+                release -> release.chart().filter(AppTemplateChartExpander::matches).isPresent())
             .stream()
-            .flatMap(it -> ofAppTemplate(it, references));
+            .flatMap(release -> ofAppTemplate(release, references));
     return Stream.concat(ofServers, ofAppTemplate).filter(it -> !it.routes().isEmpty()).toList();
   }
 
@@ -44,21 +46,22 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
         .at("ingress")
         .filter(it -> isEnabled(it, false))
         .flatMap(
-            it ->
+            ingressValues ->
                 ChartServer.of(chart, catalog)
-                    .map(server -> ingress(it, unused -> server.names().get(0))));
+                    .map(server -> ingress(ingressValues, unused -> server.names().get(0))));
   }
 
   private static Stream<RouteInValues> ofAppTemplate(
       ChartReference release, ObjectReferenceResolver references) {
     ConfigNode values = merged(release.values(), release.at());
-    String name = values.text("fullnameOverride").orElse(release.release());
-    Function<Optional<ConfigNode>, String> service = it -> service(it, name, references);
+    String fullName = values.text("fullnameOverride").orElse(release.release());
+    Function<Optional<ConfigNode>, String> serviceOfBackend =
+        it -> service(it, fullName, references);
     return Stream.concat(
-        enabled(values, "ingress").map(it -> ingress(it, service)),
+        enabled(values, "ingress").map(it -> ingress(it, serviceOfBackend)),
         enabled(values, "route")
             .filter(it -> it.text("kind").orElse("HTTPRoute").matches("HTTPRoute|GRPCRoute"))
-            .map(it -> gatewayRoute(it, service)));
+            .map(it -> gatewayRoute(it, serviceOfBackend)));
   }
 
   /** A backend names a Service, or an entry of {@code service}; by default it is the release's. */
@@ -70,13 +73,15 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
         .or(() -> name)
         .map(key -> release + "-" + key)
         .filter(it -> references.target(it).isPresent())
+        // The app-template chart names its main Service after the release; a template cannot be
+        // resolved.
         .or(() -> name.filter(it -> !it.matches("main|app|.*\\{\\{.*")))
         .orElse(release);
   }
 
   /** Hosts and paths are texts or mappings, and some charts have one {@code hostname}. */
   private static RouteInValues ingress(
-      ConfigNode values, Function<Optional<ConfigNode>, String> service) {
+      ConfigNode values, Function<Optional<ConfigNode>, String> serviceOfBackend) {
     List<PublishedRoute> routes = new ArrayList<>();
     List<ConfigNode> hosts = new ArrayList<>(items(values, "hosts"));
     hosts.addAll(items(values, "rules"));
@@ -86,7 +91,7 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
       List<ConfigNode> paths = items(host, "paths");
       for (ConfigNode path : paths.isEmpty() ? List.of(values) : paths) {
         String prefix = path.text().or(() -> path.text("path")).orElse("/");
-        routes.add(route(name, prefix, service.apply(path.at("service"))));
+        routes.add(route(name, prefix, serviceOfBackend.apply(path.at("service"))));
       }
     }
     ConfigNode empty = ConfigTreeCopier.empty(values.place());
@@ -101,7 +106,7 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
   }
 
   private static RouteInValues gatewayRoute(
-      ConfigNode values, Function<Optional<ConfigNode>, String> service) {
+      ConfigNode values, Function<Optional<ConfigNode>, String> serviceOfBackend) {
     List<PublishedRoute> routes = new ArrayList<>();
     List<ConfigNode> rules = items(values, "rules");
     for (ConfigNode rule : rules.isEmpty() ? List.of(values) : rules) {
@@ -114,7 +119,8 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
       // A rule with only filters answers by itself, as a redirect does.
       if (backend.isPresent() || rule.at("filters").isEmpty()) {
         items(values, "hostnames")
-            .forEach(it -> routes.add(route(it, path, service.apply(backend))));
+            .forEach(
+                hostname -> routes.add(route(hostname, path, serviceOfBackend.apply(backend))));
       }
     }
     return new RouteInValues(object("HTTPRoute", values, values), routes);

@@ -25,11 +25,12 @@ import java.util.regex.Pattern;
 @AutoService(Detector.class)
 public final class RouteRetriesDetector implements Detector {
   /** Retry conditions that leave open whether the request was processed. */
-  private static final Pattern AFTERWARDS =
+  private static final Pattern AFTER_PROCESSING =
       Pattern.compile("5xx|gateway-error|reset|retriable-4xx|500|502|504");
 
-  private static final Pattern WRITES = Pattern.compile(".*\\b(POST|PATCH)\\b.*");
-  private static final String NGINX = "nginx.ingress.kubernetes.io/proxy-next-upstream";
+  private static final Pattern NON_IDEMPOTENT_METHOD = Pattern.compile(".*\\b(POST|PATCH)\\b.*");
+  private static final String NGINX_RETRY_ANNOTATION =
+      "nginx.ingress.kubernetes.io/proxy-next-upstream";
 
   @Override
   public String id() {
@@ -41,12 +42,12 @@ public final class RouteRetriesDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped objectsSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         switch (object.kind()) {
-          case "VirtualService" -> virtualService(object, references, out);
-          case "ServiceProfile" -> profile(object, references, out);
-          case "Ingress" -> ingress(object, references, out);
+          case "VirtualService" -> virtualService(object, references, objectsSink);
+          case "ServiceProfile" -> profile(object, references, objectsSink);
+          case "Ingress" -> ingress(object, references, objectsSink);
           default -> {}
         }
       }
@@ -54,21 +55,28 @@ public final class RouteRetriesDetector implements Detector {
   }
 
   private static void virtualService(
-      KubernetesObject object, ObjectReferenceResolver references, EvidenceSink.Scoped out) {
+      KubernetesObject object,
+      ObjectReferenceResolver references,
+      EvidenceSink.Scoped objectsSink) {
     for (ConfigNode route : items(object.root(), "spec.http")) {
       Optional<ConfigNode> conditions = route.get("retries.retryOn");
-      boolean repeats = route.get("retries.attempts").flatMap(ConfigNode::number).orElse(2L) > 0;
-      Set<String> after = new TreeSet<>();
+      // Istio retries twice by default, and 0 attempts turn retries off.
+      boolean retriesEnabled =
+          route.get("retries.attempts").flatMap(ConfigNode::number).orElse(2L) > 0;
+      Set<String> unsafeConditions = new TreeSet<>();
       for (String condition : conditions.map(ConfigNode::written).orElse("").split(",", -1)) {
-        if (AFTERWARDS.matcher(condition.strip()).matches()) {
-          after.add(condition.strip());
+        if (AFTER_PROCESSING.matcher(condition.strip()).matches()) {
+          unsafeConditions.add(condition.strip());
         }
       }
-      if (repeats && !after.isEmpty() && conditions.isPresent()) {
-        String what = methods(route) + " after " + String.join(", ", after);
-        for (ConfigNode to : items(route, "route")) {
-          to.text("destination.host")
-              .ifPresent(host -> report(host, what, conditions.get().place(), references, out));
+      if (retriesEnabled && !unsafeConditions.isEmpty() && conditions.isPresent()) {
+        String description = methods(route) + " after " + String.join(", ", unsafeConditions);
+        for (ConfigNode destination : items(route, "route")) {
+          destination
+              .text("destination.host")
+              .ifPresent(
+                  host ->
+                      report(host, description, conditions.get().place(), references, objectsSink));
         }
       }
     }
@@ -83,31 +91,44 @@ public final class RouteRetriesDetector implements Detector {
             .flatMap(method -> method.entries().stream())
             .map(entry -> entry.value().written())
             .toList();
+    // A match without a method admits all methods.
     if (methods.size() < matches.size() || methods.isEmpty()) {
       return "all requests";
     }
-    return methods.stream().anyMatch(m -> WRITES.matcher(m).matches()) ? "POST" : "GET";
+    return methods.stream().anyMatch(method -> NON_IDEMPOTENT_METHOD.matcher(method).matches())
+        ? "POST"
+        : "GET";
   }
 
   private static void profile(
-      KubernetesObject object, ObjectReferenceResolver references, EvidenceSink.Scoped out) {
+      KubernetesObject object,
+      ObjectReferenceResolver references,
+      EvidenceSink.Scoped objectsSink) {
     for (ConfigNode route : items(object.root(), "spec.routes")) {
-      Optional<ConfigNode> switched = route.at("isRetryable").filter(on -> on.flag().orElse(false));
-      boolean writes =
-          route.text("condition.method").filter(m -> WRITES.matcher(m).matches()).isPresent();
-      if (switched.isPresent() && writes) {
-        report(object.name(), "POST after 5xx", switched.get().place(), references, out);
+      Optional<ConfigNode> retryableFlag =
+          route.at("isRetryable").filter(flag -> flag.flag().orElse(false));
+      boolean isNonIdempotent =
+          route
+              .text("condition.method")
+              .filter(method -> NON_IDEMPOTENT_METHOD.matcher(method).matches())
+              .isPresent();
+      if (retryableFlag.isPresent() && isNonIdempotent) {
+        report(
+            object.name(), "POST after 5xx", retryableFlag.get().place(), references, objectsSink);
       }
     }
   }
 
   private static void ingress(
-      KubernetesObject object, ObjectReferenceResolver references, EvidenceSink.Scoped out) {
+      KubernetesObject object,
+      ObjectReferenceResolver references,
+      EvidenceSink.Scoped objectsSink) {
     Optional<ConfigNode> conditions =
         object
             .root()
             .get("metadata.annotations")
-            .flatMap(all -> all.at(NGINX))
+            .flatMap(annotations -> annotations.at(NGINX_RETRY_ANNOTATION))
+            // Without this word, nginx does not retry a POST that it has already sent.
             .filter(value -> value.written().contains("non_idempotent"));
     if (conditions.isEmpty()) {
       return;
@@ -118,21 +139,28 @@ public final class RouteRetriesDetector implements Detector {
             .or(() -> path.text("backend.serviceName"))
             .ifPresent(
                 name ->
-                    report(name, "POST after error", conditions.get().place(), references, out));
+                    report(
+                        name,
+                        "POST after error",
+                        conditions.get().place(),
+                        references,
+                        objectsSink));
       }
     }
   }
 
   private static void report(
       String host,
-      String what,
+      String description,
       SourceLocation at,
       ObjectReferenceResolver references,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped objectsSink) {
     String name = references.name(host);
     String component = references.target(name).map(Workload::name).orElse(name);
-    out.stated(
-        new AttributeSeen(component, ObservedValue.stated(Attributes.PROXY_RETRIES, what, at)), at);
+    objectsSink.stated(
+        new AttributeSeen(
+            component, ObservedValue.stated(Attributes.PROXY_RETRIES, description, at)),
+        at);
   }
 
   private static List<ConfigNode> items(ConfigNode value, String path) {

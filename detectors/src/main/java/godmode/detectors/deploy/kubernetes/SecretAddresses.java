@@ -17,13 +17,18 @@ import java.util.regex.Pattern;
  * discarded: users, passwords, databases, and hosts that appear only in the Secret.
  */
 final class SecretAddresses {
+
+  /**
+   * Matches {@code postgres://user:pw@db:5432/orders}. Group 1 is the scheme, and group 2 the hosts
+   * without the login.
+   */
   private static final Pattern URL =
       Pattern.compile("^([A-Za-z][\\w+.:-]*://)(?:[^@/\\s]*@)?([^/?#;\\s]+).*", Pattern.DOTALL);
 
   private SecretAddresses() {}
 
   static List<ConfigNode.Entry> of(KubernetesObject secret, ObjectReferenceResolver references) {
-    List<ConfigNode.Entry> found = new ArrayList<>();
+    List<ConfigNode.Entry> addressEntries = new ArrayList<>();
     for (ConfigNode.Entry entry :
         secret.root().at("data").map(ConfigNode::entries).orElse(List.of())) {
       entry
@@ -33,13 +38,13 @@ final class SecretAddresses {
           .flatMap(text -> address(entry.key(), text.strip(), references))
           .ifPresent(
               text ->
-                  found.add(
+                  addressEntries.add(
                       new ConfigNode.Entry(
                           entry.key(),
                           entry.keyPlace(),
                           ConfigNode.scalar(entry.value().place(), text, true))));
     }
-    return found;
+    return addressEntries;
   }
 
   private static Optional<String> decoded(String text) {
@@ -54,13 +59,15 @@ final class SecretAddresses {
   private static Optional<String> address(
       String key, String text, ObjectReferenceResolver references) {
     Matcher url = URL.matcher(text);
-    String bare = url.matches() ? url.group(1) + url.group(2) : text;
-    List<Address> addresses = AddressParser.in(bare);
-    boolean known =
+    String addressOnly = url.matches() ? url.group(1) + url.group(2) : text;
+    List<Address> addresses = AddressParser.in(addressOnly);
+    boolean areHostsKnown =
         !addresses.isEmpty()
-            && addresses.stream().allMatch(one -> references.knows(references.name(one.host())));
-    return known && (url.matches() || AddressParser.isAddressName(key))
-        ? Optional.of(bare)
+            && addresses.stream()
+                .allMatch(address -> references.knows(references.name(address.host())));
+    // Without a scheme, only the key shows that the value is an address and not a secret.
+    return areHostsKnown && (url.matches() || AddressParser.isAddressName(key))
+        ? Optional.of(addressOnly)
         : Optional.empty();
   }
 }

@@ -43,25 +43,25 @@ public final class ServiceDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped objectsSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         if (object.kind().equals("Service")) {
-          service(object, references, catalog, out);
+          reportService(object, references, catalog, objectsSink);
         } else if (ROUTES.contains(object.kind())) {
-          route(object, references, catalog, out);
+          reportRoute(object, references, catalog, objectsSink);
         }
       }
     }
   }
 
-  private static void service(
+  private static void reportService(
       KubernetesObject service,
       ObjectReferenceResolver references,
       TechnologyLookup catalog,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped objectsSink) {
     String type = service.root().text("spec.type").orElse("ClusterIP");
     if (type.equals("ExternalName")) {
-      external(service, references, out);
+      reportExternalName(service, references, objectsSink);
       return;
     }
     references
@@ -69,29 +69,33 @@ public final class ServiceDetector implements Detector {
         .ifPresent(
             workload -> {
               if (!workload.name().equals(service.name())) {
-                out.stated(new SameAs(workload.name(), service.name()), service.at());
+                objectsSink.stated(new SameAs(workload.name(), service.name()), service.at());
               }
               if (!service.deployedName().equals(service.name())) {
-                out.stated(new SameAs(workload.name(), service.deployedName()), service.at());
+                objectsSink.stated(
+                    new SameAs(workload.name(), service.deployedName()), service.at());
               }
               if (type.equals("LoadBalancer") || type.equals("NodePort")) {
                 SourceLocation at =
                     service.root().get("spec.type").map(ConfigNode::place).orElse(service.at());
-                enters(workload.name(), at, references, catalog, out);
+                reportUserAccess(workload.name(), at, references, catalog, objectsSink);
               }
             });
   }
 
-  private static void external(
-      KubernetesObject service, ObjectReferenceResolver references, EvidenceSink.Scoped out) {
+  private static void reportExternalName(
+      KubernetesObject service,
+      ObjectReferenceResolver references,
+      EvidenceSink.Scoped objectsSink) {
     Optional<ConfigNode> host = service.root().get("spec.externalName");
-    String written = host.flatMap(ConfigNode::text).orElse("");
-    if (written.isEmpty()) {
+    String externalName = host.flatMap(ConfigNode::text).orElse("");
+    if (externalName.isEmpty()) {
       return;
     }
-    String name = references.name(written);
-    if (name.equals(written) && written.contains(".")) {
-      out.stated(
+    String name = references.name(externalName);
+    // A dotted name that resolves to no Service of the cluster is outside it.
+    if (name.equals(externalName) && externalName.contains(".")) {
+      objectsSink.stated(
           new ComponentSeen(
               service.name(),
               Optional.of(ComponentType.EXTERNAL_SERVICE),
@@ -100,35 +104,44 @@ public final class ServiceDetector implements Detector {
           service.at());
     }
     if (!name.equals(service.name())) {
-      out.stated(new SameAs(service.name(), name), host.orElseThrow().place());
+      objectsSink.stated(new SameAs(service.name(), name), host.orElseThrow().place());
     }
   }
 
   /** A user reaches whatever a route leads to; databases are no entry, whatever is published. */
-  private static void route(
+  private static void reportRoute(
       KubernetesObject route,
       ObjectReferenceResolver references,
       TechnologyLookup catalog,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped objectsSink) {
     if (route.kind().equals("VirtualService") && !hasGateway(route)) {
       return;
     }
-    route.root().at("spec").ifPresent(spec -> backends(spec, "", references, catalog, out));
+    route
+        .root()
+        .at("spec")
+        .ifPresent(spec -> reportBackends(spec, "", references, catalog, objectsSink));
   }
 
   /** A VirtualService without a gateway routes within the mesh only. */
   static boolean hasGateway(KubernetesObject route) {
     List<ConfigNode> gateways =
         route.root().get("spec.gateways").map(ConfigNode::items).orElse(List.of());
-    return gateways.stream().anyMatch(g -> g.text().filter(t -> !t.equals("mesh")).isPresent());
+    return gateways.stream()
+        .anyMatch(gateway -> gateway.text().filter(name -> !name.equals("mesh")).isPresent());
   }
 
-  private static void backends(
+  /**
+   * Searches the specification of any kind of route for its backends.
+   *
+   * @param key the key under which the value stands; items of a list have the key of the list
+   */
+  private static void reportBackends(
       ConfigNode value,
       String key,
       ObjectReferenceResolver references,
       TechnologyLookup catalog,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped objectsSink) {
     Optional<ConfigNode> name =
         switch (key) {
           case "backend", "defaultBackend" ->
@@ -138,41 +151,41 @@ public final class ServiceDetector implements Detector {
           default -> Optional.empty();
         };
     name.ifPresent(
-        found ->
-            found
+        nameNode ->
+            nameNode
                 .text()
                 .ifPresent(
                     text -> {
                       String target = references.name(text);
-                      enters(
+                      reportUserAccess(
                           references.target(target).map(Workload::name).orElse(target),
-                          found.place(),
+                          nameNode.place(),
                           references,
                           catalog,
-                          out);
+                          objectsSink);
                     }));
     for (ConfigNode item : value.items()) {
-      backends(item, key, references, catalog, out);
+      reportBackends(item, key, references, catalog, objectsSink);
     }
     for (ConfigNode.Entry entry : value.entries()) {
-      backends(entry.value(), entry.key(), references, catalog, out);
+      reportBackends(entry.value(), entry.key(), references, catalog, objectsSink);
     }
   }
 
-  private static void enters(
+  private static void reportUserAccess(
       String target,
       SourceLocation at,
       ObjectReferenceResolver references,
       TechnologyLookup catalog,
-      EvidenceSink.Scoped out) {
-    boolean store =
+      EvidenceSink.Scoped objectsSink) {
+    boolean isStore =
         references
             .technology(target, catalog)
             .map(Technology::type)
             .filter(ComponentType::keepsState)
             .isPresent();
-    if (references.target(target).isPresent() && !store) {
-      out.stated(new ConnectionSeen(USER, target, ConnectionKind.USER, "", List.of()), at);
+    if (references.target(target).isPresent() && !isStore) {
+      objectsSink.stated(new ConnectionSeen(USER, target, ConnectionKind.USER, "", List.of()), at);
     }
   }
 }

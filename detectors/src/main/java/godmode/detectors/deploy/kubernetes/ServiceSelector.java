@@ -13,15 +13,18 @@ import java.util.regex.Pattern;
 record ServiceSelector(KubernetesObject object, Map<String, String> labels) {
   private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
-  /** Labels that an agent such as Patroni moves to the primary. */
-  private static final Pattern PRIMARY =
+  /**
+   * Matches the labels that an agent such as Patroni moves to the primary, such as {@code
+   * role=master}.
+   */
+  private static final Pattern PRIMARY_LABEL =
       Pattern.compile("(?i)(.*role=(master|primary|leader))|.*is-?master=true|.*active=true");
 
   static ServiceSelector of(KubernetesObject service) {
-    return new ServiceSelector(service, new TreeMap<>(written(service)));
+    return new ServiceSelector(service, new TreeMap<>(selectorLabels(service)));
   }
 
-  private static Map<String, String> written(KubernetesObject service) {
+  private static Map<String, String> selectorLabels(KubernetesObject service) {
     return service
         .root()
         .get("spec.selector")
@@ -46,14 +49,16 @@ record ServiceSelector(KubernetesObject object, Map<String, String> labels) {
   }
 
   private static boolean marksPrimary(Map.Entry<String, String> label) {
-    return PRIMARY.matcher(label.getKey() + "=" + label.getValue()).matches();
+    return PRIMARY_LABEL.matcher(label.getKey() + "=" + label.getValue()).matches();
   }
 
   /** Whether it sends requests to the pods of a workload. */
   boolean picks(Workload workload) {
-    return isNear(workload.object())
+    return mayShareNamespace(workload.object())
         && !labels.isEmpty()
         && (workload.labels().entrySet().containsAll(labels.entrySet())
+            // Pods of a StatefulSet get some labels at run time, unless their template contradicts
+            // them.
             || (workload.object().kind().equals("StatefulSet")
                 && workload.labels().entrySet().containsAll(fixedLabels().entrySet())
                 && labels.keySet().stream()
@@ -63,7 +68,7 @@ record ServiceSelector(KubernetesObject object, Map<String, String> labels) {
                                 || !workload.labels().containsKey(key))));
   }
 
-  private boolean isNear(KubernetesObject other) {
+  private boolean mayShareNamespace(KubernetesObject other) {
     return other.namespace().isEmpty()
         || object.namespace().isEmpty()
         || other.namespace().equals(object.namespace());

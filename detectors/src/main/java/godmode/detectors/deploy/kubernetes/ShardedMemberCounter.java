@@ -19,108 +19,129 @@ import java.util.stream.Stream;
  */
 final class ShardedMemberCounter {
   /** Tablets of Vitess that have a database of their own. */
-  private static final Set<String> TABLETS = Set.of("replica", "rdonly");
+  private static final Set<String> DATA_TABLET_TYPES = Set.of("replica", "rdonly");
 
   /**
    * A redundancy mode of FoundationDB.
    *
-   * @param copies of each item
+   * @param copies the number of copies of each item
    * @param storage the default number of storage servers
-   * @param coordinators that the operator chooses, each in a fault domain of its own
+   * @param coordinators the number of coordinators that the operator chooses, each in a fault
+   *     domain of its own
    */
   private record Redundancy(int copies, int storage, int coordinators) {}
 
+  /** Tells {@link OperatorNodePools#sum} that a group without a size has no default size. */
+  private static final int NO_DEFAULT = -1;
+
   private ShardedMemberCounter() {}
 
-  /** Each cluster has shards, and each of those as many replicas. */
+  /** Each cluster of ClickHouse has some shards, which all have the same number of replicas. */
   static List<ObservedValue<?>> clickHouse(ConfigNode spec) {
     List<ConfigNode> clusters = OperatorNodePools.in(spec, "configuration.clusters");
     int nodes = 0;
     Optional<ObservedValue<Integer>> copies = Optional.empty();
     for (ConfigNode cluster : clusters) {
       Optional<ConfigNode> layout = cluster.at("layout");
-      boolean listed =
+      // Explicit lists of shards or replicas override the counts, and are not evaluated.
+      boolean listsMembers =
           Stream.of("shards", "replicas")
-              .anyMatch(part -> layout.flatMap(l -> l.at(part)).isPresent());
+              .anyMatch(part -> layout.flatMap(node -> node.at(part)).isPresent());
       Optional<Integer> shards = count(layout, "shardsCount");
       Optional<Integer> replicas = count(layout, "replicasCount");
-      if (listed || shards.isEmpty() || replicas.isEmpty()) {
+      if (listsMembers || shards.isEmpty() || replicas.isEmpty()) {
         return List.of();
       }
       nodes += shards.get() * replicas.get();
       SourceLocation at =
           layout
-              .flatMap(l -> l.at("replicasCount"))
+              .flatMap(node -> node.at("replicasCount"))
               .or(() -> layout)
               .map(ConfigNode::place)
               .orElse(cluster.place());
       copies = Optional.of(ObservedValue.stated(Attributes.REPLICATION_FACTOR, replicas.get(), at));
     }
+    // Several clusters may differ in their replicas, so only a single one gives a factor.
     return observed(
         nodes, clusters.size() == 1 ? copies : Optional.empty(), copies.map(ObservedValue::at));
   }
 
-  /** "Default: 1" of both (reference of the resource). */
+  /** A count of the layout. The operator's reference gives 1 as the default of both counts. */
   private static Optional<Integer> count(Optional<ConfigNode> layout, String field) {
-    Optional<ConfigNode> written = layout.flatMap(l -> l.at(field));
+    Optional<ConfigNode> written = layout.flatMap(node -> node.at(field));
     return written.isEmpty() ? Optional.of(1) : written.flatMap(OperatorNodePools::number);
   }
 
   /** All tablets that keep data, and the copies of a shard where all shards have as many. */
   static List<ObservedValue<?>> vitess(ConfigNode spec) {
-    List<ObservedValue<Integer>> shards = new ArrayList<>();
+    List<ObservedValue<Integer>> tabletsPerShard = new ArrayList<>();
     for (ConfigNode keyspace : OperatorNodePools.in(spec, "keyspaces")) {
       for (ConfigNode partitioning : OperatorNodePools.in(keyspace, "partitionings")) {
-        Optional<ConfigNode> equal = partitioning.at("equal");
+        Optional<ConfigNode> equalPartitioning = partitioning.at("equal");
         int parts =
-            equal.flatMap(it -> it.at("parts")).flatMap(OperatorNodePools::number).orElse(0);
+            equalPartitioning
+                .flatMap(it -> it.at("parts"))
+                .flatMap(OperatorNodePools::number)
+                .orElse(0);
         List<ConfigNode> templates =
             new ArrayList<>(OperatorNodePools.in(partitioning, "custom.shards"));
         for (int part = 0; part < parts; part++) {
-          equal.flatMap(it -> it.at("shardTemplate")).ifPresent(templates::add);
+          equalPartitioning.flatMap(it -> it.at("shardTemplate")).ifPresent(templates::add);
         }
         for (ConfigNode shard : templates) {
           Optional<ObservedValue<Integer>> tablets = tablets(shard);
           if (tablets.isEmpty()) {
             return List.of();
           }
-          shards.add(tablets.get());
+          tabletsPerShard.add(tablets.get());
         }
       }
     }
-    int nodes = shards.stream().mapToInt(ObservedValue::value).sum();
-    boolean alike = shards.stream().map(ObservedValue::value).distinct().count() == 1;
-    Optional<ObservedValue<Integer>> first = shards.stream().findFirst();
-    return observed(nodes, alike ? first : Optional.empty(), first.map(ObservedValue::at));
+    int nodes = tabletsPerShard.stream().mapToInt(ObservedValue::value).sum();
+    boolean areShardsEqual =
+        tabletsPerShard.stream().map(ObservedValue::value).distinct().count() == 1;
+    Optional<ObservedValue<Integer>> firstShard = tabletsPerShard.stream().findFirst();
+    return observed(
+        nodes, areShardsEqual ? firstShard : Optional.empty(), firstShard.map(ObservedValue::at));
   }
 
   private static Optional<ObservedValue<Integer>> tablets(ConfigNode shard) {
     List<ConfigNode> pools = OperatorNodePools.in(shard, "tabletPools");
-    boolean ours =
-        pools.stream().allMatch(p -> p.text("type").filter(TABLETS::contains).isPresent());
-    return ours
-        ? OperatorNodePools.sum(Attributes.REPLICATION_FACTOR, pools, "replicas", -1)
+    boolean allHoldData =
+        pools.stream()
+            .allMatch(pool -> pool.text("type").filter(DATA_TABLET_TYPES::contains).isPresent());
+    return allHoldData
+        ? OperatorNodePools.sum(Attributes.REPLICATION_FACTOR, pools, "replicas", NO_DEFAULT)
         : Optional.empty();
   }
 
-  /** Data is in TiKV; PD votes, and says where it is. */
+  /** TiDB keeps its data in TiKV. PD, the placement driver, votes and knows where the data is. */
   static List<ObservedValue<?>> tidb(ConfigNode spec) {
     List<ObservedValue<?>> observed = new ArrayList<>();
     spec.at("tikv")
-        .flatMap(group -> OperatorNodePools.sum(Attributes.MEMBERS, List.of(group), "replicas", -1))
+        .flatMap(
+            group ->
+                OperatorNodePools.sum(Attributes.MEMBERS, List.of(group), "replicas", NO_DEFAULT))
         .ifPresent(observed::add);
     spec.at("pd")
-        .flatMap(group -> OperatorNodePools.sum(Attributes.VOTERS, List.of(group), "replicas", -1))
+        .flatMap(
+            group ->
+                OperatorNodePools.sum(Attributes.VOTERS, List.of(group), "replicas", NO_DEFAULT))
         .ifPresent(observed::add);
     return observed;
   }
 
-  /** The same for version 2 of the operator, in which each group is a resource that names it. */
+  /**
+   * Like {@link #tidb}, for version 2 of the operator, in which each group is a resource that names
+   * its cluster.
+   */
   static List<ObservedValue<?>> tidbGroups(KubernetesObject cluster, KubernetesObjects objects) {
     List<ObservedValue<?>> observed = new ArrayList<>();
-    OperatorNodePools.sum(Attributes.MEMBERS, groups("TiKVGroup", cluster, objects), "replicas", -1)
+    OperatorNodePools.sum(
+            Attributes.MEMBERS, groups("TiKVGroup", cluster, objects), "replicas", NO_DEFAULT)
         .ifPresent(observed::add);
-    OperatorNodePools.sum(Attributes.VOTERS, groups("PDGroup", cluster, objects), "replicas", -1)
+    OperatorNodePools.sum(
+            Attributes.VOTERS, groups("PDGroup", cluster, objects), "replicas", NO_DEFAULT)
         .ifPresent(observed::add);
     return observed;
   }
@@ -136,35 +157,36 @@ final class ShardedMemberCounter {
 
   /** The redundancy mode says how many copies there are, and how many coordinators. */
   static List<ObservedValue<?>> foundationDb(ConfigNode spec) {
-    Optional<ConfigNode> written =
+    Optional<ConfigNode> modeField =
         spec.get("databaseConfiguration.redundancy_mode").filter(mode -> !mode.isNull());
-    Optional<Redundancy> mode = redundancy(written.map(ConfigNode::written).orElse("double"));
+    Optional<Redundancy> mode = redundancy(modeField.map(ConfigNode::written).orElse("double"));
     Optional<ConfigNode> storage =
         spec.get("processCounts.storage").or(() -> spec.get("databaseConfiguration.storage"));
     Optional<Integer> nodes =
         storage.isPresent()
             ? storage.flatMap(OperatorNodePools::number)
             : mode.map(Redundancy::storage);
-    boolean oneRegion = OperatorNodePools.in(spec, "databaseConfiguration.regions").size() < 2;
-    if (mode.isEmpty() || nodes.isEmpty() || !oneRegion) {
+    boolean isSingleRegion = OperatorNodePools.in(spec, "databaseConfiguration.regions").size() < 2;
+    // The numbers of the redundancy modes hold for one region only.
+    if (mode.isEmpty() || nodes.isEmpty() || !isSingleRegion) {
       return List.of();
     }
-    SourceLocation at = written.map(ConfigNode::place).orElse(spec.place());
+    SourceLocation at = modeField.map(ConfigNode::place).orElse(spec.place());
     return List.of(
-        report(Attributes.MEMBERS, nodes.get(), storage.or(() -> written), at),
-        report(Attributes.REPLICATION_FACTOR, mode.get().copies(), written, at),
-        report(Attributes.VOTERS, mode.get().coordinators(), written, at));
+        report(Attributes.MEMBERS, nodes.get(), storage.or(() -> modeField), at),
+        report(Attributes.REPLICATION_FACTOR, mode.get().copies(), modeField, at),
+        report(Attributes.VOTERS, mode.get().coordinators(), modeField, at));
   }
 
   /** A stated value if it is configured, and otherwise one inferred from the operator's default. */
   private static ObservedValue<Integer> report(
       Attribute<Integer> attribute,
       int value,
-      Optional<ConfigNode> written,
-      SourceLocation otherwise) {
-    return written
+      Optional<ConfigNode> field,
+      SourceLocation defaultLocation) {
+    return field
         .map(it -> ObservedValue.stated(attribute, value, it.place()))
-        .orElse(ObservedValue.byDefault(attribute, value, otherwise));
+        .orElse(ObservedValue.byDefault(attribute, value, defaultLocation));
   }
 
   private static Optional<Redundancy> redundancy(String mode) {

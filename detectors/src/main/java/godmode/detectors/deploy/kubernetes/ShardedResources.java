@@ -4,7 +4,10 @@ package godmode.detectors.deploy.kubernetes;
 final class ShardedResources {
   private ShardedResources() {}
 
-  /** The operator never puts two coordinators in one fault domain, which is a node by default. */
+  /**
+   * FoundationDB's operator never puts two coordinators in one fault domain, which is a node by
+   * default.
+   */
   static void foundationDb(OperatorResource resource) {
     resource
         .spec()
@@ -12,8 +15,10 @@ final class ShardedResources {
         .flatMap(
             key ->
                 key.text()
-                    .map(word -> word.equals("foundationdb.org/none") ? "none" : word)
-                    .flatMap(word -> PodPlacement.keptApartBy(word, key.place())))
+                    .map(
+                        topologyKey ->
+                            topologyKey.equals("foundationdb.org/none") ? "none" : topologyKey)
+                    .flatMap(topologyKey -> PodPlacement.keptApartBy(topologyKey, key.place())))
         .ifPresent(resource::say);
   }
 }

@@ -20,21 +20,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The variables that several workloads take from one ConfigMap as a whole. Each of them is given
- * the addresses that the others need.
+ * Decides whether a workload really uses a variable that it gets from a shared ConfigMap. When
+ * several workloads import one ConfigMap as a whole, each of them is also given the addresses that
+ * only the others need.
  */
 final class SharedConfigMapVariables {
-  private static final Pattern CODE =
+  private static final Pattern SOURCE_FILE =
       Pattern.compile(".*\\.(java|kt|scala|groovy|py|go|js|mjs|cjs|ts|rb|php|cs|rs|exs?)");
 
-  /** What else may name a variable; manifests do not count, which give it. */
-  private static final Pattern SETTINGS =
+  /**
+   * Matches the other files that may read a variable. Manifests do not count, because they set it.
+   */
+  private static final Pattern SETTINGS_FILE =
       Pattern.compile(
           ".*\\.(properties|toml|conf|cfg|ini|sh|html|xml)"
               + "|(.*/)?((application|bootstrap)[^/]*\\.ya?ml|\\.env[^/]*|Dockerfile[^/]*|Procfile)");
 
-  private static final Pattern TEST = Pattern.compile("(.*/)?(tests?|__tests__)/.*");
+  private static final Pattern TEST_PATH = Pattern.compile("(.*/)?(tests?|__tests__)/.*");
 
+  /** Matches an upper-case name of at least two words, such as {@code ORDERS_URL}. */
   private static final Pattern VARIABLE = Pattern.compile("[A-Z0-9]++(_[A-Z0-9]++)++");
 
   private final ParsedRepository repository;
@@ -55,6 +59,7 @@ final class SharedConfigMapVariables {
    */
   boolean isOnlyVisible(
       RawSetting variable, Workload workload, ObjectReferenceResolver references) {
+    // The sources of a ready-made product are not in the repository, so they cannot be searched.
     if (!isShared(variable, workload, references) || workload.product().isKnown()) {
       return false;
     }
@@ -62,24 +67,26 @@ final class SharedConfigMapVariables {
     if (module.filter(it -> isReadByLibrary(variable.key(), it)).isPresent()) {
       return false;
     }
-    Pattern name =
+    // Finds ORDERS_URL also as orders.url or ordersUrl.
+    Pattern anySpelling =
         Pattern.compile(
             String.join("[^A-Za-z0-9]*", variable.key().split("[^A-Za-z0-9]+", -1)),
             Pattern.CASE_INSENSITIVE);
     return module.stream()
         .flatMap(this::files)
-        .noneMatch(file -> name.matcher(file.text().orElse("")).find());
+        .noneMatch(file -> anySpelling.matcher(file.text().orElse("")).find());
   }
 
   /** Whether the code of a workload ignores the address of another application. */
-  boolean isIgnored(RawSetting variable, String target, Workload workload, List<RawSetting> all) {
+  boolean isIgnored(
+      RawSetting variable, String target, Workload workload, List<RawSetting> allVariables) {
     boolean isOfApplication =
         ModuleAndServiceNames.of(repository, modules).owner(target).isPresent();
     if (!isOfApplication || !VARIABLE.matcher(variable.key()).matches()) {
       return false;
     }
-    List<String> others =
-        all.stream()
+    List<String> otherAddressKeys =
+        allVariables.stream()
             .map(RawSetting::key)
             .filter(key -> VARIABLE.matcher(key).matches() && AddressParser.isAddressName(key))
             .filter(key -> !key.equals(variable.key()))
@@ -87,27 +94,31 @@ final class SharedConfigMapVariables {
     SettingMentionSearch mentions = SettingMentionSearch.of(repository);
     return applications
         .module(workload)
-        .filter(module -> mentions.isIgnored(module, variable.key(), variable.at().file(), others))
+        .filter(
+            module ->
+                mentions.isIgnored(module, variable.key(), variable.at().file(), otherAddressKeys))
         .isPresent();
   }
 
   /** Frameworks and client libraries read their variables without the application naming them. */
   private boolean isReadByLibrary(String variable, Module module) {
-    List<Technology> clients =
+    List<Technology> technologies =
         catalog.byEnvironmentVariable(variable).stream()
             .map(FingerprintMatch::technology)
             .filter(it -> it.type() != ComponentType.SERVICE)
             .toList();
     boolean isOfFramework =
         variable.matches("(SPRING|QUARKUS|MICRONAUT|EUREKA|MANAGEMENT|OTEL)_.*");
+    // A framework's variable for a product counts only if the module has that product's client.
     return isOfFramework
-        && (clients.isEmpty()
-            || clients.stream()
+        && (technologies.isEmpty()
+            || technologies.stream()
                 .flatMap(it -> it.fingerprints().dependencies().values().stream())
                 .flatMap(List::stream)
                 .anyMatch(
                     library ->
                         module.dependsOn(
+                            // Turns the catalog's glob into a regular expression.
                             Pattern.compile(Pattern.quote(library).replace("*", "\\E.*\\Q")))));
   }
 
@@ -115,10 +126,10 @@ final class SharedConfigMapVariables {
   private static boolean isShared(
       RawSetting variable, Workload workload, ObjectReferenceResolver references) {
     return workload.importedConfigMaps().stream()
-        .filter(map -> isIn(variable, map, references))
+        .filter(configMap -> isIn(variable, configMap, references))
         .anyMatch(
-            map ->
-                references.importing(map).stream()
+            configMap ->
+                references.importing(configMap).stream()
                     .anyMatch(
                         other ->
                             !other.product().isKnown()
@@ -126,10 +137,11 @@ final class SharedConfigMapVariables {
                                 && !other.isJob()));
   }
 
-  private static boolean isIn(RawSetting variable, String map, ObjectReferenceResolver references) {
+  private static boolean isIn(
+      RawSetting variable, String configMapName, ObjectReferenceResolver references) {
     return references
-        .find("ConfigMap", map)
-        .flatMap(found -> found.root().at("data"))
+        .find("ConfigMap", configMapName)
+        .flatMap(configMap -> configMap.root().at("data"))
         .map(ConfigNode::entries)
         .orElse(List.of())
         .stream()
@@ -142,8 +154,10 @@ final class SharedConfigMapVariables {
     return folders.stream()
         .flatMap(folder -> repository.files().below(folder).stream())
         .distinct()
-        .filter(file -> !TEST.matcher(file.path()).matches())
+        .filter(file -> !TEST_PATH.matcher(file.path()).matches())
         .filter(
-            file -> CODE.matcher(file.name()).matches() || SETTINGS.matcher(file.path()).matches());
+            file ->
+                SOURCE_FILE.matcher(file.name()).matches()
+                    || SETTINGS_FILE.matcher(file.path()).matches());
   }
 }

@@ -23,10 +23,15 @@ import java.util.Set;
  */
 @AutoService(Detector.class)
 public final class SharedVolumeClaimDetector implements Detector {
-  private static final Set<String> ONE_NODE = Set.of("ReadWriteOnce", "ReadWriteOncePod");
-  private static final List<String> UNATTACHED = List.of("spec.nfs", "spec.hostPath", "spec.local");
-  private static final String NODE = "kubernetes.io/hostname";
-  private static final String BESIDE_OTHERS =
+  private static final Set<String> SINGLE_NODE_ACCESS_MODES =
+      Set.of("ReadWriteOnce", "ReadWriteOncePod");
+
+  /** The kinds of volumes that Kubernetes mounts without attaching them to a node. */
+  private static final List<String> UNATTACHED_VOLUME_FIELDS =
+      List.of("spec.nfs", "spec.hostPath", "spec.local");
+
+  private static final String NODE_LABEL = "kubernetes.io/hostname";
+  private static final String REQUIRED_POD_AFFINITY =
       "affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution";
 
   @Override
@@ -39,18 +44,18 @@ public final class SharedVolumeClaimDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped objectsSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         references
             .workload(object)
             .filter(workload -> !workload.isJob() && !object.kind().equals("DaemonSet"))
-            .ifPresent(workload -> claim(workload, references, out));
+            .ifPresent(workload -> reportSharedClaim(workload, references, objectsSink));
       }
     }
   }
 
-  private static void claim(
-      Workload workload, ObjectReferenceResolver references, EvidenceSink.Scoped out) {
+  private static void reportSharedClaim(
+      Workload workload, ObjectReferenceResolver references, EvidenceSink.Scoped objectsSink) {
     List<VolumeMount> mounts =
         VolumeMount.of(workload).stream().filter(VolumeMount::mayHoldData).toList();
     Optional<ConfigNode> claim =
@@ -60,19 +65,20 @@ public final class SharedVolumeClaimDetector implements Detector {
             .filter(source -> source.text("readOnly").filter("true"::equals).isEmpty())
             .flatMap(source -> source.at("claimName").stream())
             .findFirst();
+    // A pod with a claim from a template keeps its data there, and not on the shared claim.
     if (claim.isEmpty() || mounts.stream().anyMatch(VolumeMount::ofTemplate)) {
       return;
     }
     report(
         workload,
         ObservedValue.stated(Attributes.SHARED_CLAIM, claim.get().written(), claim.get().place()),
-        out);
+        objectsSink);
     if (!staysOnOneNode(workload.object())) {
       access(claim.get().written(), references)
-          .ifPresent(observed -> report(workload, observed, out));
+          .ifPresent(observed -> report(workload, observed, objectsSink));
     }
     if (PodUpdates.rolls(workload.object())) {
-      report(workload, PodUpdates.order(workload.object()), out);
+      report(workload, PodUpdates.order(workload.object()), objectsSink);
     }
   }
 
@@ -82,10 +88,11 @@ public final class SharedVolumeClaimDetector implements Detector {
         .anyMatch(
             pod ->
                 pod.at("nodeName").isPresent()
-                    || pod.at("nodeSelector").flatMap(labels -> labels.at(NODE)).isPresent()
-                    || pod.get(BESIDE_OTHERS).stream()
+                    || pod.at("nodeSelector").flatMap(labels -> labels.at(NODE_LABEL)).isPresent()
+                    || pod.get(REQUIRED_POD_AFFINITY).stream()
                         .flatMap(terms -> terms.items().stream())
-                        .anyMatch(term -> term.text("topologyKey").equals(Optional.of(NODE))));
+                        .anyMatch(
+                            term -> term.text("topologyKey").equals(Optional.of(NODE_LABEL))));
   }
 
   /**
@@ -102,38 +109,42 @@ public final class SharedVolumeClaimDetector implements Detector {
 
   private static boolean mayBindUnattached(
       KubernetesObject claim, ObjectReferenceResolver references) {
-    Optional<String> named = claim.root().text("spec.volumeName");
+    Optional<String> volumeName = claim.root().text("spec.volumeName");
     Optional<String> storageClass = claim.root().text("spec.storageClassName");
     return references.all("PersistentVolume").stream()
-        .filter(volume -> UNATTACHED.stream().anyMatch(kind -> volume.root().get(kind).isPresent()))
+        .filter(
+            volume ->
+                UNATTACHED_VOLUME_FIELDS.stream()
+                    .anyMatch(kind -> volume.root().get(kind).isPresent()))
         .anyMatch(
             volume ->
-                named.isPresent()
-                    ? volume.hasName(named.get())
+                volumeName.isPresent()
+                    ? volume.hasName(volumeName.get())
                     : storageClass.equals(
                         Optional.of(volume.root().text("spec.storageClassName").orElse(""))));
   }
 
   private static Optional<ObservedValue<VolumeAccess>> access(
-      String claim, ObjectReferenceResolver references) {
+      String claimName, ObjectReferenceResolver references) {
     Optional<ConfigNode> modes =
         references
-            .find("PersistentVolumeClaim", claim)
-            .filter(found -> !isNeverAttached(found, references))
-            .flatMap(found -> found.root().get("spec.accessModes"))
-            .filter(list -> !list.items().isEmpty());
+            .find("PersistentVolumeClaim", claimName)
+            .filter(claim -> !isNeverAttached(claim, references))
+            .flatMap(claim -> claim.root().get("spec.accessModes"))
+            .filter(accessModes -> !accessModes.items().isEmpty());
     return modes.map(
-        list ->
+        accessModes ->
             ObservedValue.stated(
                 Attributes.CLAIM_ACCESS,
-                list.items().stream().allMatch(mode -> ONE_NODE.contains(mode.written()))
+                accessModes.items().stream()
+                        .allMatch(mode -> SINGLE_NODE_ACCESS_MODES.contains(mode.written()))
                     ? VolumeAccess.ONE_NODE
                     : VolumeAccess.ANY_NODE,
-                list.place()));
+                accessModes.place()));
   }
 
   private static void report(
-      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped out) {
-    out.stated(new AttributeSeen(workload.name(), observed), observed.at());
+      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped objectsSink) {
+    objectsSink.stated(new AttributeSeen(workload.name(), observed), observed.at());
   }
 }

@@ -23,12 +23,22 @@ import java.util.regex.Pattern;
 /** Reports what new pods need before they start: hosts that they wait for, and webhooks. */
 @AutoService(Detector.class)
 public final class StartupNeedDetector implements Detector {
-  private static final Pattern WAITING =
+
+  /**
+   * Matches a shell loop or a tool that waits, such as {@code wait-for-it} or {@code dockerize}.
+   */
+  private static final Pattern WAIT_COMMAND =
       Pattern.compile("\\b(until|while|wait[-_]?(for|on|4x)|dockerize)");
+
+  /**
+   * Finds a host in a command. Group 1 is one after a scheme, an option or a tool, as in {@code -h
+   * db} or {@code nc -z db}; group 2 is one before a port, as in {@code db:5432}.
+   */
   private static final Pattern HOST =
       Pattern.compile(
           "(?:://|@|(?:\\s-h|--host)[ =]|\\b(?:nslookup|getent hosts|nc(?: -\\w+| \\d+)*+|service) |/dev/tcp/)\"?([a-z][\\w.-]*+)|(?<![\\w./-])([a-z][\\w.-]*+):\\d");
-  private static final Set<String> WEBHOOKS =
+
+  private static final Set<String> WEBHOOK_KINDS =
       Set.of("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration");
 
   @Override
@@ -41,30 +51,32 @@ public final class StartupNeedDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped objectsSink = sink.of(id(), objects.source());
       List<ConfigNode> webhooks =
-          WEBHOOKS.stream()
+          WEBHOOK_KINDS.stream()
               .sorted()
               .flatMap(kind -> references.all(kind).stream())
               .flatMap(
-                  it ->
-                      OperatorNodePools.in(it.root(), "webhooks").stream()
-                          .filter(hook -> failsClosed(it, hook)))
+                  configuration ->
+                      OperatorNodePools.in(configuration.root(), "webhooks").stream()
+                          .filter(hook -> failsClosed(configuration, hook)))
               .filter(StartupNeedDetector::admitsPods)
               .toList();
       for (Workload workload : references.servers()) {
         PodSpecs.of(workload.object()).stream()
             .flatMap(pod -> OperatorNodePools.in(pod, "initContainers").stream())
-            .forEach(container -> initContainer(workload, container, references, catalog, out));
+            .forEach(
+                container ->
+                    reportAwaitedHosts(workload, container, references, catalog, objectsSink));
         webhooks.stream()
-            .filter(it -> selects(it, workload, references))
+            .filter(hook -> selects(hook, workload, references))
             .forEach(
                 hook ->
                     hook.text("clientConfig.service.name")
                         .flatMap(references::target)
                         .ifPresent(
                             server ->
-                                out.stated(
+                                objectsSink.stated(
                                     need(
                                         workload,
                                         server.name(),
@@ -76,26 +88,26 @@ public final class StartupNeedDetector implements Detector {
     }
   }
 
-  private static void initContainer(
+  private static void reportAwaitedHosts(
       Workload workload,
       ConfigNode container,
       ObjectReferenceResolver references,
       TechnologyLookup catalog,
-      EvidenceSink.Scoped out) {
+      EvidenceSink.Scoped objectsSink) {
     String command = String.join(" ", ContainerProducts.words(container));
-    if (!WAITING.matcher(container.text("image").orElse("") + " " + command).find()) {
+    if (!WAIT_COMMAND.matcher(container.text("image").orElse("") + " " + command).find()) {
       return;
     }
     HOST.matcher(command)
         .results()
-        .map(it -> references.name(Objects.requireNonNullElse(it.group(1), it.group(2))))
+        .map(match -> references.name(Objects.requireNonNullElse(match.group(1), match.group(2))))
         .distinct()
         .filter(name -> references.knows(name) && !references.isBehind(workload, name))
         .forEach(
             name -> {
               String target = references.target(name).map(Workload::name).orElse(name);
               String because = "its init container waits for " + target;
-              out.stated(need(workload, target, because), container.place());
+              objectsSink.stated(need(workload, target, because), container.place());
               // Nobody waits for a database that they do not use afterwards.
               if (references
                   .technology(name, catalog)
@@ -110,7 +122,7 @@ public final class StartupNeedDetector implements Detector {
                         EdgeType.UNKNOWN,
                         because,
                         Wiring.Basis.CONNECTION);
-                out.inferred(new Claim.WiringSeen(use), container.place());
+                objectsSink.inferred(new Claim.WiringSeen(use), container.place());
               }
             });
   }
@@ -133,12 +145,12 @@ public final class StartupNeedDetector implements Detector {
         && OperatorNodePools.in(webhook, "rules").stream()
             .anyMatch(
                 rule ->
-                    lists(rule, "apiGroups", "")
-                        && lists(rule, "resources", "pods")
-                        && lists(rule, "operations", "CREATE"));
+                    ruleIncludes(rule, "apiGroups", "")
+                        && ruleIncludes(rule, "resources", "pods")
+                        && ruleIncludes(rule, "operations", "CREATE"));
   }
 
-  private static boolean lists(ConfigNode rule, String field, String wanted) {
+  private static boolean ruleIncludes(ConfigNode rule, String field, String wanted) {
     return OperatorNodePools.in(rule, field).stream()
         .map(ConfigNode::written)
         .anyMatch(it -> it.equals(wanted) || it.equals("*"));
@@ -147,6 +159,7 @@ public final class StartupNeedDetector implements Detector {
   private static boolean selects(
       ConfigNode webhook, Workload workload, ObjectReferenceResolver references) {
     String namespace = workload.object().namespace();
+    // Kubernetes adds this label to every namespace.
     Map<String, String> labels = new HashMap<>(Map.of("kubernetes.io/metadata.name", namespace));
     references.find("Namespace", namespace).ifPresent(it -> labels.putAll(it.labels()));
     return webhook.at("namespaceSelector").map(it -> LabelSelector.picks(it, labels)).orElse(true)
