@@ -19,24 +19,47 @@ import java.util.stream.Stream;
  * A script, task or workflow that dumps a kind of database or copies files. The files do not show
  * which database it reaches, or whether anything runs it.
  *
+ * @param technologies matches the catalog ids of the stores that it can dump
  * @param copied its commands if it copies files, to tell which volumes it means; else empty
  */
 record BackupScript(Pattern technologies, String copied, SourceLocation at) {
-  private static final Pattern COPY =
+
+  /** Finds a command that copies files, such as {@code tar czf} or {@code docker compose cp}. */
+  private static final Pattern COPY_COMMAND =
       Pattern.compile("(?<![\\w-])(tar|rsync|restic|borg|zip|rclone|docker(.compose)? cp)\\s");
+
+  /** Never matches. */
   private static final Pattern NO_TECHNOLOGY = Pattern.compile("(?!)");
+
   private static final Pattern ANY_TECHNOLOGY = Pattern.compile(".*");
+
+  /** Matches a name such as {@code db-backup.sh}. */
   private static final Pattern NAMED_SHELL_SCRIPT =
       Pattern.compile("(?i)[^.]*backup[^.]*\\.(ba)?sh");
-  private static final Pattern TASKS = Pattern.compile("(?i)makefile|justfile|taskfile\\.ya?ml");
+
+  private static final Pattern TASK_FILE =
+      Pattern.compile("(?i)makefile|justfile|taskfile\\.ya?ml");
+
+  /** Finds the definition of a task such as {@code db-backup:}. */
   private static final Pattern BACKUP_TASK = Pattern.compile("(?im)^ {0,2}[\\w:-]*backup[\\w-]*:");
+
+  /**
+   * Matches other files that are named after backups, such as {@code backup.py} or {@code
+   * BACKUP.md}.
+   */
   private static final Pattern NAMED_SCRIPT =
       Pattern.compile("(?i)[^.]*backup[^.]*(\\.(py|rb|ps1|bat|service|cron|md))?");
 
+  /** Finds a sign that a backup leaves the machine. */
   private static final Pattern REMOTE = Pattern.compile(BackupTable.section("remote").written());
 
+  /**
+   * Finds a word in a script's name that says that it saves something other than a store's data.
+   */
   private static final Pattern NOT_DATA =
       Pattern.compile(BackupTable.section("not-data").written());
+
+  /** Finds a word in a script's name that says that it saves data, too. */
   private static final Pattern DATA = Pattern.compile(BackupTable.section("data").written());
 
   static List<BackupScript> in(ParsedRepository repository) {
@@ -53,31 +76,34 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
     String name = file.name();
     return name.endsWith(".sh")
         || name.endsWith(".bash")
-        || TASKS.matcher(name).matches()
+        || TASK_FILE.matcher(name).matches()
         || NAMED_SCRIPT.matcher(name).matches();
   }
 
   /** A dump that is neither called a backup nor uploaded usually seeds another database. */
   private static Stream<BackupScript> in(SourceFile file) {
     String text = file.text().orElse("");
-    boolean isNamed = file.path().toLowerCase(Locale.ROOT).contains("backup");
-    if (!isNamed && !text.contains("dump") && !text.contains("back")) {
+    boolean isNamedBackup = file.path().toLowerCase(Locale.ROOT).contains("backup");
+    // A cheap test that spares most files the search for each program.
+    if (!isNamedBackup && !text.contains("dump") && !text.contains("back")) {
       return Stream.empty();
     }
+    // Comments are blanked instead of removed, so that line numbers stay right.
     List<String> lines =
         text.lines().map(it -> it.strip().startsWith("#") ? "" : it + "\n").toList();
-    List<BackupScript> found = new ArrayList<>();
+    List<BackupScript> scripts = new ArrayList<>();
     for (ConfigNode kind : BackupTable.section("containers").items()) {
       Optional<String> technologies = kind.text("of");
       Optional<String> programs = kind.text("programs");
       if (technologies.isPresent() && programs.isPresent()) {
+        // Matches the program as a whole word, as in "pg_dump -Fc".
         Pattern program = Pattern.compile("(?<![\\w-])(" + programs.get() + ")[\\s\"']");
         IntStream.range(0, lines.size())
             .filter(line -> program.matcher(lines.get(line)).find())
             .findFirst()
             .ifPresent(
                 line ->
-                    found.add(
+                    scripts.add(
                         new BackupScript(
                             Pattern.compile(technologies.get()),
                             "",
@@ -85,25 +111,25 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
       }
     }
     String commands = String.join("", lines);
-    if (found.isEmpty()
+    if (scripts.isEmpty()
         && NAMED_SHELL_SCRIPT.matcher(file.name()).matches()
         && !isNamedAfterOtherThings(file)) {
       // It calls a command of the product or another script, which can back up anything.
       return Stream.of(new BackupScript(ANY_TECHNOLOGY, "", SourceLocation.startOf(file.path())));
     }
-    if (isNamed) {
+    if (isNamedBackup) {
       IntStream.range(0, lines.size())
-          .filter(line -> COPY.matcher(lines.get(line)).find())
+          .filter(line -> COPY_COMMAND.matcher(lines.get(line)).find())
           .limit(1)
           .mapToObj(line -> new SourceLocation(file.path(), line + 1, 1))
-          .forEach(at -> found.add(new BackupScript(NO_TECHNOLOGY, commands, at)));
+          .forEach(location -> scripts.add(new BackupScript(NO_TECHNOLOGY, commands, location)));
     }
     boolean isBackup =
-        isNamed
-            || (TASKS.matcher(file.name()).matches()
+        isNamedBackup
+            || (TASK_FILE.matcher(file.name()).matches()
                 ? BACKUP_TASK.matcher(commands).find()
-                : !found.isEmpty() && REMOTE.matcher(commands).find());
-    return isBackup ? found.stream() : Stream.empty();
+                : !scripts.isEmpty() && REMOTE.matcher(commands).find());
+    return isBackup ? scripts.stream() : Stream.empty();
   }
 
   private static boolean isNamedAfterOtherThings(SourceFile script) {
@@ -115,12 +141,14 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
     return technologies.matcher(technology).matches()
         || data.stream()
             .flatMap(it -> Stream.of(it.source(), it.path()))
+            // A short name such as "db" or "/data" occurs in too many commands to identify a
+            // volume.
             .filter(name -> name.length() > "/data".length())
             .anyMatch(copied::contains);
   }
 
   Precaution.Backup backup() {
-    String does = at.file().endsWith(".md") ? " describes a backup of it" : " may back it up";
-    return Precaution.Backup.of(Precaution.Mode.UNKNOWN, at.file(), at.file() + does, at);
+    String predicate = at.file().endsWith(".md") ? " describes a backup of it" : " may back it up";
+    return Precaution.Backup.of(Precaution.Mode.UNKNOWN, at.file(), at.file() + predicate, at);
   }
 }

@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 /**
  * Something on Kubernetes that may keep data on claims.
  *
- * @param name that of its component
+ * @param name the name of its component
  * @param namespace empty if it is not known
+ * @param objects the unit that deploys it
  * @param object the workload, the operator's resource or a claim; empty for a chart
- * @param claims their names; empty if the files do not show them
+ * @param claims the names of its claims; empty if the files do not show them
  */
 record BackupSubject(
     String name,
@@ -32,7 +33,7 @@ record BackupSubject(
     List<String> claims) {
   static List<BackupSubject> in(
       KubernetesObjects objects, ParsedRepository repository, TechnologyLookup catalog) {
-    List<BackupSubject> all = new ArrayList<>();
+    List<BackupSubject> subjects = new ArrayList<>();
     ManifestStores stores = new ManifestStores(objects, repository, catalog);
     for (KubernetesObject object : objects.objects()) {
       List<String> claims =
@@ -46,7 +47,7 @@ record BackupSubject(
           .or(() -> Optional.of(object.name()).filter(it -> !claims.isEmpty()))
           .ifPresent(
               name ->
-                  all.add(
+                  subjects.add(
                       new BackupSubject(
                           name,
                           object.namespace(),
@@ -56,44 +57,45 @@ record BackupSubject(
                           claims)));
     }
     // A chart that is not in the repository uses such a claim, which is often named after it.
-    Set<String> mounted =
-        all.stream().flatMap(it -> it.claims().stream()).collect(Collectors.toSet());
+    Set<String> mountedClaims =
+        subjects.stream().flatMap(it -> it.claims().stream()).collect(Collectors.toSet());
     objects.objects().stream()
-        .filter(it -> it.kind().equals(Claims.KIND) && !mounted.contains(it.name()))
+        .filter(it -> it.kind().equals(Claims.KIND) && !mountedClaims.contains(it.name()))
         .forEach(
-            it ->
-                all.add(
+            claim ->
+                subjects.add(
                     new BackupSubject(
-                        it.name(),
-                        it.namespace(),
+                        claim.name(),
+                        claim.namespace(),
                         objects,
-                        Optional.of(it),
+                        Optional.of(claim),
                         Optional.empty(),
-                        List.of(it.name()))));
+                        List.of(claim.name()))));
     for (ExternalChart chart : objects.absent()) {
       List<ExternalChart> parts =
           ChartServer.of(chart, catalog).map(ChartServer::parts).orElse(List.of());
-      for (ExternalChart one : Stream.concat(Stream.of(chart), parts.stream()).toList()) {
-        ChartServer.of(one, catalog)
+      for (ExternalChart chartOrPart : Stream.concat(Stream.of(chart), parts.stream()).toList()) {
+        ChartServer.of(chartOrPart, catalog)
             .ifPresent(
                 server ->
-                    all.add(
+                    subjects.add(
                         new BackupSubject(
                             server.names().get(0),
                             objects.destination().namespace(),
                             objects,
                             Optional.empty(),
-                            Optional.of(one),
+                            Optional.of(chartOrPart),
                             List.of())));
       }
     }
-    return all;
+    return subjects;
   }
 
   private static Optional<String> claim(KubernetesObject workload, DataMount mount) {
     return mount
         .template()
         .flatMap(it -> it.text("metadata.name"))
+        // A StatefulSet names the claim of its first pod TEMPLATE-NAME-0.
         .map(name -> name + "-" + workload.deployedName() + "-0")
         .or(() -> mount.volume().flatMap(it -> it.text("persistentVolumeClaim.claimName")));
   }
@@ -103,10 +105,10 @@ record BackupSubject(
   }
 
   /** Whether another object can be in its namespace. */
-  boolean mayBeIn(String other) {
-    return namespace.equals(other)
+  boolean mayBeIn(String otherNamespace) {
+    return namespace.equals(otherNamespace)
         || !hasKnownNamespace()
-        || other.isEmpty()
-        || CanonicalValues.isExpression(other);
+        || otherNamespace.isEmpty()
+        || CanonicalValues.isExpression(otherNamespace);
   }
 }

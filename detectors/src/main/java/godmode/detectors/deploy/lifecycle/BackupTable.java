@@ -33,14 +33,14 @@ final class BackupTable {
 
   /** The first value at a path that is set, and not false. */
   static Optional<ConfigNode> at(ConfigNode root, String path) {
-    Stream<ConfigNode> found = Stream.of(root);
+    Stream<ConfigNode> nodes = Stream.of(root);
     for (String key : path.split("\\.", -1)) {
-      found =
-          found
+      nodes =
+          nodes
               .flatMap(it -> it.at(key).stream())
               .flatMap(it -> it.isSequence() ? it.items().stream() : Stream.of(it));
     }
-    return found.filter(it -> !it.isNull() && it.flag().orElse(true)).findFirst();
+    return nodes.filter(it -> !it.isNull() && it.flag().orElse(true)).findFirst();
   }
 
   /** Whether the files of one environment can back up what runs in another. */

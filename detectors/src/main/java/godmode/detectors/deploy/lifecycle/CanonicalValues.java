@@ -14,14 +14,25 @@ import java.util.regex.Pattern;
 
 /** Gives values that the API server takes for equal the same text. */
 final class CanonicalValues {
+
+  /**
+   * Finds {@code ${NAME}}, a template's double brace, a SOPS value {@code ENC[...]} or {@code
+   * <placeholder>}.
+   */
   private static final Pattern EXPRESSION = Pattern.compile("\\$\\{|\\{\\{|^ENC\\[|^<.*>$");
+
+  /**
+   * Matches a quantity such as {@code 10Gi}, {@code 500m} or {@code 1e3}. The groups are the
+   * number, the binary suffix, the decimal suffix and the exponent.
+   */
   private static final Pattern QUANTITY =
       Pattern.compile(
           "(\\d{1,24}(?:\\.\\d{0,9})?|\\.\\d{1,9})(?:([KMGTPE])i|([mkMGTPE])|[eE](\\d))?");
-  private static final Set<String> QUANTITIES = Set.of("requests", "limits");
+
+  private static final Set<String> QUANTITY_KEYS = Set.of("requests", "limits");
 
   /** Set by the server, or with a default that depends on other fields. */
-  private static final Set<String> IGNORED = Set.of("creationTimestamp", "imagePullPolicy");
+  private static final Set<String> IGNORED_KEYS = Set.of("creationTimestamp", "imagePullPolicy");
 
   /** What the server fills in within pod templates, claims and volumes. */
   private static final Map<String, String> DEFAULTS =
@@ -52,7 +63,7 @@ final class CanonicalValues {
 
   /** Any value. Structures are not shown, and empty ones count as unset. */
   static FieldValue of(ConfigNode value) {
-    String text = text(value, false);
+    String text = canonicalText(value, false);
     if (isUnknown(value)) {
       return FieldValue.unknown(text);
     } else if (text.isEmpty()) {
@@ -74,20 +85,21 @@ final class CanonicalValues {
     return value.text().filter(String::isEmpty).isPresent() ? FieldValue.of("\"\"") : of(value);
   }
 
-  private static String text(ConfigNode value, boolean isQuantity) {
+  private static String canonicalText(ConfigNode value, boolean isQuantity) {
     if (value.isMapping()) {
       SortedMap<String, String> entries = new TreeMap<>();
       for (ConfigNode.Entry entry : value.entries()) {
-        String text = text(entry.value(), isQuantity || QUANTITIES.contains(entry.key()));
+        String text =
+            canonicalText(entry.value(), isQuantity || QUANTITY_KEYS.contains(entry.key()));
         if (!text.isEmpty()
-            && !IGNORED.contains(entry.key())
+            && !IGNORED_KEYS.contains(entry.key())
             && !text.equals(DEFAULTS.get(entry.key()))) {
           entries.put(entry.key(), text);
         }
       }
       return entries.isEmpty() ? "" : entries.toString();
     } else if (value.isSequence()) {
-      List<String> items = value.items().stream().map(item -> text(item, false)).toList();
+      List<String> items = value.items().stream().map(item -> canonicalText(item, false)).toList();
       return items.isEmpty() ? "" : items.toString();
     }
     String written = value.isNull() ? "" : value.written();
@@ -106,6 +118,7 @@ final class CanonicalValues {
       int power = "KMGTPE".indexOf(parts.group(2)) + 1;
       return Optional.of(number.multiply(BigDecimal.valueOf(1024).pow(power)));
     } else if (parts.group(3) != null) {
+      // The position in this text gives the power of 1000: -1 for m, 1 for k, 2 for M and so on.
       return Optional.of(number.scaleByPowerOfTen(3 * ("m kMGTPE".indexOf(parts.group(3)) - 1)));
     }
     return Optional.of(

@@ -33,37 +33,43 @@ import java.util.stream.Stream;
  */
 final class ChartResources {
   private static final ConfigNode TABLE = Tables.read("chart-claims.yaml");
+
+  /**
+   * Matches a placeholder such as {@code {primary.name}}; group 1 is the text between the braces.
+   */
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w.]+)}");
 
   private final String component;
   private final ExternalChart chart;
   private final KubernetesObjects objects;
-  private final ConfigNode described;
-  private final HiddenInputs hidden;
+  private final ConfigNode tableEntry;
+  private final HiddenInputs hiddenInputs;
 
   private ChartResources(
       String component,
       ExternalChart chart,
       KubernetesObjects objects,
-      ConfigNode described,
-      HiddenInputs hidden) {
+      ConfigNode tableEntry,
+      HiddenInputs hiddenInputs) {
     this.component = component;
     this.chart = chart;
     this.objects = objects;
-    this.described = described;
-    this.hidden = hidden;
+    this.tableEntry = tableEntry;
+    this.hiddenInputs = hiddenInputs;
   }
 
   /** Empty unless the table describes the chart of this publisher in this version. */
   static Optional<ChartResources> of(
       ExternalChart chart, KubernetesObjects objects, Appliers appliers, TechnologyLookup catalog) {
     Optional<ChartServer> server = ChartServer.of(chart, catalog).filter(it -> !chart.isAssumed());
-    ExternalChart readable =
+    ExternalChart readableChart =
         new ExternalChart(
             chart.unit(),
             chart.environment(),
             chart.chart(),
             chart.key(),
+            // A release that another object installs, such as a HelmRelease, has the name that its
+            // applier knows.
             appliers
                 .of(objects)
                 .filter(it -> it.tool() == Tool.HELM && it.parent().isPresent())
@@ -76,12 +82,12 @@ final class ChartResources {
         .flatMap(publisher -> TABLE.at(publisher + "/" + chart.name()))
         .flatMap(it -> forVersion(it, chart))
         .map(
-            it ->
+            entry ->
                 new ChartResources(
                     server.get().names().get(0),
-                    readable,
+                    readableChart,
                     objects,
-                    it,
+                    entry,
                     new HiddenInputs(objects, appliers.of(objects))));
   }
 
@@ -97,16 +103,17 @@ final class ChartResources {
 
   List<Resource> resources(Claims claims) {
     List<Resource> resources = new ArrayList<>();
-    Tables.items(described, "layouts").stream()
+    Tables.items(tableEntry, "layouts").stream()
         .filter(layout -> Tables.texts(layout, "when").stream().allMatch(this::holds))
         .findFirst()
         .ifPresentOrElse(
             layout -> resources.addAll(new Layout(layout, claims).resources()),
-            () -> hidden.add("layout"));
+            () -> hiddenInputs.add("layout"));
     ResourceId id = Declared.id("chart", namespace(), chart.release() + "/" + chart.key());
     resources.add(
         0,
-        hidden.addTo(Resource.of(id, "the chart " + chart.name(), Presence.DECLARED, chart.at())));
+        hiddenInputs.addTo(
+            Resource.of(id, "the chart " + chart.name(), Presence.DECLARED, chart.at())));
     return resources;
   }
 
@@ -126,33 +133,34 @@ final class ChartResources {
         .filter(it -> !it.isNull() && !(it.isScalar() && it.written().isEmpty()))
         .or(
             () ->
-                described
+                tableEntry
                     .at("defaults")
                     .flatMap(it -> it.at(path))
                     .map(it -> ConfigNode.scalar(chart.at(), it.written(), false)));
   }
 
   private Optional<String> text(String path) {
-    return value(path).map(hidden::text);
+    return value(path).map(hiddenInputs::text);
   }
 
   /** Fills in the chart's full {@code {name}}, its {@code {release}}, and values by their path. */
-  private String filled(String pattern) {
+  private String fillPlaceholders(String pattern) {
     return PLACEHOLDER
         .matcher(pattern)
         .replaceAll(
-            it ->
+            placeholder ->
                 Matcher.quoteReplacement(
-                    switch (it.group(1)) {
-                      case "name" -> hidden.name(fullName());
-                      case "release" -> hidden.name(chart.release());
-                      default -> text(it.group(1)).orElse("");
+                    switch (placeholder.group(1)) {
+                      case "name" -> hiddenInputs.name(fullName());
+                      case "release" -> hiddenInputs.name(chart.release());
+                      default -> text(placeholder.group(1)).orElse("");
                     }));
   }
 
   private String fullName() {
+    // Reading both values records them as hidden inputs if they are unresolved.
     List.of("fullnameOverride", "nameOverride").forEach(this::text);
-    return Tables.texts(described, "full-name").stream()
+    return Tables.texts(tableEntry, "full-name").stream()
         .flatMap(path -> text(path).stream())
         .findFirst()
         .orElse(ChartResourceNames.name(chart));
@@ -160,29 +168,34 @@ final class ChartResources {
 
   /** One way in which the chart keeps the data. */
   private final class Layout {
+
+    /** The layout's entry in the table. */
     private final ConfigNode entry;
+
     private final Claims claims;
-    private final String prefix;
+
+    /** The path of the values {@code enabled}, {@code existingClaim} and {@code size}. */
+    private final String valuesPrefix;
 
     Layout(ConfigNode entry, Claims claims) {
       this.entry = entry;
       this.claims = claims;
-      this.prefix = entry.text("values").orElse("persistence");
+      this.valuesPrefix = entry.text("values").orElse("persistence");
     }
 
     List<Resource> resources() {
-      Optional<ConfigNode> existing =
-          value(prefix + ".existingClaim")
+      Optional<ConfigNode> existingClaim =
+          value(valuesPrefix + ".existingClaim")
               .filter(it -> entry.at("ignores-existing-claim").isEmpty());
-      boolean isOff = holds(prefix + ".enabled=false");
-      if (isOff || existing.isPresent()) {
+      boolean isPersistenceOff = holds(valuesPrefix + ".enabled=false");
+      if (isPersistenceOff || existingClaim.isPresent()) {
         List<Resource> resources = new ArrayList<>();
         if (entry.at("statefulset").isPresent()) {
           resources.add(statefulSet(new Declared(standIn("StatefulSet", "statefulset"), objects)));
         }
-        existing
-            .filter(it -> !isOff)
-            .map(it -> claims.used(objects, namespace(), hidden.text(it), it.place()))
+        existingClaim
+            .filter(it -> !isPersistenceOff)
+            .map(it -> claims.used(objects, namespace(), hiddenInputs.text(it), it.place()))
             .ifPresent(resources::add);
         return resources;
       } else if (entry.at("cluster").isPresent()) {
@@ -191,9 +204,13 @@ final class ChartResources {
       return entry.at("claim").isPresent() ? ofClaim() : ofStatefulSet();
     }
 
+    /**
+     * Returns a placeholder for an object that the chart creates, located at the first value that
+     * decides its name or layout.
+     */
     private KubernetesObject standIn(String kind, String key) {
-      String name = filled(entry.text(key).orElseThrow());
-      SourceLocation at =
+      String name = fillPlaceholders(entry.text(key).orElseThrow());
+      SourceLocation location =
           Stream.concat(
                   Stream.of("fullnameOverride", "nameOverride"),
                   Tables.texts(entry, "when").stream().map(it -> it.split("=", 2)[0]))
@@ -201,15 +218,18 @@ final class ChartResources {
               .map(ConfigNode::place)
               .findFirst()
               .orElse(chart.at());
-      return Appliers.standIn(kind, namespace(), name, at);
+      return Appliers.standIn(kind, namespace(), name, location);
     }
 
     private Optional<ConfigNode> storageClass() {
-      List<String> paths = Tables.texts(entry.at("class").isPresent() ? entry : described, "class");
+      List<String> paths =
+          Tables.texts(entry.at("class").isPresent() ? entry : tableEntry, "class");
       return (paths.isEmpty() ? List.of("{values}.storageClass") : paths)
           .stream()
-              .flatMap(path -> value(path.replace("{values}", prefix)).stream())
+              .flatMap(path -> value(path.replace("{values}", valuesPrefix)).stream())
               .findFirst()
+              // By Helm convention, "-" stands for the empty class name, which disables dynamic
+              // provisioning.
               .map(it -> it.written().equals("-") ? ConfigNode.scalar(it.place(), "", true) : it);
     }
 
@@ -220,98 +240,110 @@ final class ChartResources {
           .ifPresent(it -> spec.add(new ConfigNode.Entry("storageClassName", it.place(), it)));
       size()
           .ifPresent(
-              it ->
+              size ->
                   spec.add(
                       new ConfigNode.Entry(
-                          "resources", it.place(), below("requests", below("storage", it)))));
+                          "resources",
+                          size.place(),
+                          nestedUnder("requests", nestedUnder("storage", size)))));
       for (String field : List.of("selector", "dataSource")) {
-        value(prefix + "." + field)
+        value(valuesPrefix + "." + field)
             .ifPresent(it -> spec.add(new ConfigNode.Entry(field, it.place(), it)));
       }
-      return below("spec", ConfigNode.mapping(chart.at(), spec));
+      return nestedUnder("spec", ConfigNode.mapping(chart.at(), spec));
     }
 
-    private ConfigNode below(String key, ConfigNode value) {
+    private ConfigNode nestedUnder(String key, ConfigNode value) {
       return ConfigTreeCopier.with(ConfigTreeCopier.empty(chart.at()), key, value);
     }
 
     private String sizePath() {
-      return entry.text("size").orElse(prefix + ".size");
+      return entry.text("size").orElse(valuesPrefix + ".size");
     }
 
     private Optional<ConfigNode> size() {
       return value(sizePath())
           .or(
               () ->
-                  described
+                  tableEntry
                       .at("size")
                       .map(it -> ConfigNode.scalar(chart.at(), it.written(), false)));
     }
 
     /** Its fields have the names of values, so they cannot be compared with those of a manifest. */
-    private Resource statefulSet(Declared set) {
-      ResourceId id = Declared.id(StatefulSetEdits.OF_CHART, namespace(), set.object().name());
-      return Resource.of(id, Declared.label(set.object()), Presence.DECLARED, set.object().at());
+    private Resource statefulSet(Declared statefulSet) {
+      ResourceId id =
+          Declared.id(StatefulSetEdits.OF_CHART, namespace(), statefulSet.object().name());
+      return Resource.of(
+          id, Declared.label(statefulSet.object()), Presence.DECLARED, statefulSet.object().at());
     }
 
     private List<Field> fieldsOfTemplate(String name, Behavior behavior) {
       String kind = "claim template";
       List<Field> fields = new ArrayList<>();
-      FieldRule ofSize = ImmutableFields.rule(kind, behavior, Trigger.MODIFICATION);
+      FieldRule sizeRule = ImmutableFields.rule(kind, behavior, Trigger.MODIFICATION);
       size()
           .ifPresent(
               it ->
-                  fields.add(new Field(sizePath(), CanonicalValues.size(it), ofSize, it.place())));
-      FieldRule ofAny = ImmutableFields.rule(kind, behavior, Trigger.ANY);
+                  fields.add(
+                      new Field(sizePath(), CanonicalValues.size(it), sizeRule, it.place())));
+      FieldRule anyChangeRule = ImmutableFields.rule(kind, behavior, Trigger.ANY);
       storageClass()
           .ifPresent(
-              it ->
+              className ->
                   fields.add(
                       new Field(
                           "the storage class",
-                          CanonicalValues.storageClass(it),
-                          ofAny,
-                          it.place())));
-      for (String key : Tables.texts(described, "copied")) {
-        String path = prefix + "." + key;
+                          CanonicalValues.storageClass(className),
+                          anyChangeRule,
+                          className.place())));
+      for (String key : Tables.texts(tableEntry, "copied")) {
+        String path = valuesPrefix + "." + key;
         value(path)
             .filter(it -> it.isScalar() || !it.entries().isEmpty())
             .ifPresent(
-                it -> fields.add(new Field(path, CanonicalValues.of(it), ofAny, it.place())));
+                it ->
+                    fields.add(new Field(path, CanonicalValues.of(it), anyChangeRule, it.place())));
       }
-      FieldRule ofName = ImmutableFields.firstRule(kind, behavior, Trigger.ANY);
-      fields.add(new Field("the claim template", FieldValue.of(name), ofName, chart.at()));
+      FieldRule nameRule = ImmutableFields.firstRule(kind, behavior, Trigger.ANY);
+      fields.add(new Field("the claim template", FieldValue.of(name), nameRule, chart.at()));
       return fields;
     }
 
     private List<Resource> ofStatefulSet() {
-      Declared set = new Declared(standIn("StatefulSet", "statefulset"), objects);
-      String policy = prefix.replaceFirst("persistence$", "persistentVolumeClaimRetentionPolicy");
+      Declared statefulSet = new Declared(standIn("StatefulSet", "statefulset"), objects);
+      String retentionPolicyPath =
+          valuesPrefix.replaceFirst("persistence$", "persistentVolumeClaimRetentionPolicy");
       boolean deletesClaims =
-          holds(policy + ".enabled=true") && holds(policy + ".whenDeleted=Delete");
-      String template = filled(entry.text("template").orElse("data"));
-      String first = template + "-" + set.object().name() + "-0";
-      boolean isRefused = claims.onImmutableChange(set) == Behavior.REJECT;
+          holds(retentionPolicyPath + ".enabled=true")
+              && holds(retentionPolicyPath + ".whenDeleted=Delete");
+      String template = fillPlaceholders(entry.text("template").orElse("data"));
+      String firstClaimName = template + "-" + statefulSet.object().name() + "-0";
+      boolean isRefused = claims.onImmutableChange(statefulSet) == Behavior.REJECT;
       return List.of(
-          statefulSet(set)
+          statefulSet(statefulSet)
               .with(fieldsOfTemplate(template, isRefused ? Behavior.REJECT : Behavior.IN_PLACE)),
-          claims.ofTemplate(set, first, claim(), deletesClaims, set.object().at()));
+          claims.ofTemplate(
+              statefulSet, firstClaimName, claim(), deletesClaims, statefulSet.object().at()));
     }
 
     private List<Resource> ofClaim() {
-      KubernetesObject plain = standIn(Claims.KIND, "claim");
-      Map<String, String> marks = new TreeMap<>();
-      value(prefix + ".annotations").map(KubernetesObject::texts).ifPresent(marks::putAll);
-      text(prefix + ".resourcePolicy").ifPresent(it -> marks.put("helm.sh/resource-policy", it));
+      KubernetesObject claimStandIn = standIn(Claims.KIND, "claim");
+      Map<String, String> annotations = new TreeMap<>();
+      value(valuesPrefix + ".annotations")
+          .map(KubernetesObject::texts)
+          .ifPresent(annotations::putAll);
+      text(valuesPrefix + ".resourcePolicy")
+          .ifPresent(it -> annotations.put("helm.sh/resource-policy", it));
       Declared claim =
           new Declared(
               new KubernetesObject(
                   "",
-                  plain.kind(),
-                  plain.name(),
-                  plain.name(),
-                  plain.namespace(),
-                  new TreeMap<>(marks),
+                  claimStandIn.kind(),
+                  claimStandIn.name(),
+                  claimStandIn.name(),
+                  claimStandIn.namespace(),
+                  new TreeMap<>(annotations),
                   claim()),
               objects);
       return List.of(claims.declared(claim));
@@ -320,12 +352,13 @@ final class ChartResources {
     private List<Resource> ofOperator() {
       Declared cluster =
           new Declared(standIn(entry.text("kind").orElse("Cluster"), "cluster"), objects);
-      Fate withoutClaim = claims.classes(objects).fateOfClass(storageClass());
+      Fate fateWithoutClaim = claims.classes(objects).fateOfClass(storageClass());
       boolean keepsClaims = Tables.texts(entry, "keeps-claims").stream().anyMatch(it -> holds(it));
-      Fate fate = OperatorResources.fate(Optional.of(!keepsClaims), chart.at(), withoutClaim);
+      Fate fate = OperatorResources.fate(Optional.of(!keepsClaims), chart.at(), fateWithoutClaim);
       return List.of(
           claims
-              .holdingData(OperatorResources.storage(cluster.object()), cluster, fate, withoutClaim)
+              .holdingData(
+                  OperatorResources.storage(cluster.object()), cluster, fate, fateWithoutClaim)
               .with(size().map(it -> OperatorResources.size(sizePath(), it)).stream().toList())
               .prefilled(entry.at("prefilled").isPresent()));
     }

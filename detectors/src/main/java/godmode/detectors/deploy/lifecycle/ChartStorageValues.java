@@ -25,7 +25,8 @@ final class ChartStorageValues {
   private static final Pattern SIZE_KEY = Pattern.compile("(?i)size|storage|(storage|volume)Size");
 
   /** Pools and caches have a size, too, so its path must speak of storage. */
-  private static final Pattern STORAGE = Pattern.compile("(?i)persist|storage|volume|claim|pvc");
+  private static final Pattern STORAGE_PATH =
+      Pattern.compile("(?i)persist|storage|volume|claim|pvc");
 
   private static final FieldRule RULE =
       FieldRule.of(
@@ -38,37 +39,44 @@ final class ChartStorageValues {
 
   private ChartStorageValues() {}
 
-  /** {@code describedParts} are the keys of the subcharts that are judged on their own. */
+  /**
+   * Returns the chart as a resource whose fields are its storage values.
+   *
+   * @param describedParts the keys of the subcharts that are judged on their own
+   */
   static Resource of(ExternalChart chart, KubernetesObjects objects, Set<String> describedParts) {
-    ChartStorageValues found = new ChartStorageValues();
+    ChartStorageValues collector = new ChartStorageValues();
     for (ConfigNode file : chart.values()) {
       file.entries().stream()
           .filter(entry -> !describedParts.contains(entry.key()))
-          .forEach(entry -> found.collect(entry.key(), entry.key(), entry.value()));
+          .forEach(entry -> collector.collect(entry.key(), entry.key(), entry.value()));
     }
     String name = chart.release() + "/" + chart.key();
     ResourceId id = Declared.id("chart values", objects.destination().namespace(), name);
     String label =
         chart.release().isEmpty() || chart.release().equals(chart.key()) ? chart.key() : name;
     return Resource.of(id, "chart " + label, Presence.DECLARED, chart.at())
-        .with(List.copyOf(found.fields.values()));
+        .with(List.copyOf(collector.fields.values()));
   }
 
-  /** The values that win come first. */
+  /**
+   * Adds the storage values below a node. The files whose values win are read first, so a path
+   * keeps its first value.
+   */
   private void collect(String path, String key, ConfigNode node) {
     if (CLAIM_KEY.matcher(key).matches() && !node.isMapping()) {
       fields.putIfAbsent(path, new Field(path, CanonicalValues.of(node), RULE, node.place()));
     } else if (SIZE_KEY.matcher(key).matches() && node.isScalar()) {
       FieldValue size = CanonicalValues.size(node);
-      if (size.isKnown() && STORAGE.matcher(path).find()) {
+      if (size.isKnown() && STORAGE_PATH.matcher(path).find()) {
         fields.putIfAbsent(path, new Field(path, size, RULE, node.place()));
       }
     } else {
       node.entries().forEach(it -> collect(path + "." + it.key(), it.key(), it.value()));
       List<ConfigNode> items = node.items();
       for (int i = 0; i < items.size(); i++) {
-        String item = items.get(i).text("name").orElse(String.valueOf(i));
-        collect(path + "[" + item + "]", "", items.get(i));
+        String itemName = items.get(i).text("name").orElse(String.valueOf(i));
+        collect(path + "[" + itemName + "]", "", items.get(i));
       }
     }
   }

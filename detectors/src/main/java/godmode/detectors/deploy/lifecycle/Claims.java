@@ -33,7 +33,9 @@ final class Claims {
           "Otherwise back up the data, stop the pods, and restore it into the new claims before"
               + " clients connect.");
 
-  /** People say in the name of a claim that its contents can be made again. */
+  /**
+   * Matches the name of a claim whose contents can be made again, such as {@code app-cache-pvc}.
+   */
   private static final Pattern DISPOSABLE =
       Pattern.compile("(.*-)?(cache|scratch|te?mp|logs?|transcodes?)(-(pvc|claim|volume))?");
 
@@ -41,10 +43,11 @@ final class Claims {
 
   private final Appliers appliers;
   private final StorageClassIndex classes;
-  private final Map<Key, List<Declared>> byId = new HashMap<>();
-  private final IdentityHashMap<KubernetesObjects, Map<String, Declared>> byWrittenName =
-      new IdentityHashMap<>();
-  private final Set<KubernetesObject> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Map<Key, List<Declared>> declarationsById = new HashMap<>();
+  private final IdentityHashMap<KubernetesObjects, Map<String, Declared>>
+      declarationsByWrittenName = new IdentityHashMap<>();
+  private final Set<KubernetesObject> usedClaims =
+      Collections.newSetFromMap(new IdentityHashMap<>());
 
   Claims(List<KubernetesObjects> units, Appliers appliers) {
     this.appliers = appliers;
@@ -53,10 +56,11 @@ final class Claims {
       for (KubernetesObject object : objects.objects()) {
         if (object.kind().equals(KIND) || object.kind().equals("Namespace")) {
           Declared declared = new Declared(object, objects);
-          byId.computeIfAbsent(
+          declarationsById
+              .computeIfAbsent(
                   new Key(objects.environment(), declared.id()), it -> new ArrayList<>())
               .add(declared);
-          byWrittenName
+          declarationsByWrittenName
               .computeIfAbsent(objects, it -> new HashMap<>())
               .putIfAbsent(
                   object.kind() + "/" + object.namespace() + "/" + object.name(), declared);
@@ -76,36 +80,41 @@ final class Claims {
   /** The claim that a pod names. Its first user stands for it; the others only refer to it. */
   Resource used(KubernetesObjects objects, String namespace, String name, SourceLocation at) {
     Optional<Declared> declared = find(objects, namespace, name);
-    if (declared.isPresent() && taken.add(declared.get().object())) {
+    if (declared.isPresent() && usedClaims.add(declared.get().object())) {
       return declared(declared.get());
     }
     ResourceId id = declared.map(Declared::id).orElse(Declared.id(KIND, namespace, name));
     return Resource.of(id, Declared.labelOfClaim(id), Presence.REFERENCED, at)
-        .holdingData(enclosed(Deletion.of(KEPT), objects, namespace, KEPT), KEEP_IDENTITY);
+        .holdingData(
+            withNamespaceDeletion(Deletion.of(KEPT), objects, namespace, KEPT), KEEP_IDENTITY);
   }
 
   /** Kustomize renames references within one build; between builds, the deployed name counts. */
   Optional<Declared> find(KubernetesObjects objects, String namespace, String name) {
     return Optional.ofNullable(
-            byWrittenName.getOrDefault(objects, Map.of()).get(KIND + "/" + namespace + "/" + name))
+            declarationsByWrittenName
+                .getOrDefault(objects, Map.of())
+                .get(KIND + "/" + namespace + "/" + name))
         .or(
             () ->
-                only(objects, Declared.id(KIND, namespace, name))
+                onlyDeclaration(objects, Declared.id(KIND, namespace, name))
                     .filter(it -> !it.id().hasUnknownScope()));
   }
 
-  private Optional<Declared> only(KubernetesObjects objects, ResourceId id) {
-    List<Declared> found = byId.getOrDefault(new Key(objects.environment(), id), List.of());
-    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+  private Optional<Declared> onlyDeclaration(KubernetesObjects objects, ResourceId id) {
+    List<Declared> declarations =
+        declarationsById.getOrDefault(new Key(objects.environment(), id), List.of());
+    return declarations.size() == 1 ? Optional.of(declarations.get(0)) : Optional.empty();
   }
 
   /** A declared claim that no pod has named; empty if one has. */
   Optional<Resource> unused(Declared claim) {
-    if (taken.contains(claim.object())) {
+    if (usedClaims.contains(claim.object())) {
       return Optional.empty();
     }
     Resource resource = declared(claim);
     return Optional.of(
+        // A disposable claim keeps its immutable fields, but does not count as holding data.
         DISPOSABLE.matcher(claim.id().name()).matches()
             ? claim.resource().with(resource.fields())
             : resource);
@@ -113,11 +122,11 @@ final class Claims {
 
   Resource declared(Declared claim) {
     KubernetesObject object = claim.object();
-    StorageClassIndex.View view = classes(claim.objects());
-    Fate ifDeleted = view.fateOfClaim(object.deployedName(), object.root());
+    StorageClassIndex.View storageClasses = classes(claim.objects());
+    Fate ifDeleted = storageClasses.fateOfClaim(object.deployedName(), object.root());
     return holdingData(claim.resource(), claim, ifDeleted, ifDeleted)
-        .with(ImmutableFields.of(object, onImmutableChange(claim), view))
-        .prefilled(view.isPrefilled(object.deployedName(), object.root()));
+        .with(ImmutableFields.of(object, onImmutableChange(claim), storageClasses))
+        .prefilled(storageClasses.isPrefilled(object.deployedName(), object.root()));
   }
 
   Behavior onImmutableChange(Declared declared) {
@@ -140,20 +149,28 @@ final class Claims {
             .map(applier -> applier.deletionOf(owner.object(), withoutObject))
             .orElse(Deletion.of(KEPT));
     return storage.holdingData(
-        enclosed(deletion, owner.objects(), owner.object().namespace(), withoutClaim),
+        withNamespaceDeletion(deletion, owner.objects(), owner.object().namespace(), withoutClaim),
         KEEP_IDENTITY);
   }
 
-  private Deletion enclosed(
-      Deletion own, KubernetesObjects objects, String name, Fate withoutClaim) {
-    ResourceId id = Declared.id("Namespace", "", name);
+  /**
+   * Adds that deleting the namespace deletes the data, if the files declare that namespace and the
+   * data goes with its claim.
+   */
+  private Deletion withNamespaceDeletion(
+      Deletion ownDeletion, KubernetesObjects objects, String namespaceName, Fate withoutClaim) {
+    ResourceId id = Declared.id("Namespace", "", namespaceName);
     Optional<Deletion.Enclosure> namespace =
-        only(objects, id)
+        onlyDeclaration(objects, id)
             .filter(it -> withoutClaim.outcome() == Outcome.DELETED)
             .flatMap(
-                it -> appliers.of(it.objects()).map(by -> by.deletionOf(it.object(), withoutClaim)))
+                it ->
+                    appliers
+                        .of(it.objects())
+                        .map(applier -> applier.deletionOf(it.object(), withoutClaim)))
             .map(deletion -> new Deletion.Enclosure(id, deletion));
-    return new Deletion(own.onRemoval(), own.onReplacement(), own.owners(), namespace);
+    return new Deletion(
+        ownDeletion.onRemoval(), ownDeletion.onReplacement(), ownDeletion.owners(), namespace);
   }
 
   /**
@@ -162,13 +179,14 @@ final class Claims {
    * @param deletesClaims whether they are deleted with the StatefulSet
    */
   Resource ofTemplate(
-      Declared set,
+      Declared statefulSet,
       String firstName,
       ConfigNode template,
       boolean deletesClaims,
       SourceLocation at) {
-    KubernetesObjects objects = set.objects();
-    String namespace = set.object().namespace();
+    KubernetesObjects objects = statefulSet.objects();
+    String namespace = statefulSet.object().namespace();
+    // A StatefulSet adopts an existing claim that has the expected name.
     if (find(objects, namespace, firstName).isPresent()) {
       return used(objects, namespace, firstName, at);
     }
@@ -179,7 +197,7 @@ final class Claims {
             : KEPT;
     ResourceId id = Declared.id(KIND, namespace, firstName);
     Resource claim = Resource.of(id, Declared.labelOfClaim(id), Presence.DECLARED, at);
-    return holdingData(claim, set, withoutSet, withoutClaim)
+    return holdingData(claim, statefulSet, withoutSet, withoutClaim)
         .prefilled(classes(objects).isPrefilled(firstName, template));
   }
 }

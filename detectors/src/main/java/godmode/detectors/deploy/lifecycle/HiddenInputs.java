@@ -31,6 +31,7 @@ final class HiddenInputs {
   HiddenInputs(KubernetesObjects objects, Optional<Applier> applier) {
     String renderedAs = objects.release().map(ChartReference::release).orElse("");
     applier
+        // The chart was rendered under another release name than the one that Helm will use.
         .filter(it -> it.tool() == Tool.HELM && !it.object().name().equals(renderedAs))
         .filter(it -> !objects.objects().isEmpty() || renderedAs.isEmpty())
         .ifPresent(it -> add("the name of the release"));
@@ -41,6 +42,7 @@ final class HiddenInputs {
           .chart()
           .filter(AppTemplateChartExpander::matches)
           .ifPresent(
+              // Keeps only the major version.
               chart -> add("app-template " + chart.version().orElse("").replaceFirst("\\..*", "")));
     }
   }

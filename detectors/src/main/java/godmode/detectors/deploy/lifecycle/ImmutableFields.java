@@ -46,28 +46,28 @@ final class ImmutableFields {
    */
   static List<Field> of(
       KubernetesObject object, Behavior behavior, StorageClassIndex.View classes) {
-    ImmutableFields found = new ImmutableFields(behavior, classes, object.at());
-    TABLE.at(key(object)).ifPresent(kind -> found.addAll(kind, object.root(), ""));
-    return found.fields;
+    ImmutableFields collector = new ImmutableFields(behavior, classes, object.at());
+    TABLE.at(key(object)).ifPresent(kind -> collector.addAll(kind, object.root(), ""));
+    return collector.fields;
   }
 
   /** A rule with the reason and the steps that the table gives for a kind. */
   static FieldRule rule(String kind, Behavior behavior, Trigger trigger) {
-    ConfigNode described = TABLE.at(kind).orElseThrow();
-    return rule(described, described, behavior, trigger, false);
+    ConfigNode kindEntry = TABLE.at(kind).orElseThrow();
+    return rule(kindEntry, kindEntry, behavior, trigger, false);
   }
 
   /** The same for the first field of a kind. */
   static FieldRule firstRule(String kind, Behavior behavior, Trigger trigger) {
-    ConfigNode described = TABLE.at(kind).orElseThrow();
-    return rule(described, Tables.items(described, "fields").get(0), behavior, trigger, false);
+    ConfigNode kindEntry = TABLE.at(kind).orElseThrow();
+    return rule(kindEntry, Tables.items(kindEntry, "fields").get(0), behavior, trigger, false);
   }
 
   private void addAll(ConfigNode kind, ConfigNode root, String prefix) {
     for (ConfigNode field : Tables.items(kind, "fields")) {
       for (String path : Tables.texts(field, "path")) {
         String name = prefix + path;
-        Optional<ConfigNode> unknown = unknownAbove(root, path);
+        Optional<ConfigNode> unknownAncestor = unknownAbove(root, path);
         if (field.at("items").isPresent()) {
           ConfigNode item = TABLE.at(field.text("items").orElseThrow()).orElseThrow();
           List<ConfigNode> items = Tables.items(root, path);
@@ -75,8 +75,9 @@ final class ImmutableFields {
             addAll(item, items.get(i), name + "[" + i + "].");
           }
         }
-        if (unknown.isPresent() || field.at("items").isEmpty()) {
-          add(kind, field, name, unknown.or(() -> root.get(path)), root);
+        // A list whose items have their own entry is itself a field only if it is unknown.
+        if (unknownAncestor.isPresent() || field.at("items").isEmpty()) {
+          add(kind, field, name, unknownAncestor.or(() -> root.get(path)), root);
         }
       }
     }
@@ -84,21 +85,21 @@ final class ImmutableFields {
 
   /** An expression in the place of a structure hides every field in it. */
   private static Optional<ConfigNode> unknownAbove(ConfigNode root, String path) {
-    ConfigNode here = root;
+    ConfigNode current = root;
     for (String key : path.split("\\.", -1)) {
-      Optional<ConfigNode> next = here.at(key);
+      Optional<ConfigNode> next = current.at(key);
       if (next.isEmpty()) {
         break;
       }
-      here = next.get();
+      current = next.get();
     }
-    return Optional.of(here)
+    return Optional.of(current)
         .filter(it -> it.isUnresolved() || CanonicalValues.isExpression(it.written()));
   }
 
   private void add(
-      ConfigNode kind, ConfigNode field, String name, Optional<ConfigNode> set, ConfigNode root) {
-    Optional<ConfigNode> written = set.filter(value -> !value.isNull());
+      ConfigNode kind, ConfigNode field, String name, Optional<ConfigNode> node, ConfigNode root) {
+    Optional<ConfigNode> written = node.filter(value -> !value.isNull());
     String type = field.text("type").orElse("");
     FieldValue value =
         written
@@ -116,15 +117,20 @@ final class ImmutableFields {
       return;
     }
     // The name of a list's item stands for the whole item.
-    String shown = name.replaceFirst("(?<=])\\.metadata\\.name$", "");
-    SourceLocation at = written.map(ConfigNode::place).orElse(objectAt);
+    String shownName = name.replaceFirst("(?<=])\\.metadata\\.name$", "");
+    SourceLocation location = written.map(ConfigNode::place).orElse(objectAt);
+    // The table's "on" lists the refused changes, and its "if" a further condition.
     List<String> triggers = Tables.texts(field, "on");
     for (String word : triggers.isEmpty() ? List.of("any") : triggers) {
       Trigger trigger = Trigger.valueOf(word.toUpperCase(Locale.ROOT));
       Optional<Boolean> applies = applies(field.text("if").orElse(""), value, root);
-      Behavior result = applies.orElse(true) ? behavior : Behavior.IN_PLACE;
+      Behavior effectiveBehavior = applies.orElse(true) ? behavior : Behavior.IN_PLACE;
       fields.add(
-          new Field(shown, value, rule(kind, field, result, trigger, applies.isEmpty()), at));
+          new Field(
+              shownName,
+              value,
+              rule(kind, field, effectiveBehavior, trigger, applies.isEmpty()),
+              location));
     }
   }
 
@@ -145,11 +151,15 @@ final class ImmutableFields {
   }
 
   private static FieldRule rule(
-      ConfigNode kind, ConfigNode field, Behavior behavior, Trigger trigger, boolean isChosen) {
+      ConfigNode kind,
+      ConfigNode field,
+      Behavior behavior,
+      Trigger trigger,
+      boolean isChosenByCluster) {
     return new FieldRule(
         behavior,
         trigger,
-        isChosen,
+        isChosenByCluster,
         field.text("because").or(() -> kind.text("because")).orElseThrow(),
         Tables.texts(field.at("steps").isPresent() ? field : kind, "steps"));
   }

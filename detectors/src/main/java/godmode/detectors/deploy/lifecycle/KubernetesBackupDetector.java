@@ -22,6 +22,11 @@ import java.util.stream.Stream;
 /** States the backups that operators, charts and the tools for volumes make. */
 @AutoService(Detector.class)
 public final class KubernetesBackupDetector implements Detector {
+
+  /**
+   * Matches kinds such as {@code BackupSchedule}, {@code VolumeSnapshotPolicy} and {@code
+   * ScheduledBackup}.
+   */
   private static final Pattern BACKUP_KIND =
       Pattern.compile(
           "\\w*(Backup|Snapshot)(Schedule|Policy|Plan|Configuration|Group)|Scheduled\\w*(Backup|Snapshot)");
@@ -41,7 +46,7 @@ public final class KubernetesBackupDetector implements Detector {
     VeleroSchedules velero = new VeleroSchedules(units);
     for (KubernetesObjects objects : units) {
       List<BackupSubject> subjects = BackupSubject.in(objects, repository, catalog);
-      List<KubernetesObject> suspected =
+      List<KubernetesObject> suspectedBackups =
           subjects.isEmpty()
               ? List.of()
               : objects.objects().stream()
@@ -50,15 +55,15 @@ public final class KubernetesBackupDetector implements Detector {
       for (BackupSubject subject : subjects) {
         List<Backup> scheduled = schedules.covering(subject);
         Stream.of(
-                own(subject, scheduled).stream().toList(),
+                builtInBackup(subject, scheduled).stream().toList(),
                 scheduled,
                 velero.covering(subject),
-                possible(suspected, subject, subjects.size() == 1))
+                possibleBackups(suspectedBackups, subject, subjects.size() == 1))
             .flatMap(List::stream)
             .forEach(
-                it ->
+                backup ->
                     sink.of(id(), objects.source())
-                        .stated(new Claim.PrecautionSeen(subject.name(), it), it.at()));
+                        .stated(new Claim.PrecautionSeen(subject.name(), backup), backup.at()));
       }
     }
   }
@@ -74,24 +79,26 @@ public final class KubernetesBackupDetector implements Detector {
             && BackupTable.entry("schedules", object).isEmpty());
   }
 
-  private static List<Backup> possible(
-      List<KubernetesObject> suspected, BackupSubject subject, boolean isAlone) {
-    return suspected.stream()
+  /** A suspected backup counts for the only store of its unit, or for a store that it mentions. */
+  private static List<Backup> possibleBackups(
+      List<KubernetesObject> suspectedBackups, BackupSubject subject, boolean isOnlySubject) {
+    return suspectedBackups.stream()
         .filter(
-            it ->
-                subject.mayBeIn(it.namespace())
-                    && (isAlone || it.root().toString().contains(subject.name())))
+            object ->
+                subject.mayBeIn(object.namespace())
+                    && (isOnlySubject || object.root().toString().contains(subject.name())))
         .map(
-            it ->
+            object ->
                 Backup.of(
                     Mode.UNKNOWN,
-                    Declared.label(it),
-                    Declared.label(it) + " may back it up",
-                    it.at()))
+                    Declared.label(object),
+                    Declared.label(object) + " may back it up",
+                    object.at()))
         .toList();
   }
 
-  private static Optional<Backup> own(BackupSubject subject, List<Backup> scheduled) {
+  /** Returns the backup that the subject's operator or chart is configured to make. */
+  private static Optional<Backup> builtInBackup(BackupSubject subject, List<Backup> scheduled) {
     Stream<Backup> ofOperator =
         subject.object().stream()
             .flatMap(
@@ -100,7 +107,7 @@ public final class KubernetesBackupDetector implements Detector {
                         .flatMap(it -> it.items().stream())
                         .flatMap(
                             entry ->
-                                described(entry, object.root(), "its operator", scheduled)
+                                describedBackup(entry, object.root(), "its operator", scheduled)
                                     .stream()));
     Stream<Backup> ofChart =
         subject.chart().stream()
@@ -118,35 +125,38 @@ public final class KubernetesBackupDetector implements Detector {
                                 chart.values().stream()
                                     .flatMap(
                                         values ->
-                                            described(entry, values, "its chart", scheduled)
+                                            describedBackup(entry, values, "its chart", scheduled)
                                                 .stream())));
     return Stream.concat(ofOperator, ofChart).findFirst();
   }
 
-  private static Optional<Backup> described(
-      ConfigNode entry, ConfigNode root, String by, List<Backup> scheduled) {
+  private static Optional<Backup> describedBackup(
+      ConfigNode entry, ConfigNode root, String mechanism, List<Backup> scheduled) {
     Optional<String> path =
         Tables.texts(entry, "when").stream()
             .filter(it -> BackupTable.at(root, it).isPresent())
             .findFirst();
+    // In the table, "when" is the setting that enables the backup, and "also" a second required
+    // one.
     if (path.isEmpty()
         || (entry.at("also").isPresent() && BackupTable.value(entry, "also", root).isEmpty())) {
       return Optional.empty();
     }
-    SourceLocation at = BackupTable.at(root, path.get()).orElseThrow().place();
-    Optional<String> needed = entry.text("needs");
-    Optional<Backup> base =
-        needed.flatMap(
+    SourceLocation location = BackupTable.at(root, path.get()).orElseThrow().place();
+    Optional<String> requiredScheduleKind = entry.text("needs");
+    Optional<Backup> baseBackup =
+        requiredScheduleKind.flatMap(
             kind ->
                 scheduled.stream().filter(it -> it.isMade() && it.by().contains(kind)).findFirst());
-    if (needed.isPresent() && base.isEmpty()) {
+    if (requiredScheduleKind.isPresent() && baseBackup.isEmpty()) {
       return Optional.of(
           Backup.of(
               Mode.UNUSED,
-              by,
-              "its log is archived, but no " + needed.get() + " makes a base backup",
-              at));
+              mechanism,
+              "its log is archived, but no " + requiredScheduleKind.get() + " makes a base backup",
+              location));
     }
+    // "goes-along" marks backups that are deleted together with the resource.
     Separation separation =
         entry.at("goes-along").isPresent()
             ? Separation.SAME_RESOURCE
@@ -154,12 +164,14 @@ public final class KubernetesBackupDetector implements Detector {
     return Optional.of(
         new Backup(
             Mode.valueOf(entry.text("mode").orElseThrow().toUpperCase(Locale.ROOT)),
-            by,
-            base.map(Backup::schedule).orElseGet(() -> BackupTable.text(entry, "schedule", root)),
+            mechanism,
+            baseBackup
+                .map(Backup::schedule)
+                .orElseGet(() -> BackupTable.text(entry, "schedule", root)),
             BackupTable.text(entry, "retention", root),
             entry.text("location").orElse(""),
             separation,
             path.get() + " is set",
-            at));
+            location));
   }
 }

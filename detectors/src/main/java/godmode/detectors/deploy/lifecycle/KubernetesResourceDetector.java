@@ -40,66 +40,80 @@ public final class KubernetesResourceDetector implements Detector {
     List<KubernetesObjects> units = repository.of(KubernetesObjects.class);
     Appliers appliers = new Appliers(units, repository.files());
     Claims claims = new Claims(units, appliers);
-    ApplierResources ofAppliers = new ApplierResources(appliers);
+    ApplierResources applierResources = new ApplierResources(appliers);
     for (KubernetesObjects objects : units) {
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
       ManifestStores stores = new ManifestStores(objects, repository, catalog);
       for (KubernetesObject object : objects.objects()) {
         Declared declared = new Declared(object, objects);
         Optional<Pods> pods = stores.pods(object);
         pods.ifPresent(
             it ->
-                state(object.name(), new WorkloadResources(declared, it, claims).resources(), out));
+                state(
+                    object.name(),
+                    new WorkloadResources(declared, it, claims).resources(),
+                    unitSink));
         stores
             .operated(object)
-            .ifPresent(it -> state(it.name(), OperatorResources.of(declared, it, claims), out));
+            .ifPresent(
+                it -> state(it.name(), OperatorResources.of(declared, it, claims), unitSink));
         if (pods.isEmpty()) {
-          state(object.toString(), plain(declared, claims, appliers).stream().toList(), out);
+          state(
+              object.toString(),
+              resourceWithoutData(declared, claims, appliers).stream().toList(),
+              unitSink);
         }
       }
-      boolean isWhole = true;
+      boolean areAllChartsDescribed = true;
       for (ExternalChart chart : objects.absent()) {
         Optional<ChartResources> described = ChartResources.of(chart, objects, appliers, catalog);
-        described.ifPresent(it -> state(it.component(), it.resources(claims), out));
+        described.ifPresent(it -> state(it.component(), it.resources(claims), unitSink));
         Set<String> describedParts = new HashSet<>();
         for (ExternalChart part :
             ChartServer.of(chart, catalog).map(ChartServer::parts).orElse(List.of())) {
-          Optional<ChartResources> ofPart = ChartResources.of(part, objects, appliers, catalog);
-          ofPart.ifPresent(it -> state(it.component(), it.resources(claims), out));
-          ofPart.ifPresent(it -> describedParts.add(part.key()));
+          Optional<ChartResources> partResources =
+              ChartResources.of(part, objects, appliers, catalog);
+          partResources.ifPresent(it -> state(it.component(), it.resources(claims), unitSink));
+          partResources.ifPresent(it -> describedParts.add(part.key()));
         }
         if (described.isEmpty()) {
           Resource values = ChartStorageValues.of(chart, objects, describedParts);
-          state(values.label(), List.of(values), out);
+          state(values.label(), List.of(values), unitSink);
         }
-        isWhole &= described.isPresent();
+        areAllChartsDescribed &= described.isPresent();
       }
-      ofAppliers.add(objects, isWhole);
+      applierResources.add(objects, areAllChartsDescribed);
     }
+    // A second pass, because a claim is unused only if no workload of any unit has named it.
     for (KubernetesObjects objects : units) {
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         if (object.kind().equals(Claims.KIND)) {
-          state(object.name(), claims.unused(new Declared(object, objects)).stream().toList(), out);
+          state(
+              object.name(),
+              claims.unused(new Declared(object, objects)).stream().toList(),
+              unitSink);
         }
       }
-      ofAppliers.of(objects).forEach((owner, resources) -> state(owner, resources, out));
+      applierResources.of(objects).forEach((owner, resources) -> state(owner, resources, unitSink));
     }
     for (UninstalledRelease release : repository.of(UninstalledRelease.class)) {
       ResourceId id = Declared.id(Appliers.RELEASE, release.namespace(), release.name());
-      Resource off = Resource.of(id, release.name(), Resource.Presence.SWITCHED_OFF, release.at());
+      Resource switchedOff =
+          Resource.of(id, release.name(), Resource.Presence.SWITCHED_OFF, release.at());
       String file = release.at().file();
       Environment environment =
           release.environment().equals(Environment.DEFAULT)
               ? EnvironmentFromPath.environment(file)
               : release.environment();
       Evidence.Source source = new Evidence.Source(file, SourceFileKind.CLUSTER, environment);
-      state(Appliers.RELEASE + " " + release.name(), List.of(off), sink.of(id(), source));
+      state(Appliers.RELEASE + " " + release.name(), List.of(switchedOff), sink.of(id(), source));
     }
   }
 
   /** An object without data. Recreating one loses nothing, so only a refusal matters. */
-  private static Optional<Resource> plain(Declared declared, Claims claims, Appliers appliers) {
+  private static Optional<Resource> resourceWithoutData(
+      Declared declared, Claims claims, Appliers appliers) {
     KubernetesObject object = declared.object();
     if (object.kind().equals("Namespace")) {
       return Optional.of(declared.resource());
@@ -112,11 +126,11 @@ public final class KubernetesResourceDetector implements Detector {
     }
     List<Field> fields =
         ImmutableFields.of(object, Behavior.REJECT, claims.classes(declared.objects()));
-    HiddenInputs hidden = claims.hiddenInputs(declared.objects());
+    HiddenInputs hiddenInputs = claims.hiddenInputs(declared.objects());
     if (!object.name().equals(object.deployedName())) {
-      hidden.add("the references that Kustomize renames");
+      hiddenInputs.add("the references that Kustomize renames");
     }
-    return Optional.of(hidden.addTo(declared.resource().with(fields)));
+    return Optional.of(hiddenInputs.addTo(declared.resource().with(fields)));
   }
 
   /**
@@ -129,15 +143,16 @@ public final class KubernetesResourceDetector implements Detector {
         && root.get("metadata.name").isPresent()
         && appliers
             .of(job.objects())
+            // Matches a name with a lone digit 1, such as migrate-1.
             .filter(it -> it.tool() != Tool.HELM || !job.object().name().matches(".*\\D1(\\D.*)?"))
             .isPresent();
   }
 
-  private static void state(String owner, List<Resource> resources, EvidenceSink.Scoped out) {
+  private static void state(String owner, List<Resource> resources, EvidenceSink.Scoped unitSink) {
     for (Resource resource : resources) {
-      out.stated(new Claim.ResourceSeen(owner, resource), resource.at());
+      unitSink.stated(new Claim.ResourceSeen(owner, resource), resource.at());
       StatefulSetEdits.of(resource)
-          .forEach(edit -> out.stated(new Claim.EditPossible(owner, edit), resource.at()));
+          .forEach(edit -> unitSink.stated(new Claim.EditPossible(owner, edit), resource.at()));
     }
   }
 }

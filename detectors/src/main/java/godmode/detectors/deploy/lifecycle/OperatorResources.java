@@ -28,14 +28,15 @@ final class OperatorResources {
   private OperatorResources() {}
 
   static List<Resource> of(Declared resource, Operated cluster, Claims claims) {
-    HiddenInputs hidden = claims.hiddenInputs(resource.objects());
-    hidden.name(resource.object().deployedName());
+    HiddenInputs hiddenInputs = claims.hiddenInputs(resource.objects());
+    hiddenInputs.name(resource.object().deployedName());
+    // An unresolved part of the resource may hide its storage.
     if (CanonicalValues.isUnknown(resource.object().root()) && cluster.groups().isEmpty()) {
-      hidden.add("storage");
+      hiddenInputs.add("storage");
     }
-    Resource itself = hidden.addTo(resource.resource());
+    Resource operatorResource = hiddenInputs.addTo(resource.resource());
     if (cluster.groups().isEmpty()) {
-      return List.of(itself);
+      return List.of(operatorResource);
     }
     Fate withoutClaim =
         claims.classes(resource.objects()).fateOfClass(cluster.groups().get(0).storageClass());
@@ -45,7 +46,8 @@ final class OperatorResources {
             resource,
             fate(cluster.deletesClaims(), resource.object().at(), withoutClaim),
             withoutClaim);
-    return List.of(itself, storage.with(fields(cluster)).prefilled(cluster.isPrefilled()));
+    return List.of(
+        operatorResource, storage.with(fields(cluster)).prefilled(cluster.isPrefilled()));
   }
 
   /** The claims of a resource, without their fate. */
@@ -61,31 +63,31 @@ final class OperatorResources {
   }
 
   /** What becomes of the data when the resource is deleted. */
-  static Fate fate(Optional<Boolean> deletesClaims, SourceLocation at, Fate withoutClaim) {
+  static Fate fate(Optional<Boolean> deletesClaims, SourceLocation location, Fate withoutClaim) {
     if (withoutClaim.outcome() == Outcome.KEPT || !deletesClaims.orElse(true)) {
       return Claims.KEPT;
     }
     return deletesClaims.isEmpty()
         ? Fate.of(Outcome.UNKNOWN, "it is not known whether the operator keeps the claims")
-        : Applier.after("the operator deletes the claims", true, at, withoutClaim);
+        : Applier.after("the operator deletes the claims", true, location, withoutClaim);
   }
 
   private static List<Field> fields(Operated cluster) {
     List<Field> fields = new ArrayList<>();
     for (ClaimGroup group : cluster.groups()) {
-      String where = group.name().isEmpty() ? "" : " in the group " + group.name();
-      group.size().ifPresent(size -> fields.add(size("the size" + where, size)));
+      String groupSuffix = group.name().isEmpty() ? "" : " in the group " + group.name();
+      group.size().ifPresent(size -> fields.add(size("the size" + groupSuffix, size)));
       group
           .storageClass()
           .filter(it -> group.isClassFixed())
           .map(
-              it ->
+              className ->
                   new Field(
-                      "the class" + where,
-                      CanonicalValues.storageClass(it),
+                      "the class" + groupSuffix,
+                      CanonicalValues.storageClass(className),
                       refusal(
                           Trigger.MODIFICATION, "the operator does not move data to another class"),
-                      it.place()))
+                      className.place()))
           .ifPresent(fields::add);
     }
     return fields.stream().distinct().toList();

@@ -26,9 +26,10 @@ final class StatefulSetEdits {
       return List.of();
     }
     FieldRule rule = ImmutableFields.rule(KIND, Behavior.REJECT, Trigger.ANY);
-    long templates =
+    long templateCount =
         resource.fields().stream()
             .map(Field::name)
+            // Each claim template has one field that is named like spec.volumeClaimTemplates[0].
             .filter(it -> it.endsWith("]"))
             .distinct()
             .count();
@@ -37,7 +38,7 @@ final class StatefulSetEdits {
             EditKind.ADD_VOLUME,
             resource.id(),
             new Field(
-                "spec.volumeClaimTemplates[" + templates + "]",
+                "spec.volumeClaimTemplates[" + templateCount + "]",
                 FieldValue.of("data"),
                 ImmutableFields.firstRule("claim template", Behavior.REJECT, Trigger.ADDITION),
                 resource.at())),

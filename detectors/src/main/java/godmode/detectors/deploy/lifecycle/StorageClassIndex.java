@@ -22,14 +22,14 @@ final class StorageClassIndex {
       "If the data is still needed, back it up, and set persistentVolumeReclaimPolicy: Retain on"
           + " its PersistentVolumes before you apply the change.";
 
-  private final List<Declared> objects = new ArrayList<>();
+  private final List<Declared> classesAndVolumes = new ArrayList<>();
   private final Map<Environment, View> views = new HashMap<>();
 
   StorageClassIndex(List<KubernetesObjects> units) {
     for (KubernetesObjects unit : units) {
       unit.objects().stream()
           .filter(it -> it.kind().equals("StorageClass") || it.kind().equals("PersistentVolume"))
-          .forEach(it -> objects.add(new Declared(it, unit)));
+          .forEach(it -> classesAndVolumes.add(new Declared(it, unit)));
     }
   }
 
@@ -42,16 +42,17 @@ final class StorageClassIndex {
                 Stream.of(environment, Environment.DEFAULT)
                     .distinct()
                     .flatMap(
-                        one ->
-                            objects.stream().filter(it -> it.objects().environment().equals(one)))
+                        scope ->
+                            classesAndVolumes.stream()
+                                .filter(it -> it.objects().environment().equals(scope)))
                     .map(Declared::object)
                     .toList()));
   }
 
   /** What one environment sees. */
   static final class View {
-    private final Map<String, KubernetesObject> classes = new LinkedHashMap<>();
-    private final Map<String, KubernetesObject> volumes = new HashMap<>();
+    private final Map<String, KubernetesObject> classesByName = new LinkedHashMap<>();
+    private final Map<String, KubernetesObject> volumesByName = new HashMap<>();
     private final Map<String, KubernetesObject> volumesByClaim = new HashMap<>();
     private final Map<String, KubernetesObject> volumesByClass = new HashMap<>();
     private final Optional<String> defaultName;
@@ -59,17 +60,17 @@ final class StorageClassIndex {
     private View(List<KubernetesObject> objects) {
       for (KubernetesObject object : objects) {
         ConfigNode root = object.root();
-        (object.kind().equals("StorageClass") ? classes : volumes)
+        (object.kind().equals("StorageClass") ? classesByName : volumesByName)
             .putIfAbsent(object.name(), object);
         root.text("spec.claimRef.name").ifPresent(it -> volumesByClaim.putIfAbsent(it, object));
         root.text("spec.storageClassName").ifPresent(it -> volumesByClass.putIfAbsent(it, object));
       }
-      List<String> marked =
-          classes.values().stream()
+      List<String> defaultClasses =
+          classesByName.values().stream()
               .filter(it -> Declared.mark(it, DEFAULT_MARK).equals("true"))
               .map(KubernetesObject::name)
               .toList();
-      defaultName = marked.stream().findFirst().filter(it -> marked.size() == 1);
+      defaultName = defaultClasses.stream().findFirst().filter(it -> defaultClasses.size() == 1);
     }
 
     /** The class of claims that name none; empty if the repository does not define it. */
@@ -80,8 +81,9 @@ final class StorageClassIndex {
     /** Whether the files show that a claim cannot grow. */
     boolean cannotExpand(ConfigNode claim) {
       Optional<String> name = claim.text("spec.storageClassName").or(this::defaultName);
+      // An empty class name means a static volume, which cannot be expanded.
       return name.filter(String::isEmpty).isPresent()
-          || name.map(classes::get)
+          || name.map(classesByName::get)
               .map(it -> it.root().at("allowVolumeExpansion"))
               .filter(it -> it.isEmpty() || it.get().flag().equals(Optional.of(false)))
               .isPresent();
@@ -104,8 +106,11 @@ final class StorageClassIndex {
     Fate fateOfClaim(String name, ConfigNode claim) {
       Optional<String> volumeName = claim.text("spec.volumeName").filter(it -> !it.isEmpty());
       Optional<KubernetesObject> volume =
-          volumeName.map(volumes::get).or(() -> Optional.ofNullable(volumesByClaim.get(name)));
+          volumeName
+              .map(volumesByName::get)
+              .or(() -> Optional.ofNullable(volumesByClaim.get(name)));
       if (volume.isPresent()) {
+        // A volume that is created manually has the default policy Retain, and a class has Delete.
         return ofPolicy(volume.get(), "spec.persistentVolumeReclaimPolicy", "Retain");
       }
       return volumeName.isPresent()
@@ -122,8 +127,8 @@ final class StorageClassIndex {
       Optional<KubernetesObject> volume = name.map(volumesByClass::get);
       if (volume.isPresent()) {
         return ofPolicy(volume.get(), "spec.persistentVolumeReclaimPolicy", "Retain");
-      } else if (name.filter(classes::containsKey).isPresent()) {
-        return ofPolicy(name.map(classes::get).orElseThrow(), "reclaimPolicy", "Delete");
+      } else if (name.filter(classesByName::containsKey).isPresent()) {
+        return ofPolicy(name.map(classesByName::get).orElseThrow(), "reclaimPolicy", "Delete");
       }
       // People name a class after a policy that differs from the usual one.
       if (name.filter(it -> it.isEmpty() || it.matches(".*(retain|manual|static).*")).isPresent()) {
@@ -137,9 +142,9 @@ final class StorageClassIndex {
           List.of());
     }
 
-    private static Fate ofPolicy(KubernetesObject holder, String path, String standard) {
+    private static Fate ofPolicy(KubernetesObject holder, String path, String defaultPolicy) {
       Optional<ConfigNode> written = holder.root().get(path);
-      String policy = written.map(ConfigNode::written).orElse(standard);
+      String policy = written.map(ConfigNode::written).orElse(defaultPolicy);
       Outcome outcome =
           switch (policy) {
             case "Delete", "Recycle" -> Outcome.DELETED;

@@ -16,8 +16,9 @@ final class Tables {
   private Tables() {}
 
   static ConfigNode read(String file) {
-    try (InputStream in = Objects.requireNonNull(Tables.class.getResourceAsStream(file), file)) {
-      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    try (InputStream stream =
+        Objects.requireNonNull(Tables.class.getResourceAsStream(file), file)) {
+      String text = new String(stream.readAllBytes(), StandardCharsets.UTF_8);
       return YamlReader.read(SourceLocation.startOf(file), text).roots().get(0);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

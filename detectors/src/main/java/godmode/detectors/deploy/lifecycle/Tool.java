@@ -9,33 +9,35 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the tools that apply objects do with them. In each method, {@code self} is the object that
- * configures the tool.
+ * What the tools that apply objects do with them. In each method, {@code toolObject} is the object
+ * that configures the tool, and {@code applied} is one that it applies.
  */
 enum Tool {
   /** A Flux Kustomization. */
   FLUX {
     @Override
-    Optional<String> prunes(KubernetesObject self, KubernetesObject object) {
-      return clause(isOn(self, "spec.prune") && !isSparedByFlux(object), "Flux prunes");
+    Optional<String> prunes(KubernetesObject toolObject, KubernetesObject applied) {
+      return clause(isOn(toolObject, "spec.prune") && !isSparedByFlux(applied), "Flux prunes");
     }
 
     @Override
-    boolean cascades(KubernetesObject self, KubernetesObject object) {
-      String policy = self.root().text("spec.deletionPolicy").orElse("MirrorPrune");
+    boolean cascades(KubernetesObject toolObject, KubernetesObject applied) {
+      // With the default policy, a deletion follows the setting for pruning.
+      String policy = toolObject.root().text("spec.deletionPolicy").orElse("MirrorPrune");
       boolean deletes =
-          policy.equals("MirrorPrune") ? isOn(self, "spec.prune") : !policy.equals("Orphan");
-      return deletes && !isOn(self, "spec.suspend") && !isSparedByFlux(object);
+          policy.equals("MirrorPrune") ? isOn(toolObject, "spec.prune") : !policy.equals("Orphan");
+      return deletes && !isOn(toolObject, "spec.suspend") && !isSparedByFlux(applied);
     }
 
     @Override
-    Behavior onImmutableChange(KubernetesObject self, KubernetesObject object) {
-      if (isIgnoredByFlux(object)
-          || hasFluxMark(object, "ssa", "IfNotPresent")
-          || self.root().get("spec.ignore").isPresent()) {
+    Behavior onImmutableChange(KubernetesObject toolObject, KubernetesObject applied) {
+      // Flux does not update an object, or the ignored fields of it, in these cases.
+      if (isIgnoredByFlux(applied)
+          || hasFluxMark(applied, "ssa", "IfNotPresent")
+          || toolObject.root().get("spec.ignore").isPresent()) {
         return Behavior.IN_PLACE;
       }
-      return isOn(self, "spec.force") || hasFluxMark(object, "force", "enabled")
+      return isOn(toolObject, "spec.force") || hasFluxMark(applied, "force", "enabled")
           ? Behavior.REPLACE
           : Behavior.REJECT;
     }
@@ -49,41 +51,46 @@ enum Tool {
   /** An Argo CD Application. */
   ARGO_CD {
     @Override
-    Optional<String> prunes(KubernetesObject self, KubernetesObject object) {
+    Optional<String> prunes(KubernetesObject toolObject, KubernetesObject applied) {
       boolean isAutomated =
-          isOn(self, "spec.syncPolicy.automated.prune")
-              && !self.root().text("spec.syncPolicy.automated.enabled").orElse("").equals("false");
-      return clause(isAutomated && mayPrune(self, object), "Argo CD prunes");
+          isOn(toolObject, "spec.syncPolicy.automated.prune")
+              && !toolObject
+                  .root()
+                  .text("spec.syncPolicy.automated.enabled")
+                  .orElse("")
+                  .equals("false");
+      return clause(isAutomated && mayPrune(toolObject, applied), "Argo CD prunes");
     }
 
     @Override
-    boolean mayPrune(KubernetesObject self, KubernetesObject object) {
-      return !isHook(object) && !hasOption(self, object, "Prune=false", "Prune=confirm");
+    boolean mayPrune(KubernetesObject toolObject, KubernetesObject applied) {
+      return !isHook(applied) && !hasOption(toolObject, applied, "Prune=false", "Prune=confirm");
     }
 
     @Override
-    boolean cascades(KubernetesObject self, KubernetesObject object) {
-      return Tables.texts(self.root(), "metadata.finalizers").stream()
+    boolean cascades(KubernetesObject toolObject, KubernetesObject applied) {
+      return Tables.texts(toolObject.root(), "metadata.finalizers").stream()
               .anyMatch(it -> it.startsWith("resources-finalizer.argocd.argoproj.io"))
-          && GENERATED.cascades(self, object);
+          && GENERATED.cascades(toolObject, applied);
     }
 
     @Override
-    Behavior onImmutableChange(KubernetesObject self, KubernetesObject object) {
+    Behavior onImmutableChange(KubernetesObject toolObject, KubernetesObject applied) {
       // Most applications only ignore what an autoscaler sets.
       boolean ignoresKind =
-          Tables.items(self.root(), "spec.ignoreDifferences").stream()
-              .filter(it -> Set.of("*", object.kind()).contains(it.text("kind").orElse("*")))
+          Tables.items(toolObject.root(), "spec.ignoreDifferences").stream()
+              .filter(it -> Set.of("*", applied.kind()).contains(it.text("kind").orElse("*")))
               .flatMap(
                   it ->
                       Stream.of("jsonPointers", "jqPathExpressions", "managedFieldsManagers")
                           .flatMap(key -> Tables.texts(it, key).stream()))
               .anyMatch(path -> !path.endsWith("replicas"));
-      if (isHook(object)
-          || (ignoresKind && hasOption(self, object, "RespectIgnoreDifferences=true"))) {
+      // A hook is created anew for each sync, and an ignored difference is not applied.
+      if (isHook(applied)
+          || (ignoresKind && hasOption(toolObject, applied, "RespectIgnoreDifferences=true"))) {
         return Behavior.IN_PLACE;
       }
-      return hasOption(self, object, "Force=true") ? Behavior.REPLACE : Behavior.REJECT;
+      return hasOption(toolObject, applied, "Force=true") ? Behavior.REPLACE : Behavior.REJECT;
     }
 
     @Override
@@ -95,23 +102,24 @@ enum Tool {
   /** An Application to which its ApplicationSet adds the finalizer. */
   GENERATED {
     @Override
-    Optional<String> prunes(KubernetesObject self, KubernetesObject object) {
-      return ARGO_CD.prunes(self, object);
+    Optional<String> prunes(KubernetesObject toolObject, KubernetesObject applied) {
+      return ARGO_CD.prunes(toolObject, applied);
     }
 
     @Override
-    boolean mayPrune(KubernetesObject self, KubernetesObject object) {
-      return ARGO_CD.mayPrune(self, object);
+    boolean mayPrune(KubernetesObject toolObject, KubernetesObject applied) {
+      return ARGO_CD.mayPrune(toolObject, applied);
     }
 
     @Override
-    boolean cascades(KubernetesObject self, KubernetesObject object) {
-      return !isKeptByHelm(object) && !hasOption(self, object, "Delete=false", "Delete=confirm");
+    boolean cascades(KubernetesObject toolObject, KubernetesObject applied) {
+      return !isKeptByHelm(applied)
+          && !hasOption(toolObject, applied, "Delete=false", "Delete=confirm");
     }
 
     @Override
-    Behavior onImmutableChange(KubernetesObject self, KubernetesObject object) {
-      return ARGO_CD.onImmutableChange(self, object);
+    Behavior onImmutableChange(KubernetesObject toolObject, KubernetesObject applied) {
+      return ARGO_CD.onImmutableChange(toolObject, applied);
     }
 
     @Override
@@ -122,8 +130,8 @@ enum Tool {
 
   APPLICATION_SET {
     @Override
-    Optional<String> prunes(KubernetesObject self, KubernetesObject object) {
-      String policy = self.root().text("spec.syncPolicy.applicationsSync").orElse("sync");
+    Optional<String> prunes(KubernetesObject toolObject, KubernetesObject applied) {
+      String policy = toolObject.root().text("spec.syncPolicy.applicationsSync").orElse("sync");
       return clause(Set.of("sync", "create-delete").contains(policy), "its ApplicationSet deletes");
     }
   },
@@ -131,31 +139,32 @@ enum Tool {
   /** An object for which a controller installs a chart, such as a Flux HelmRelease. */
   HELM_CONTROLLER {
     @Override
-    Optional<String> prunes(KubernetesObject self, KubernetesObject object) {
+    Optional<String> prunes(KubernetesObject toolObject, KubernetesObject applied) {
       return Optional.of("the controller uninstalls");
     }
 
     @Override
-    boolean cascades(KubernetesObject self, KubernetesObject object) {
-      return !isOn(self, "spec.suspend");
+    boolean cascades(KubernetesObject toolObject, KubernetesObject applied) {
+      return !isOn(toolObject, "spec.suspend");
     }
   },
 
   /** A Helm release. */
   HELM {
     @Override
-    Optional<String> prunes(KubernetesObject self, KubernetesObject object) {
-      return clause(cascades(self, object), "Helm deletes");
+    Optional<String> prunes(KubernetesObject toolObject, KubernetesObject applied) {
+      return clause(cascades(toolObject, applied), "Helm deletes");
     }
 
     @Override
-    boolean cascades(KubernetesObject self, KubernetesObject object) {
-      return !isKeptByHelm(object);
+    boolean cascades(KubernetesObject toolObject, KubernetesObject applied) {
+      return !isKeptByHelm(applied);
     }
 
     @Override
-    Behavior onImmutableChange(KubernetesObject self, KubernetesObject object) {
-      return Declared.mark(object, "helm.sh/hook").isEmpty() ? Behavior.REJECT : Behavior.IN_PLACE;
+    Behavior onImmutableChange(KubernetesObject toolObject, KubernetesObject applied) {
+      // A hook is created anew for each release, not updated.
+      return Declared.mark(applied, "helm.sh/hook").isEmpty() ? Behavior.REJECT : Behavior.IN_PLACE;
     }
 
     @Override
@@ -164,21 +173,27 @@ enum Tool {
     }
   };
 
-  /** If it deletes an object that it no longer applies: subject and verb of a clause about that. */
-  abstract Optional<String> prunes(KubernetesObject self, KubernetesObject object);
+  /**
+   * Says who deletes an object that is no longer applied, as the subject and verb of a clause, such
+   * as {@code Flux prunes}; empty if the object stays.
+   */
+  abstract Optional<String> prunes(KubernetesObject toolObject, KubernetesObject applied);
 
   /** Whether somebody can have it prune the object by hand. */
-  boolean mayPrune(KubernetesObject self, KubernetesObject object) {
+  boolean mayPrune(KubernetesObject toolObject, KubernetesObject applied) {
     return false;
   }
 
   /** Whether it deletes the object when it is deleted itself. */
-  boolean cascades(KubernetesObject self, KubernetesObject object) {
+  boolean cascades(KubernetesObject toolObject, KubernetesObject applied) {
     return true;
   }
 
-  /** What follows when a field changes that cannot; {@code IN_PLACE} if it is never updated. */
-  Behavior onImmutableChange(KubernetesObject self, KubernetesObject object) {
+  /**
+   * Returns what follows when an immutable field changes; {@code IN_PLACE} if the object is never
+   * updated.
+   */
+  Behavior onImmutableChange(KubernetesObject toolObject, KubernetesObject applied) {
     return Behavior.REJECT;
   }
 
@@ -187,39 +202,39 @@ enum Tool {
     return "";
   }
 
-  static boolean isOn(KubernetesObject object, String path) {
-    return object.root().get(path).flatMap(ConfigNode::flag).orElse(false);
+  static boolean isOn(KubernetesObject applied, String path) {
+    return applied.root().get(path).flatMap(ConfigNode::flag).orElse(false);
   }
 
-  private static Optional<String> clause(boolean holds, String text) {
-    return holds ? Optional.of(text) : Optional.empty();
+  private static Optional<String> clause(boolean condition, String text) {
+    return condition ? Optional.of(text) : Optional.empty();
   }
 
-  private static boolean isSparedByFlux(KubernetesObject object) {
-    return hasFluxMark(object, "prune", "disabled") || isIgnoredByFlux(object);
+  private static boolean isSparedByFlux(KubernetesObject applied) {
+    return hasFluxMark(applied, "prune", "disabled") || isIgnoredByFlux(applied);
   }
 
-  private static boolean isIgnoredByFlux(KubernetesObject object) {
-    return hasFluxMark(object, "reconcile", "disabled") || hasFluxMark(object, "ssa", "Ignore");
+  private static boolean isIgnoredByFlux(KubernetesObject applied) {
+    return hasFluxMark(applied, "reconcile", "disabled") || hasFluxMark(applied, "ssa", "Ignore");
   }
 
-  private static boolean hasFluxMark(KubernetesObject object, String key, String value) {
-    return Declared.mark(object, "kustomize.toolkit.fluxcd.io/" + key).equalsIgnoreCase(value);
+  private static boolean hasFluxMark(KubernetesObject applied, String key, String value) {
+    return Declared.mark(applied, "kustomize.toolkit.fluxcd.io/" + key).equalsIgnoreCase(value);
   }
 
-  private static boolean isKeptByHelm(KubernetesObject object) {
-    return Declared.mark(object, "helm.sh/resource-policy").equals("keep") || isHook(object);
+  private static boolean isKeptByHelm(KubernetesObject applied) {
+    return Declared.mark(applied, "helm.sh/resource-policy").equals("keep") || isHook(applied);
   }
 
-  private static boolean isHook(KubernetesObject object) {
-    return !Declared.mark(object, "helm.sh/hook").isEmpty()
-        || !Declared.mark(object, "argocd.argoproj.io/hook").isEmpty();
+  private static boolean isHook(KubernetesObject applied) {
+    return !Declared.mark(applied, "helm.sh/hook").isEmpty()
+        || !Declared.mark(applied, "argocd.argoproj.io/hook").isEmpty();
   }
 
   private static boolean hasOption(
-      KubernetesObject application, KubernetesObject object, String... options) {
+      KubernetesObject application, KubernetesObject applied, String... options) {
     return Stream.concat(
-            Stream.of(Declared.mark(object, "argocd.argoproj.io/sync-options").split(",", -1)),
+            Stream.of(Declared.mark(applied, "argocd.argoproj.io/sync-options").split(",", -1)),
             Tables.texts(application.root(), "spec.syncPolicy.syncOptions").stream())
         .map(String::strip)
         .anyMatch(List.of(options)::contains);

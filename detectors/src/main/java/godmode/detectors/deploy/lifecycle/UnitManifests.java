@@ -12,22 +12,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Leads from a unit back to its manifest, for what only Kubernetes has. */
+/** Finds the Kubernetes manifest of a deployed unit, for the details that only Kubernetes has. */
 final class UnitManifests {
-  private final Map<List<Object>, KubernetesObject> workloads = new HashMap<>();
+  private final Map<List<Object>, KubernetesObject> workloadsBySourceAndLocation = new HashMap<>();
 
   UnitManifests(ParsedRepository repository) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       objects.objects().stream()
           .filter(it -> PodSpecs.isWorkload(it.kind()))
-          .forEach(it -> workloads.putIfAbsent(List.of(objects.source(), it.at()), it));
+          .forEach(
+              it ->
+                  workloadsBySourceAndLocation.putIfAbsent(List.of(objects.source(), it.at()), it));
     }
   }
 
   /** Empty on other platforms. */
   Optional<KubernetesObject> of(DeployedUnit unit) {
     return unit.sources().stream()
-        .flatMap(it -> Stream.ofNullable(workloads.get(List.of(it, unit.at()))))
+        .flatMap(it -> Stream.ofNullable(workloadsBySourceAndLocation.get(List.of(it, unit.at()))))
         .findFirst();
   }
 
@@ -38,13 +40,13 @@ final class UnitManifests {
             workload ->
                 mounts.stream()
                     .map(
-                        it ->
+                        mount ->
                             new Mount(
-                                it.path(),
-                                source(workload, it.source()),
-                                it.kind(),
-                                it.storage(),
-                                it.at()))
+                                mount.path(),
+                                source(workload, mount.source()),
+                                mount.kind(),
+                                mount.storage(),
+                                mount.at()))
                     .toList())
         .orElse(mounts);
   }
@@ -56,6 +58,7 @@ final class UnitManifests {
         .findFirst()
         .flatMap(
             it -> it.text("persistentVolumeClaim.claimName").or(() -> it.text("hostPath.path")))
+        // Any other volume is taken for a claim template, whose first claim is TEMPLATE-NAME-0.
         .orElse(volume + "-" + workload.deployedName() + "-0");
   }
 }

@@ -20,11 +20,15 @@ import java.util.stream.Stream;
 /** The schedules of Velero, as resources or in the values of its chart. */
 final class VeleroSchedules {
   /** The default of {@code ttl}: https://velero.io/docs/main/disaster-case/ */
-  private static final String RETENTION = "30 days";
+  private static final String DEFAULT_RETENTION = "30 days";
 
   private static final String EXCLUDING_LABEL = "velero.io/exclude-from-backup";
 
-  private static final Pattern VOLUMES =
+  /**
+   * Matches the resource names that include volumes, such as {@code *}, {@code pvc} and {@code
+   * persistentvolumes}.
+   */
+  private static final Pattern VOLUME_RESOURCES =
       Pattern.compile("(?i)\\*|pvc?s?|persistentvolume(claim)?s?");
 
   private record Schedule(
@@ -67,49 +71,58 @@ final class VeleroSchedules {
     ConfigNode spec = schedule.spec();
     List<String> namespaces = Tables.texts(spec, "template.includedNamespaces");
     List<String> resources = Tables.texts(spec, "template.includedResources");
-    boolean isEverywhere = namespaces.isEmpty() || namespaces.contains("*");
+    boolean coversAllNamespaces = namespaces.isEmpty() || namespaces.contains("*");
     Optional<Boolean> isSelected = isSelected(spec, subject);
-    if ((subject.hasKnownNamespace() && !isEverywhere && !matches(namespaces, subject.namespace()))
+    // The schedule does not cover a subject that its namespaces, resources or selectors rule out.
+    if ((subject.hasKnownNamespace()
+            && !coversAllNamespaces
+            && !matches(namespaces, subject.namespace()))
         || matches(Tables.texts(spec, "template.excludedNamespaces"), subject.namespace())
-        || (!resources.isEmpty() && resources.stream().noneMatch(VOLUMES.asMatchPredicate()))
+        || (!resources.isEmpty()
+            && resources.stream().noneMatch(VOLUME_RESOURCES.asMatchPredicate()))
         || !isSelected.orElse(true)) {
       return Optional.empty();
     }
-    String by = "the Velero schedule " + schedule.name();
+    String scheduleLabel = "the Velero schedule " + schedule.name();
     Optional<ConfigNode> paused =
         BackupTable.at(spec, "paused")
             .or(() -> BackupTable.at(spec, "disabled"))
             .filter(it -> it.flag().isPresent());
     if (paused.isPresent()) {
-      return Optional.of(Backup.of(Mode.UNUSED, by, by + " is paused", paused.get().place()));
+      return Optional.of(
+          Backup.of(
+              Mode.UNUSED, scheduleLabel, scheduleLabel + " is paused", paused.get().place()));
     }
     // The label keeps an object out of the backup, but Velero may still copy the files of its
     // volume.
-    Optional<SourceLocation> excluded = exclusion(subject);
-    if (excluded.isPresent()) {
+    Optional<SourceLocation> exclusionLabel = exclusion(subject);
+    if (exclusionLabel.isPresent()) {
       return Optional.of(
           Backup.of(
               Mode.UNKNOWN,
-              by,
-              by + " may skip it because of the label " + EXCLUDING_LABEL,
-              excluded.get()));
+              scheduleLabel,
+              scheduleLabel + " may skip it because of the label " + EXCLUDING_LABEL,
+              exclusionLabel.get()));
     }
     // Without snapshots, the server's default or an annotation of the pod can still copy the files.
     boolean copiesVolumes =
         spec.get("template.snapshotVolumes").flatMap(ConfigNode::flag).orElse(true)
             || BackupTable.at(spec, "template.defaultVolumesToFsBackup").isPresent();
-    if (!copiesVolumes || isSelected.isEmpty() || !(isEverywhere || subject.hasKnownNamespace())) {
-      return Optional.of(Backup.of(Mode.UNKNOWN, by, by + " may back it up", schedule.at()));
+    if (!copiesVolumes
+        || isSelected.isEmpty()
+        || !(coversAllNamespaces || subject.hasKnownNamespace())) {
+      return Optional.of(
+          Backup.of(Mode.UNKNOWN, scheduleLabel, scheduleLabel + " may back it up", schedule.at()));
     }
     return Optional.of(
         new Backup(
             Mode.PERIODIC,
-            by,
+            scheduleLabel,
             spec.text("schedule").orElse(""),
-            spec.text("template.ttl").orElse(RETENTION),
+            spec.text("template.ttl").orElse(DEFAULT_RETENTION),
             "Velero's storage",
             Separation.SEPARATE,
-            by + " backs it up",
+            scheduleLabel + " backs it up",
             schedule.at()));
   }
 
@@ -117,21 +130,21 @@ final class VeleroSchedules {
    * Where the label is set: on all its claims, in one of its templates, or in its chart's values.
    */
   private static Optional<SourceLocation> exclusion(BackupSubject subject) {
-    List<Optional<SourceLocation>> ofClaims =
+    List<Optional<SourceLocation>> labelsOfClaims =
         subject.claims().stream()
             .map(
                 name ->
                     subject.objects().objects().stream()
                         .filter(
-                            it ->
-                                it.kind().equals(Claims.KIND)
-                                    && it.name().equals(name)
-                                    && subject.mayBeIn(it.namespace()))
+                            object ->
+                                object.kind().equals(Claims.KIND)
+                                    && object.name().equals(name)
+                                    && subject.mayBeIn(object.namespace()))
                         .flatMap(it -> excludingLabels(it.root()))
                         .findFirst())
             .toList();
-    if (!ofClaims.isEmpty() && ofClaims.stream().allMatch(Optional::isPresent)) {
-      return ofClaims.get(0);
+    if (!labelsOfClaims.isEmpty() && labelsOfClaims.stream().allMatch(Optional::isPresent)) {
+      return labelsOfClaims.get(0);
     }
     return Stream.concat(
             subject.object().flatMap(it -> it.root().at("spec")).stream(),
@@ -177,9 +190,10 @@ final class VeleroSchedules {
     return patterns.stream()
         .map(it -> it.split("\\*", 2))
         .anyMatch(
-            ends ->
-                ends.length == 1
-                    ? ends[0].equals(namespace)
-                    : namespace.startsWith(ends[0]) && namespace.endsWith(ends[1]));
+            prefixAndSuffix ->
+                prefixAndSuffix.length == 1
+                    ? prefixAndSuffix[0].equals(namespace)
+                    : namespace.startsWith(prefixAndSuffix[0])
+                        && namespace.endsWith(prefixAndSuffix[1]));
   }
 }
