@@ -23,56 +23,68 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The resources of a workload that keeps running: itself, and what it writes its data to. */
+/**
+ * Describes a long-running Kubernetes workload as resources: the workload itself, and the claims
+ * and folders that it writes its data to. Comparing them between two revisions shows what a change
+ * does to the data.
+ */
 final class WorkloadResources {
-  private static final List<String> MOVE_FOLDER =
+  private static final List<String> MOVE_FOLDER_STEPS =
       List.of("Keep the former path, or stop the pods and move the files to the new one first.");
 
   private final Declared workload;
   private final KubernetesObject object;
   private final Pods pods;
   private final Claims claims;
-  private final HiddenInputs hidden;
+
+  /**
+   * Collects the inputs that the repository does not show, and whose changes are therefore unknown.
+   */
+  private final HiddenInputs hiddenInputs;
 
   WorkloadResources(Declared workload, Pods pods, Claims claims) {
     this.workload = workload;
     this.object = workload.object();
     this.pods = pods;
     this.claims = claims;
-    this.hidden = claims.hiddenInputs(workload.objects());
+    this.hiddenInputs = claims.hiddenInputs(workload.objects());
   }
 
   List<Resource> resources() {
-    hidden.name(object.deployedName());
+    hiddenInputs.name(object.deployedName());
     Behavior behavior = claims.onImmutableChange(workload);
-    List<Field> own = immutableFields(behavior == Behavior.REJECT ? behavior : Behavior.IN_PLACE);
-    Map<String, Resource> byVolume = new LinkedHashMap<>();
+    List<Field> workloadFields =
+        immutableFields(behavior == Behavior.REJECT ? behavior : Behavior.IN_PLACE);
+    Map<String, Resource> storageByVolume = new LinkedHashMap<>();
     for (DataMount mount : pods.mounts()) {
       String volume = mount.written().text("name").orElse("");
-      if (!byVolume.containsKey(volume)) {
-        storage(mount).ifPresent(it -> byVolume.put(volume, it.mountedAt(mount.path())));
+      if (!storageByVolume.containsKey(volume)) {
+        storage(mount).ifPresent(it -> storageByVolume.put(volume, it.mountedAt(mount.path())));
       }
-      Optional.ofNullable(byVolume.get(volume))
+      Optional.ofNullable(storageByVolume.get(volume))
           .flatMap(it -> subPath(mount, it))
-          .ifPresent(own::add);
+          .ifPresent(workloadFields::add);
     }
-    List<Resource> resources = new ArrayList<>(byVolume.values());
+    List<Resource> resources = new ArrayList<>(storageByVolume.values());
     // Recreating a workload is a restart, unless its claims go with it.
     if (object.kind().equals("StatefulSet") && !resources.isEmpty()) {
-      boolean isLost = behavior == Behavior.REPLACE && deletesClaims("whenDeleted");
-      List<Field> fields = immutableFields(isLost ? behavior : Behavior.IN_PLACE);
+      boolean isDataLost = behavior == Behavior.REPLACE && deletesClaims("whenDeleted");
+      List<Field> fields = immutableFields(isDataLost ? behavior : Behavior.IN_PLACE);
       if (resources.get(0).fields().isEmpty()) {
         resources.set(0, resources.get(0).with(fields));
       }
     }
     if (deletesClaims("whenScaled") && !resources.isEmpty()) {
-      scaledToZero(resources.get(0)).ifPresent(own::add);
+      scaledToZero(resources.get(0)).ifPresent(workloadFields::add);
     }
-    resources.add(0, hidden.addTo(workload.resource().with(own)));
+    resources.add(0, hiddenInputs.addTo(workload.resource().with(workloadFields)));
     return resources;
   }
 
-  /** They are stated whatever the applier does, so that another applier changes none of them. */
+  /**
+   * Returns the fields that Kubernetes cannot change in place. They are stated for every deployment
+   * tool, so that switching the tool does not look like a change of them.
+   */
   private List<Field> immutableFields(Behavior behavior) {
     return new ArrayList<>(
         ImmutableFields.of(withDeployedService(), behavior, claims.classes(workload.objects())));
@@ -80,19 +92,22 @@ final class WorkloadResources {
 
   /** Kustomize renames the reference together with the Service. */
   private KubernetesObject withDeployedService() {
-    Optional<ConfigNode> written = object.root().get("spec.serviceName");
-    if (written.isEmpty() || object.name().equals(object.deployedName())) {
+    Optional<ConfigNode> serviceName = object.root().get("spec.serviceName");
+    if (serviceName.isEmpty() || object.name().equals(object.deployedName())) {
       return object;
     }
-    ConfigNode name =
+    ConfigNode deployedServiceName =
         workload.objects().objects().stream()
-            .filter(it -> it.kind().equals("Service") && it.name().equals(written.get().written()))
-            .map(it -> written.get().withText(it.deployedName()))
+            .filter(
+                it -> it.kind().equals("Service") && it.name().equals(serviceName.get().written()))
+            .map(it -> serviceName.get().withText(it.deployedName()))
             .findFirst()
-            .orElse(written.get());
+            .orElse(serviceName.get());
     ConfigNode root =
         ConfigTreeCopier.change(
-            object.root(), "spec", it -> ConfigTreeCopier.with(it, "serviceName", name));
+            object.root(),
+            "spec",
+            it -> ConfigTreeCopier.with(it, "serviceName", deployedServiceName));
     return new KubernetesObject(
         object.apiVersion(),
         object.kind(),
@@ -103,15 +118,19 @@ final class WorkloadResources {
         root);
   }
 
-  private boolean deletesClaims(String when) {
+  private boolean deletesClaims(String policyKey) {
     return object
             .root()
-            .text("spec.persistentVolumeClaimRetentionPolicy." + when)
+            .text("spec.persistentVolumeClaimRetentionPolicy." + policyKey)
             .orElse("")
             .equals("Delete")
         && pods.mounts().stream().anyMatch(mount -> mount.template().isPresent());
   }
 
+  /**
+   * Returns {@code spec.replicas} as a field whose change to 0 deletes the data, if the storage
+   * class deletes released volumes.
+   */
   private Optional<Field> scaledToZero(Resource storage) {
     FieldRule rule =
         new FieldRule(
@@ -128,31 +147,33 @@ final class WorkloadResources {
         .get("spec.replicas")
         .filter(it -> it.number().isPresent())
         .filter(
-            it ->
+            replicas ->
                 claims
                         .classes(workload.objects())
                         .fateOfClaim(storage.id().name(), template.orElseThrow())
                         .outcome()
                     == Outcome.DELETED)
         .map(
-            it ->
+            replicas ->
                 new Field(
                     "spec.replicas",
-                    FieldValue.of(it.written(), String.valueOf(it.written().equals("0"))),
+                    FieldValue.of(
+                        replicas.written(), String.valueOf(replicas.written().equals("0"))),
                     rule,
-                    it.place()));
+                    replicas.place()));
   }
 
   private Optional<Resource> storage(DataMount mount) {
     if (mount.template().isPresent()) {
       ConfigNode template = mount.template().get();
       String name = template.text("metadata.name").orElse("");
-      String first = object.root().text("spec.ordinals.start").orElse("0");
+      String firstOrdinal = object.root().text("spec.ordinals.start").orElse("0");
       SourceLocation at = template.get("metadata.name").orElse(template).place();
       return Optional.of(
           claims.ofTemplate(
               workload,
-              hidden.name(name + "-" + object.deployedName() + "-" + first),
+              // Kubernetes names the claim of each pod template-workload-ordinal.
+              hiddenInputs.name(name + "-" + object.deployedName() + "-" + firstOrdinal),
               template,
               deletesClaims("whenDeleted"),
               at));
@@ -160,14 +181,14 @@ final class WorkloadResources {
     ConfigNode volume = mount.volume().orElse(mount.written());
     if (volume.entries().stream().anyMatch(it -> it.value().isUnresolved())
         || (mount.volume().isEmpty() && CanonicalValues.isUnknown(object.root()))) {
-      hidden.add("volume at " + mount.path());
+      hiddenInputs.add("volume at " + mount.path());
     }
     return volume
         .get("persistentVolumeClaim.claimName")
         .map(
             name ->
                 claims.used(
-                    workload.objects(), object.namespace(), hidden.text(name), name.place()))
+                    workload.objects(), object.namespace(), hiddenInputs.text(name), name.place()))
         .or(
             () ->
                 volume
@@ -190,24 +211,29 @@ final class WorkloadResources {
    * A folder outside the cluster's control. An application's may be a device or a shared library of
    * files, so only those of stores count. The node makes a missing folder; an export must exist.
    */
-  private Optional<Resource> folder(String type, String server, ConfigNode written, String where) {
-    String path = hidden.text(written).replaceFirst("(?<=.)/+$", "");
+  private Optional<Resource> folder(
+      String type, String server, ConfigNode pathNode, String locationText) {
+    // Trailing slashes are removed, except that of the root.
+    String path = hiddenInputs.text(pathNode).replaceFirst("(?<=.)/+$", "");
     Presence presence = server.isEmpty() ? Presence.DECLARED : Presence.REFERENCED;
     return Optional.of(
             Resource.of(
                     new ResourceId(type, server, path),
-                    "the folder " + path + where,
+                    "the folder " + path + locationText,
                     presence,
-                    written.place())
-                .holdingData(Deletion.of(Claims.KEPT), MOVE_FOLDER))
+                    pathNode.place())
+                .holdingData(Deletion.of(Claims.KEPT), MOVE_FOLDER_STEPS))
         .filter(it -> pods.isStore());
   }
 
-  /** The data directory of a store depends on its settings as well, and is judged with those. */
+  /**
+   * Returns the {@code subPath} of a mount as a field whose change hides the existing files. The
+   * data directory of a store depends on its settings as well, and is judged with those.
+   */
   private Optional<Field> subPath(DataMount mount, Resource storage) {
-    Optional<ConfigNode> written =
+    Optional<ConfigNode> subPath =
         mount.written().at("subPath").or(() -> mount.written().at("subPathExpr"));
-    String folder = written.map(hidden::text).orElse("").replaceFirst("/+$", "");
+    String folder = subPath.map(hiddenInputs::text).orElse("").replaceFirst("/+$", "");
     boolean isFile = RepositoryPath.name(mount.path()).matches(".+\\.\\w+");
     if (pods.isStore() || isFile) {
       return Optional.empty();
@@ -221,7 +247,7 @@ final class WorkloadResources {
                 Trigger.MODIFICATION,
                 false,
                 "its files stay in the former folder",
-                MOVE_FOLDER),
-            written.orElse(mount.written()).place()));
+                MOVE_FOLDER_STEPS),
+            subPath.orElse(mount.written()).place()));
   }
 }

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /** Collects the options, variables and configuration file of a program that a command starts. */
 final class CommandSettings {
   /** A setting is looked for in so many lines from the start of its command. */
-  private static final int LINES_MAX = 60;
+  private static final int MAX_COMMAND_LINES = 60;
 
   private final StartCommand command;
   private final LimitedProgram program;
@@ -35,8 +35,9 @@ final class CommandSettings {
   }
 
   /**
-   * Options keep their dashes, so that the catalog can tell them from the keys of a file. Empty if
-   * the program is started by code, and the repository does not show that.
+   * Returns the program's settings; empty if code starts the program and the repository does not
+   * show that call. Options keep their dashes, so that the catalog can tell them from the keys of a
+   * file.
    */
   Optional<Section> section() {
     CodeSettings code = CodeSettings.of(program, image.files(), command.variables());
@@ -47,37 +48,43 @@ final class CommandSettings {
         .filter(it -> program.hints("command.options-variable").contains(it.key()))
         .limit(1)
         .forEach(it -> settings.addAll(options(ShellWords.ofCommand(it.value()), it.at())));
-    List<RawSetting> ofFile = file(settings);
+    List<RawSetting> fileSettings = fileSettings(settings);
     settings.addAll(command.variables());
-    settings.addAll(ofFile);
+    settings.addAll(fileSettings);
     settings.addAll(code.settings());
     return start.map(
         at -> Section.of(settings, program.hint("command.package").flatMap(image::versionOf), at));
   }
 
-  /** The last one first. */
+  /**
+   * Parses the options of a command. The last one comes first, because it overrides earlier ones.
+   */
   private List<RawSetting> options(List<String> words, SourceLocation at) {
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> options = new ArrayList<>();
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
-      String next =
+      String nextValue =
           i + 1 < words.size() && !words.get(i + 1).startsWith("-") ? words.get(i + 1) : "";
+      // A short option can have its number attached, as in -w4.
       if (word.matches("-[a-zA-Z]\\d+")) {
-        found.add(0, option(word.substring(0, 2), word.substring(2), at));
+        options.add(0, option(word.substring(0, 2), word.substring(2), at));
       } else if (word.startsWith("-")) {
-        String[] sides = word.split("=", 2);
-        found.add(0, option(sides[0], sides.length == 2 ? sides[1] : next, at));
-        i += sides.length == 1 && !next.isEmpty() ? 1 : 0;
+        String[] nameAndValue = word.split("=", 2);
+        options.add(
+            0, option(nameAndValue[0], nameAndValue.length == 2 ? nameAndValue[1] : nextValue, at));
+        i += nameAndValue.length == 1 && !nextValue.isEmpty() ? 1 : 0;
       } else if (word.matches("\\$[{(]?\\w*(ARGS|OPTS|OPTIONS|FLAGS)\\b.*")) {
-        RawSetting more = Assignments.evaluated(new RawSetting("", word, at), command.variables());
-        found.addAll(
+        // A variable such as $GUNICORN_ARGS holds further options.
+        RawSetting expandedVariable =
+            Assignments.evaluated(new RawSetting("", word, at), command.variables());
+        options.addAll(
             0,
-            more.isExpression()
+            expandedVariable.isExpression()
                 ? List.of(RawSetting.unread("its options are in a variable", at))
-                : options(ShellWords.ofCommand(more.value()), more.at()));
+                : options(ShellWords.ofCommand(expandedVariable.value()), expandedVariable.at()));
       }
     }
-    return found;
+    return options;
   }
 
   private RawSetting option(String name, String value, SourceLocation start) {
@@ -86,35 +93,39 @@ final class CommandSettings {
             .filter(it -> name.replaceFirst("^-+", "").equals(it.key()) && it.value().equals(value))
             .map(RawSetting::at)
             .findFirst()
-            .orElseGet(() -> line(name, start));
+            .orElseGet(() -> lineOfOption(name, start));
     return Assignments.evaluated(new RawSetting(name, value, at), command.variables());
   }
 
   /** The line of a command that has an option. */
-  private SourceLocation line(String option, SourceLocation start) {
-    Pattern word = Pattern.compile("(?<![\\w-])" + Pattern.quote(option) + "(?![a-zA-Z-])");
+  private SourceLocation lineOfOption(String option, SourceLocation start) {
+    Pattern wholeOption = Pattern.compile("(?<![\\w-])" + Pattern.quote(option) + "(?![a-zA-Z-])");
     List<String> lines =
         image.repository().snapshot().file(start.file()).flatMap(SourceFile::text).stream()
             .flatMap(String::lines)
             .skip(Math.max(0, start.line() - 1))
-            .limit(LINES_MAX)
+            .limit(MAX_COMMAND_LINES)
             .toList();
     return IntStream.range(0, lines.size())
-        .filter(i -> word.matcher(lines.get(i)).find())
+        .filter(i -> wholeOption.matcher(lines.get(i)).find())
         .mapToObj(i -> i == 0 ? start : new SourceLocation(start.file(), start.line() + i, 1))
         .findFirst()
         .orElse(start);
   }
 
-  private List<RawSetting> file(List<RawSetting> options) {
-    Optional<String> named =
+  private List<RawSetting> fileSettings(List<RawSetting> options) {
+    Optional<String> namedFile =
         options.stream()
             .filter(it -> program.hints("command.file-options").contains(it.key()))
+            // Gunicorn also takes a module, so "python:app.config" means app/config.py.
             .map(
-                it ->
-                    it.value().replaceFirst("^python:(.*)", "$1").equals(it.value())
-                        ? it.value()
-                        : it.value().substring(it.value().indexOf(':') + 1).replace('.', '/')
+                option ->
+                    option.value().replaceFirst("^python:(.*)", "$1").equals(option.value())
+                        ? option.value()
+                        : option
+                                .value()
+                                .substring(option.value().indexOf(':') + 1)
+                                .replace('.', '/')
                             + ".py")
             .findFirst()
             .or(
@@ -125,7 +136,7 @@ final class CommandSettings {
                                 program.hints("command.file-endings").stream()
                                     .anyMatch(word::endsWith))
                         .findFirst());
-    List<String> paths = named.map(List::of).orElse(program.hints("command.files"));
+    List<String> paths = namedFile.map(List::of).orElse(program.hints("command.files"));
     Optional<ProvidedFile> file =
         paths.stream().flatMap(path -> provided(path).stream()).findFirst();
     if (file.isPresent()) {
@@ -133,7 +144,7 @@ final class CommandSettings {
           file.get().name(), file.get().text().get(), file.get().at(), command.variables());
     }
     // An image from elsewhere may hold a file that the program reads without being told to.
-    return named.isPresent() || (!paths.isEmpty() && !image.isInRepository())
+    return namedFile.isPresent() || (!paths.isEmpty() && !image.isInRepository())
         ? List.of(
             RawSetting.unread("its configuration file is not in the repository", command.at()))
         : List.of();
@@ -142,10 +153,10 @@ final class CommandSettings {
   /** A ConfigMap or a mount hides the file of the image. */
   private Optional<ProvidedFile> provided(String path) {
     Optional<ProvidedFile> ofImage = image.file(path).map(ProvidedFile::of);
-    List<ProvidedFile> given =
+    List<ProvidedFile> mountedFiles =
         unit.files().get().stream()
             .filter(it -> it.name().equals(RepositoryPath.name(path)))
             .toList();
-    return given.size() == 1 ? Optional.of(given.get(0)) : ofImage;
+    return mountedFiles.size() == 1 ? Optional.of(mountedFiles.get(0)) : ofImage;
   }
 }

@@ -28,7 +28,10 @@ final class CompiledServers {
     return LimitCatalog.shownBy(LimitCatalog.Sign.BUILD_FILE, buildFile.name());
   }
 
-  /** None for a container that runs a known product or another server. */
+  /**
+   * Returns the limits of the servers compiled into a container; none if it runs a known product or
+   * another server.
+   */
   List<Limit> limits(DeployedUnit unit, UnitImage image) {
     List<Limit> limits = new ArrayList<>();
     for (SourceFile buildFile : buildFiles) {
@@ -47,7 +50,10 @@ final class CompiledServers {
     return limits;
   }
 
-  /** Whether it lies beside the container's Dockerfile or module, or names its image. */
+  /**
+   * Whether a build file builds the container: it lies beside its Dockerfile or module, or its
+   * project has the name of the image.
+   */
   private static boolean builds(
       SourceFile buildFile, LimitedProgram program, DeployedUnit unit, UnitImage image) {
     if (image.isInRepository()) {
@@ -59,12 +65,13 @@ final class CompiledServers {
           .filter(buildFile.folder()::equals)
           .isPresent();
     }
-    String name = RepositoryPath.name(unit.image().repository()).replace('-', '_');
+    // Project names have underscores where image names have dashes.
+    String imageName = RepositoryPath.name(unit.image().repository()).replace('-', '_');
     return program
         .hint("code.project")
         .flatMap(
             it -> Pattern.compile(it).matcher(buildFile.text().orElse("")).results().findFirst())
-        .filter(it -> it.group(1).equals(name))
+        .filter(it -> it.group(1).equals(imageName))
         .isPresent();
   }
 }

@@ -39,7 +39,7 @@ public final class ContainerLimitsDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    CompiledServers compiled = new CompiledServers(repository);
+    CompiledServers compiledServers = new CompiledServers(repository);
     for (UnitGroup group : UnitGroups.of(repository, catalog)) {
       for (DeployedUnit unit : group.servers()) {
         Set<Limit> limits = new LinkedHashSet<>();
@@ -47,12 +47,14 @@ public final class ContainerLimitsDetector implements Detector {
           boolean isSidecar =
               unit.sidecars().stream()
                   .anyMatch(
-                      it -> it.at().equals(container.at()) && it.image().equals(container.image()));
+                      sidecar ->
+                          sidecar.at().equals(container.at())
+                              && sidecar.image().equals(container.image()));
           UnitImage image = UnitImage.of(container, isSidecar, repository, catalog);
           limits.addAll(ofTechnology(container, image, group, catalog));
           if (!container.product().isStateful()) {
             limits.addAll(ofCommand(container, image));
-            limits.addAll(compiled.limits(container, image));
+            limits.addAll(compiledServers.limits(container, image));
             limits.addAll(DrainVariables.of(container));
           }
         }
@@ -89,19 +91,22 @@ public final class ContainerLimitsDetector implements Detector {
     // Findings about this limit are older than this detector, and rest on the fact max-connections.
     if (ConnectionLimits.of(technology, unit.settings(), unit.at()).isPresent()) {
       limits.removeIf(
-          it ->
-              it.kind() == Limit.Kind.CONNECTIONS
-                  || (it.kind() == Limit.Kind.RESERVED_CONNECTIONS && !it.value().isWritten()));
+          limit ->
+              limit.kind() == Limit.Kind.CONNECTIONS
+                  || (limit.kind() == Limit.Kind.RESERVED_CONNECTIONS
+                      && !limit.value().isWritten()));
     }
     return limits;
   }
 
   private static List<LimitedProgram> programs(String technology, String image) {
-    Stream<LimitedProgram> ofTag =
+    // The words of the tag name variants, such as "fpm" in php:8.3-fpm.
+    Stream<LimitedProgram> variantPrograms =
         Stream.of(image.replaceFirst("@.*", "").replaceFirst("^(.*/)?[^:]*:?", "").split("-", -1))
             .flatMap(word -> LimitCatalog.shownBy(LimitCatalog.Sign.IMAGE_VARIANT, word).stream());
     return Stream.concat(
-            LimitCatalog.shownBy(LimitCatalog.Sign.TECHNOLOGY, technology).stream(), ofTag)
+            LimitCatalog.shownBy(LimitCatalog.Sign.TECHNOLOGY, technology).stream(),
+            variantPrograms)
         .distinct()
         .toList();
   }
@@ -121,16 +126,17 @@ public final class ContainerLimitsDetector implements Detector {
   /** An image that generates its configuration does not keep the defaults of its program. */
   private static List<RawSetting> settings(
       LimitedProgram program, DeployedUnit unit, UnitImage image) {
-    Stream<RawSetting> copied =
+    Stream<RawSetting> copiedSettings =
         program.hints("copied-to").stream()
             .flatMap(folder -> image.copiedTo(folder).stream())
             .map(ProvidedFile::of)
             .flatMap(it -> RawSettingParser.ofFile(it.name(), it.text().get(), it.at()).stream());
-    Stream<RawSetting> edited =
+    Stream<RawSetting> editMarkers =
         program.hints("edited-if").stream()
             .filter(image::mentions)
             .map(unused -> RawSetting.unread("its Dockerfile edits its settings", unit.at()));
-    return Stream.of(RawSettingParser.withEmbedded(unit.settings()).stream(), copied, edited)
+    return Stream.of(
+            RawSettingParser.withEmbedded(unit.settings()).stream(), copiedSettings, editMarkers)
         .flatMap(settings -> settings)
         .map(it -> it.isUnseen() ? RawSetting.unread(it.value(), it.at()) : it)
         .toList();

@@ -65,7 +65,7 @@ public final class ProxyEntryDetector implements Detector {
 
   private void report(
       DeployedUnit proxy, List<Section> routes, UnitGroup group, EvidenceSink sink) {
-    Set<Wiring> reported = new HashSet<>();
+    Set<Wiring> reportedEntries = new HashSet<>();
     for (Section route : routes) {
       Wiring entry =
           new Wiring.Entry(
@@ -74,9 +74,10 @@ public final class ProxyEntryDetector implements Detector {
               route.target(),
               List.of(proxy.name()),
               gatekeepers(route, routes));
+      // An internal location of nginx cannot be requested from outside.
       if (setting(route, "internal").isEmpty()
           && group.named(route.target()).filter(ProxyEntryDetector::isApplication).isPresent()
-          && reported.add(entry)) {
+          && reportedEntries.add(entry)) {
         for (Evidence.Source source : proxy.sources()) {
           sink.of(id(), source).stated(new Claim.WiringSeen(entry), route.at());
         }
@@ -89,9 +90,9 @@ public final class ProxyEntryDetector implements Detector {
   }
 
   /** The targets of the location that {@code auth_request} names. */
-  private static List<String> gatekeepers(Section route, List<Section> all) {
+  private static List<String> gatekeepers(Section route, List<Section> allRoutes) {
     return setting(route, "auth_request").stream()
-        .flatMap(path -> all.stream().filter(it -> it.route().equals(path)))
+        .flatMap(path -> allRoutes.stream().filter(it -> it.route().equals(path)))
         .map(Section::target)
         .filter(it -> !it.equals(route.target()))
         .distinct()

@@ -23,11 +23,25 @@ import java.util.stream.Stream;
 
 /** Reads the routes in the configuration files of a proxy, and resolves their targets. */
 final class ProxySections {
+
+  /**
+   * Matches a file that may hold nginx configuration, including one without extension such as
+   * {@code default}.
+   */
   private static final Pattern NGINX_FILE =
       Pattern.compile("[^.]+|.*\\.(conf|template|tmpl|tpl|inc|nginx)");
+
+  /** Matches an address such as {@code http://api:8080/v1}; group 1 is the host. */
   private static final Pattern HOST = Pattern.compile("(?:[a-z0-9]+://)?([^/:]*).*");
+
+  /**
+   * Finds {@code ${NAME}} (group 1) or {@code $NAME} (group 2). Lower-case names without braces are
+   * the proxy's own variables.
+   */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}|\\$([A-Z][A-Z\\d_]*)");
-  private static final Set<String> LOCAL = Set.of("localhost", "127.0.0.1", "0.0.0.0", "unix");
+
+  private static final Set<String> LOCAL_HOSTS =
+      Set.of("localhost", "127.0.0.1", "0.0.0.0", "unix");
 
   private ProxySections() {}
 
@@ -44,9 +58,10 @@ final class ProxySections {
       Optional<String> version) {
     List<Section> sections = new ArrayList<>();
     for (ProxyRoute route : routes(format, files(format, unit, image))) {
-      List<RawSetting> settings = route.settings().stream().map(it -> filled(it, unit)).toList();
+      List<RawSetting> settings =
+          route.settings().stream().map(it -> withVariables(it, unit)).toList();
       route.addresses().stream()
-          .map(address -> filled(new RawSetting("", address, route.at()), unit).value())
+          .map(address -> withVariables(new RawSetting("", address, route.at()), unit).value())
           .flatMap(
               address -> target(HOST.matcher(address).replaceFirst("$1"), unit, group).stream())
           .distinct()
@@ -59,6 +74,7 @@ final class ProxySections {
   /** Of a build context, only what the Dockerfile copies counts: other files are alternatives. */
   private static List<ProvidedFile> files(String format, DeployedUnit unit, UnitImage image) {
     List<ProvidedFile> copied = image.copiedTo(format).stream().map(ProvidedFile::of).toList();
+    // A mount in the proxy's configuration folder can add to the copied files or replace them.
     return copied.isEmpty()
             || unit.mounts().stream().anyMatch(it -> it.path().contains("etc/" + format))
         ? Stream.concat(unit.files().get().stream(), copied.stream()).toList()
@@ -68,15 +84,16 @@ final class ProxySections {
   private static List<ProxyRoute> routes(String format, List<ProvidedFile> files) {
     return switch (format) {
       case "nginx" -> {
-        Map<String, List<NginxDirective>> parsed = new LinkedHashMap<>();
+        Map<String, List<NginxDirective>> directivesByFile = new LinkedHashMap<>();
         files.stream()
             .filter(
-                it -> NGINX_FILE.matcher(it.name()).matches() && !it.name().equals("Dockerfile"))
+                file ->
+                    NGINX_FILE.matcher(file.name()).matches() && !file.name().equals("Dockerfile"))
             .forEach(
-                it ->
-                    parsed.computeIfAbsent(
-                        it.name(), unused -> NginxDirective.read(it.text().get(), it.at())));
-        yield NginxRoutes.in(parsed);
+                file ->
+                    directivesByFile.computeIfAbsent(
+                        file.name(), unused -> NginxDirective.read(file.text().get(), file.at())));
+        yield NginxRoutes.in(directivesByFile);
       }
       case "haproxy" ->
           files.stream()
@@ -86,9 +103,9 @@ final class ProxySections {
       case "envoy" ->
           files.stream()
               .filter(
-                  it ->
-                      it.name().matches(".*\\.(ya?ml|json)")
-                          && it.text().get().contains("static_resources"))
+                  file ->
+                      file.name().matches(".*\\.(ya?ml|json)")
+                          && file.text().get().contains("static_resources"))
               .flatMap(it -> EnvoyRoutes.in(it.text().get(), it.at()).stream())
               .toList();
       default -> throw new IllegalArgumentException("no reader of routes for " + format);
@@ -96,7 +113,7 @@ final class ProxySections {
   }
 
   /** Images fill the variables of the container into templates when they start. */
-  private static RawSetting filled(RawSetting setting, DeployedUnit unit) {
+  private static RawSetting withVariables(RawSetting setting, DeployedUnit unit) {
     if (!setting.value().contains("$")) {
       return setting;
     }
@@ -107,17 +124,22 @@ final class ProxySections {
         VARIABLE
             .matcher(setting.value())
             .replaceAll(
-                it ->
+                variable ->
                     Matcher.quoteReplacement(
                         unit.variables()
                             .values()
-                            .getOrDefault(it.group(it.group(1) == null ? 2 : 1), it.group())));
+                            .getOrDefault(
+                                variable.group(variable.group(1) == null ? 2 : 1),
+                                variable.group())));
     return new RawSetting(setting.key(), value, setting.at());
   }
 
-  /** An empty text for another program of the same unit; no value for a host that is unknown. */
+  /**
+   * Returns the unit that a host leads to: an empty text for another program of the same unit, and
+   * no value for a host that is unknown.
+   */
   private static Optional<String> target(String host, DeployedUnit unit, UnitGroup group) {
-    if (LOCAL.contains(host)) {
+    if (LOCAL_HOSTS.contains(host)) {
       return Optional.of("")
           .filter(unused -> !unit.image().isBuilt() || unit.technology().isEmpty());
     }

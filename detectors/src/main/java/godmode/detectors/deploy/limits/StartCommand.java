@@ -36,14 +36,22 @@ record StartCommand(
     List<RawSetting> variables,
     SourceLocation at,
     Optional<SupervisedProgram> supervisor) {
-  private static final int DEPTH_MAX = 3;
-  private static final int SCRIPT_LENGTH_MAX = 20_000;
+
+  /** Limits how deep scripts that call scripts are followed, because they may form a cycle. */
+  private static final int MAX_DEPTH = 3;
+
+  private static final int MAX_SCRIPT_LENGTH = 20_000;
+
+  /** Matches what separates the commands in a line of a shell script. */
   private static final Pattern SEPARATOR = Pattern.compile("&&|\\|\\||[;|]|\\s&(\\s|$)");
+
+  /** Matches a word that may be a script, such as {@code start.sh} or {@code bin/start}. */
   private static final Pattern SCRIPT = Pattern.compile(".*\\.(sh|bash)|(.*/)[\\w-]+");
+
   private static final Pattern ASSIGNMENT = Pattern.compile("(?s)[A-Z_][A-Z\\d_]*=.*");
 
   /** Commands that mention a program without starting it. */
-  private static final Set<String> INERT =
+  private static final Set<String> NON_STARTING_COMMANDS =
       Set.of(
           "echo", "printf", "pip", "pip3", "gem", "if", "elif", "case", "which", "command", "cd",
           "mkdir", "chown", "rm", "test", "[", "[[");
@@ -52,19 +60,20 @@ record StartCommand(
    * What to look for in the commands and scripts of an image.
    *
    * @param isProgram whether a word starts a program, so that the words after it are arguments
+   * @param counts whether a call of that program belongs in the result
    */
   record Search(UnitImage image, Predicate<String> isProgram, Predicate<StartCommand> counts) {}
 
   /**
-   * The program that the catalog describes. Empty if it starts none, or if its script chooses
-   * between several.
+   * Returns the call of a program that the catalog describes. It is empty if the unit starts none,
+   * or if its script chooses between several.
    */
   static Optional<StartCommand> of(DeployedUnit unit, UnitImage image) {
-    List<StartCommand> found =
+    List<StartCommand> calls =
         all(
             unit,
             new Search(image, StartCommand::isDescribed, it -> !it.programs(image).isEmpty()));
-    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    return calls.size() == 1 ? Optional.of(calls.get(0)) : Optional.empty();
   }
 
   /** The calls on all branches of its scripts. */
@@ -76,18 +85,18 @@ record StartCommand(
     image
         .dockerfile()
         .ifPresent(
-            built ->
-                built
+            parsedFile ->
+                parsedFile
                     .environment()
                     .forEach(
                         (name, value) ->
                             variables.add(new RawSetting(name, value.written(), value.place()))));
     List<String> words = unit.command().words();
-    Optional<Dockerfile> built = image.dockerfile();
-    Optional<ConfigNode> entrypoint = built.flatMap(Dockerfile::entrypoint);
-    Optional<ConfigNode> command = built.flatMap(Dockerfile::command);
+    Optional<Dockerfile> dockerfile = image.dockerfile();
+    Optional<ConfigNode> entrypoint = dockerfile.flatMap(Dockerfile::entrypoint);
+    Optional<ConfigNode> command = dockerfile.flatMap(Dockerfile::command);
     // Compose gives the words of the Dockerfile without their quotes and their place.
-    boolean isOfImage =
+    boolean usesImageCommand =
         words.isEmpty()
             || (unit.command().at().equals(unit.image().at())
                 && Stream.concat(entrypoint.stream(), command.stream())
@@ -95,23 +104,27 @@ record StartCommand(
                     .collect(Collectors.joining(" "))
                     .replaceAll("\\W", "")
                     .equals(String.join("", words).replaceAll("\\W", "")));
-    List<String> ofEntrypoint = entrypoint.map(StartCommand::words).orElse(List.of());
-    List<String> own = isOfImage ? command.map(StartCommand::words).orElse(List.of()) : words;
+    List<String> entrypointWords = entrypoint.map(StartCommand::words).orElse(List.of());
+    List<String> commandWords =
+        usesImageCommand ? command.map(StartCommand::words).orElse(List.of()) : words;
     SourceLocation at =
-        isOfImage
+        usesImageCommand
             ? command.or(() -> entrypoint).map(ConfigNode::place).orElse(unit.at())
             : unit.command().at();
     // An entry point that is a script runs the command, or ignores it.
-    List<String> whole = Stream.concat(ofEntrypoint.stream(), own.stream()).toList();
+    List<String> allWords = Stream.concat(entrypointWords.stream(), commandWords.stream()).toList();
     boolean replacesEntrypoint =
-        !own.isEmpty()
-            && !own.get(0).startsWith("-")
-            && ofEntrypoint.stream().noneMatch(search.isProgram());
-    List<StartCommand> found = in(replacesEntrypoint ? own : whole, variables, at, search, 0);
-    if (found.isEmpty() && replacesEntrypoint && isOfImage) {
-      found = in(ofEntrypoint, variables, entrypoint.map(ConfigNode::place).orElse(at), search, 0);
+        !commandWords.isEmpty()
+            && !commandWords.get(0).startsWith("-")
+            && entrypointWords.stream().noneMatch(search.isProgram());
+    List<StartCommand> calls =
+        callsIn(replacesEntrypoint ? commandWords : allWords, variables, at, search, 0);
+    if (calls.isEmpty() && replacesEntrypoint && usesImageCommand) {
+      calls =
+          callsIn(
+              entrypointWords, variables, entrypoint.map(ConfigNode::place).orElse(at), search, 0);
     }
-    return found;
+    return calls;
   }
 
   private static List<String> words(ConfigNode instruction) {
@@ -122,27 +135,29 @@ record StartCommand(
     return !LimitCatalog.shownBy(LimitCatalog.Sign.COMMAND, RepositoryPath.name(word)).isEmpty();
   }
 
-  private static List<StartCommand> in(
+  private static List<StartCommand> callsIn(
       List<String> words, List<RawSetting> inherited, SourceLocation at, Search search, int depth) {
     UnitImage image = search.image();
-    if (words.isEmpty() || INERT.contains(words.get(0)) || depth > DEPTH_MAX) {
+    if (words.isEmpty() || NON_STARTING_COMMANDS.contains(words.get(0)) || depth > MAX_DEPTH) {
       return List.of();
     }
-    Optional<ShellScript> inline = ShellScript.in(words);
-    if (inline.isPresent()) {
-      return inScript(inline.get().text(), inherited, at, search, depth + 1);
+    Optional<ShellScript> inlineScript = ShellScript.in(words);
+    if (inlineScript.isPresent()) {
+      return inScript(inlineScript.get().text(), inherited, at, search, depth + 1);
     }
     List<RawSetting> variables = new ArrayList<>(inherited);
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
       if (ASSIGNMENT.matcher(word).matches()) {
-        String[] sides = word.split("=", 2);
-        variables.add(0, Assignments.evaluated(new RawSetting(sides[0], sides[1], at), variables));
+        String[] nameAndValue = word.split("=", 2);
+        variables.add(
+            0,
+            Assignments.evaluated(new RawSetting(nameAndValue[0], nameAndValue[1], at), variables));
       } else if (RepositoryPath.name(word).equals("supervisord")) {
         return SupervisedProgram.all(words.subList(i + 1, words.size()), image).stream()
             .flatMap(
                 program ->
-                    in(program.words(), variables, program.at(), search, depth + 1).stream()
+                    callsIn(program.words(), variables, program.at(), search, depth + 1).stream()
                         .map(it -> it.under(program)))
             .toList();
       } else if (search.isProgram().test(word)) {
@@ -178,16 +193,21 @@ record StartCommand(
             file ->
                 new RawSetting(
                     file.name(), file.text().orElse(""), SourceLocation.startOf(file.path())))
+        // A file without the extension counts if its first line names a shell.
         .filter(
-            it ->
-                it.key().endsWith(".sh")
-                    || it.value().lines().limit(1).anyMatch(first -> first.matches("#!.*sh\\b.*")))
+            script ->
+                script.key().endsWith(".sh")
+                    || script
+                        .value()
+                        .lines()
+                        .limit(1)
+                        .anyMatch(firstLine -> firstLine.matches("#!.*sh\\b.*")))
         .reduce((first, last) -> last);
   }
 
   private static List<StartCommand> inScript(
       String text, List<RawSetting> inherited, SourceLocation start, Search search, int depth) {
-    if (text.length() > SCRIPT_LENGTH_MAX) {
+    if (text.length() > MAX_SCRIPT_LENGTH) {
       return List.of();
     }
     List<RawSetting> variables =
@@ -196,17 +216,19 @@ record StartCommand(
                     .filter(RawSetting::isVariable),
                 inherited.stream())
             .toList();
-    List<StartCommand> found = new ArrayList<>();
-    int line = 0;
-    for (String row : text.replace("\r", "").split("(?<!\\\\)\n", -1)) {
-      SourceLocation at = new SourceLocation(start.file(), start.line() + line, start.column());
+    List<StartCommand> calls = new ArrayList<>();
+    int lineOffset = 0;
+    // A backslash at the end of a line continues the command.
+    for (String logicalLine : text.replace("\r", "").split("(?<!\\\\)\n", -1)) {
+      SourceLocation at =
+          new SourceLocation(start.file(), start.line() + lineOffset, start.column());
       for (String command :
-          SEPARATOR.split(row.replaceAll("(?m)(^|\\s)#.*", "").replace("\\\n", " "), -1)) {
-        found.addAll(in(ShellWords.ofCommand(command), variables, at, search, depth));
+          SEPARATOR.split(logicalLine.replaceAll("(?m)(^|\\s)#.*", "").replace("\\\n", " "), -1)) {
+        calls.addAll(callsIn(ShellWords.ofCommand(command), variables, at, search, depth));
       }
-      line += row.split("\n", -1).length;
+      lineOffset += logicalLine.split("\n", -1).length;
     }
-    return found;
+    return calls;
   }
 
   private StartCommand under(SupervisedProgram program) {
@@ -218,12 +240,13 @@ record StartCommand(
     return LimitCatalog.shownBy(LimitCatalog.Sign.COMMAND, executable).stream()
         .filter(it -> it.hints("command.unless").stream().noneMatch(image::dependsOn))
         .filter(
-            it ->
-                it.hint("command.requires").isEmpty()
-                    || it.hints("command.requires").stream().anyMatch(image::dependsOn))
+            program ->
+                program.hint("command.requires").isEmpty()
+                    || program.hints("command.requires").stream().anyMatch(image::dependsOn))
         .filter(
-            it -> {
-              List<String> verbs = it.hints("command.verbs." + executable);
+            program -> {
+              // Some executables start a server only with a subcommand, as "celery worker" does.
+              List<String> verbs = program.hints("command.verbs." + executable);
               return verbs.isEmpty() || arguments.stream().anyMatch(verbs::contains);
             })
         .toList();

@@ -17,19 +17,22 @@ import java.util.stream.Stream;
 /**
  * A {@code [program:x]} section of Supervisor's configuration in an image.
  *
- * @param words of its command
- * @param at its command
+ * @param words the words of its command
+ * @param at the place of its command
  */
 record SupervisedProgram(List<String> words, List<RawSetting> settings, SourceLocation at) {
+
+  /** Matches a line such as {@code stopwaitsecs = 30}; the groups are the key and the value. */
   private static final Pattern SETTING = Pattern.compile("(\\w++)\\s*+=\\s*+(.*)");
 
   /** The programs in the file that the arguments name, and in those below {@code /etc}. */
   static List<SupervisedProgram> all(List<String> arguments, UnitImage image) {
-    Stream<SourceFile> named =
+    Stream<SourceFile> namedFiles =
         arguments.stream()
             .filter(word -> word.endsWith(".conf") || word.endsWith(".ini"))
+            // The file can be attached to its option, as in --configuration=app.conf.
             .flatMap(word -> image.file(word.replaceFirst("^-.*=", "")).stream());
-    return Stream.concat(named, image.copiedTo("supervisor").stream())
+    return Stream.concat(namedFiles, image.copiedTo("supervisor").stream())
         .distinct()
         .flatMap(file -> in(file).stream())
         .toList();
@@ -37,19 +40,20 @@ record SupervisedProgram(List<String> words, List<RawSetting> settings, SourceLo
 
   private static List<SupervisedProgram> in(SourceFile file) {
     List<List<RawSetting>> sections = new ArrayList<>();
-    List<RawSetting> current = new ArrayList<>();
+    List<RawSetting> currentSection = new ArrayList<>();
     List<String> lines = file.text().orElse("").lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
+      // A semicolon after a space starts a comment.
       Matcher setting = SETTING.matcher(line.replaceFirst("\\s;.*", "").stripTrailing());
       if (line.startsWith("[")) {
-        current = new ArrayList<>();
+        currentSection = new ArrayList<>();
         if (line.startsWith("[program:")) {
-          sections.add(current);
+          sections.add(currentSection);
         }
       } else if (setting.matches()) {
         SourceLocation at = new SourceLocation(file.path(), i + 1, setting.start(2) + 1);
-        current.add(new RawSetting(setting.group(1), setting.group(2), at));
+        currentSection.add(new RawSetting(setting.group(1), setting.group(2), at));
       }
     }
     return sections.stream()
@@ -62,9 +66,9 @@ record SupervisedProgram(List<String> words, List<RawSetting> settings, SourceLo
                 settings.stream()
                     .filter(it -> it.key().equals("command"))
                     .map(
-                        it ->
+                        command ->
                             new SupervisedProgram(
-                                ShellWords.ofCommand(it.value()), settings, it.at())))
+                                ShellWords.ofCommand(command.value()), settings, command.at())))
         .toList();
   }
 

@@ -25,31 +25,35 @@ import java.util.stream.Stream;
 /**
  * What the repository shows of the image that a unit runs.
  *
- * @param module whose code it runs
+ * @param module the module whose code the image runs
  */
 record UnitImage(
     Optional<Dockerfile> dockerfile, Optional<Module> module, ParsedRepository repository) {
+
+  /** Finds {@code COPY --chown=app source destination}; the groups are the two paths. */
   private static final Pattern COPY =
       Pattern.compile("(?im)^\\s*(?:COPY|ADD)\\s+(?:--\\S+\\s+)*(\\S+)\\s+(\\S+)\\s*$");
 
   static UnitImage of(
       DeployedUnit unit, boolean isSidecar, ParsedRepository repository, TechnologyLookup catalog) {
     Modules modules = Modules.of(repository);
-    String image = unit.image().repository().replaceFirst(".*/", "");
-    boolean isStock =
+    String imageName = unit.image().repository().replaceFirst(".*/", "");
+    boolean isKnownProduct =
         !unit.image().isBuilt() && catalog.byImage(unit.image().reference()).isPresent();
     Optional<Module> module =
-        isStock
+        isKnownProduct
             ? Optional.empty()
             : unit.aliases().stream()
                 .map(DeployedUnit.Alias::name)
+                // An alias that starts with "path:" is the id of a module.
                 .filter(it -> it.startsWith(Module.id("").replace(".", "")))
                 .findFirst()
-                .or(() -> DeployedModuleSettings.of(repository, modules).moduleOf(image))
-                .or(() -> RootDockerfileImage.of(repository, catalog).moduleOf(image))
+                .or(() -> DeployedModuleSettings.of(repository, modules).moduleOf(imageName))
+                .or(() -> RootDockerfileImage.of(repository, catalog).moduleOf(imageName))
                 .or(
                     () ->
-                        ModuleNames.of(modules, repository).owner(isSidecar ? image : unit.name()))
+                        ModuleNames.of(modules, repository)
+                            .owner(isSidecar ? imageName : unit.name()))
                 .or(() -> CloudRootImage.of(repository, catalog).moduleOf(unit))
                 .flatMap(
                     id ->
@@ -72,14 +76,16 @@ record UnitImage(
    * the longest common ending in the build context.
    */
   Optional<SourceFile> file(String path) {
-    String bare = path.replaceFirst("^\\.?/", "");
-    Stream<String> copied =
-        copies().filter(it -> ("/" + it.getValue()).endsWith("/" + bare)).map(Map.Entry::getKey);
-    List<String> steps = List.of(bare.split("/", -1));
-    Stream<String> endings =
-        IntStream.range(0, steps.size())
-            .mapToObj(i -> String.join("/", steps.subList(i, steps.size())));
-    return Stream.concat(copied, endings)
+    String relativePath = path.replaceFirst("^\\.?/", "");
+    Stream<String> copySources =
+        copies()
+            .filter(it -> ("/" + it.getValue()).endsWith("/" + relativePath))
+            .map(Map.Entry::getKey);
+    List<String> segments = List.of(relativePath.split("/", -1));
+    Stream<String> pathSuffixes =
+        IntStream.range(0, segments.size())
+            .mapToObj(i -> String.join("/", segments.subList(i, segments.size())));
+    return Stream.concat(copySources, pathSuffixes)
         .flatMap(this::inContext)
         .flatMap(it -> repository.snapshot().file(it).stream())
         .findFirst();
@@ -90,13 +96,13 @@ record UnitImage(
     return module.isPresent() ? repository.files().below(module.get().folder()) : List.of();
   }
 
-  /** The files that are copied to a path with this word in it. */
+  /** Returns the files that are copied to a configuration folder with this word in its path. */
   List<SourceFile> copiedTo(String word) {
     return copies()
         .filter(it -> it.getValue().contains(word) && it.getValue().matches(".*(etc/|/conf\\b).*"))
         .flatMap(
-            it ->
-                inContext(it.getKey())
+            copy ->
+                inContext(copy.getKey())
                     .map(this::filesAt)
                     .filter(files -> !files.isEmpty())
                     .limit(1))
@@ -131,13 +137,18 @@ record UnitImage(
         .map(it -> Map.entry(it.group(1), it.group(2)));
   }
 
-  /** The context is the folder of the module or the Dockerfile, or one above that. */
+  /**
+   * Returns where a path of the build context may be in the repository. The context is the folder
+   * of the module or the Dockerfile, or one above that.
+   */
   private Stream<String> inContext(String path) {
-    Stream<String> ofDockerfile =
+    Stream<String> foldersAboveDockerfile =
         dockerfile.stream()
-            .flatMap(it -> Stream.iterate(it.file(), at -> !at.isEmpty(), RepositoryPath::folder))
+            .flatMap(
+                it ->
+                    Stream.iterate(it.file(), folder -> !folder.isEmpty(), RepositoryPath::folder))
             .map(RepositoryPath::folder);
-    return Stream.concat(module.map(Module::folder).stream(), ofDockerfile)
+    return Stream.concat(module.map(Module::folder).stream(), foldersAboveDockerfile)
         .flatMap(folder -> RepositoryPath.resolve(folder, path).stream());
   }
 
@@ -148,10 +159,12 @@ record UnitImage(
 
   /** The version of a package: the locked one, or else the one that the build file asks for. */
   Optional<String> versionOf(String name) {
-    Pattern locked = Pattern.compile("(?m)^    " + Pattern.quote(name) + " \\((\\d[^)]*)\\)");
+    // Gemfile.lock lists a gem as "    puma (6.4.2)". A mere lower bound says nothing about the
+    // version.
+    Pattern lockEntry = Pattern.compile("(?m)^    " + Pattern.quote(name) + " \\((\\d[^)]*)\\)");
     return file("Gemfile.lock")
         .flatMap(SourceFile::text)
-        .flatMap(text -> locked.matcher(text).results().findFirst())
+        .flatMap(text -> lockEntry.matcher(text).results().findFirst())
         .map(it -> it.group(1))
         .or(() -> dependency(name).flatMap(Dependency::version).filter(it -> !it.startsWith(">")));
   }

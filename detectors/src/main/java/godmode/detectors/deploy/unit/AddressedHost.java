@@ -36,6 +36,8 @@ public record AddressedHost(
   private static final Set<String> OWN_NAME_WORDS = Set.of("hostname", "instance");
 
   private static final Pattern CAMEL_CASE = Pattern.compile("([a-z])([A-Z])");
+
+  /** Matches the domains that are reserved for examples. */
   private static final Pattern EXAMPLE =
       Pattern.compile("(.*\\.)?example\\.(com|org|net)|.*\\.(example|invalid)");
 
@@ -117,11 +119,13 @@ public record AddressedHost(
 
   private static boolean isAddress(RawSetting setting, Address address, Scope scope) {
     boolean isWeb = address.scheme().startsWith("http");
-    boolean isNamed =
+    boolean countsAsAddress =
         switch (scope) {
           case REPOSITORY -> !address.isBare() || AddressParser.isAddressName(setting.key());
           case PLATFORM -> true;
           case EXTERNAL ->
+              // A name with a dot could be a file, so it needs a port or scheme; a name without one
+              // needs a port.
               !address.isLocal()
                   && (address.host().contains(".") ? !address.isBare() : !address.port().isEmpty())
                   && AddressParser.isAddressName(setting.key())
@@ -130,7 +134,7 @@ public record AddressedHost(
                       && address.host().contains(".")
                       && PAGE.matcher(setting.value()).find());
         };
-    return isNamed && !(isWeb && AddressParser.isLinkName(setting.key()));
+    return countsAsAddress && !(isWeb && AddressParser.isLinkName(setting.key()));
   }
 
   private static Optional<Technology> technology(

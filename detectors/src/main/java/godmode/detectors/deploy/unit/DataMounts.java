@@ -7,6 +7,11 @@ import java.util.regex.Pattern;
 
 /** Selects the mounts in which a unit keeps data from one deployment to the next. */
 public final class DataMounts {
+
+  /**
+   * Matches a path through a folder in which products usually keep data, such as {@code
+   * /var/lib/mysql}.
+   */
   private static final Pattern DATA_FOLDER =
       Pattern.compile(
           ".*/(data|db|datalog|mysql|mariadb|postgresql|mongodb|rabbitmq|kafka|cassandra|redis"
@@ -26,16 +31,17 @@ public final class DataMounts {
     if (isInMemory || StorageKindResolver.isInObjectStore(unit.settings())) {
       return List.of();
     }
-    List<Mount> durable = unit.mounts().stream().filter(Mount::isDurable).toList();
+    List<Mount> durableMounts = unit.mounts().stream().filter(Mount::isDurable).toList();
     List<DataDirectory> directories =
-        ImageDirectories.candidates(unit, durable.stream().map(Mount::path).toList()).directories();
-    List<Mount> atDirectory =
-        durable.stream()
+        ImageDirectories.candidates(unit, durableMounts.stream().map(Mount::path).toList())
+            .directories();
+    List<Mount> atDataDirectory =
+        durableMounts.stream()
             .filter(Mount::mayHoldStoreData)
             .filter(mount -> directories.stream().anyMatch(it -> it.isIn(mount.path())))
             .toList();
-    if (!atDirectory.isEmpty()) {
-      return atDirectory;
+    if (!atDataDirectory.isEmpty()) {
+      return atDataDirectory;
     }
     return unit.mounts().stream()
         .filter(mount -> mount.isDurable() || mount.kind() == Mount.Kind.UNREADABLE)

@@ -82,13 +82,17 @@ public record DeployedUnit(
 
     /** The repository without registry, tag and digest: {@code acme/order}. */
     public String repository() {
-      String bare = reference.replaceFirst("@.*$", "");
-      int colon = bare.indexOf(':', bare.lastIndexOf('/') + 1);
-      bare = colon < 0 ? bare : bare.substring(0, colon);
-      int slash = bare.indexOf('/');
-      String first = slash < 0 ? "" : bare.substring(0, slash);
-      boolean registry = first.contains(".") || first.contains(":") || first.equals("localhost");
-      return registry ? bare.substring(slash + 1) : bare;
+      String name = reference.replaceFirst("@.*$", "");
+      int colon = name.indexOf(':', name.lastIndexOf('/') + 1);
+      name = colon < 0 ? name : name.substring(0, colon);
+      int slash = name.indexOf('/');
+      String firstSegment = slash < 0 ? "" : name.substring(0, slash);
+      // This is Docker's own rule for telling a registry from a user name.
+      boolean hasRegistry =
+          firstSegment.contains(".")
+              || firstSegment.contains(":")
+              || firstSegment.equals("localhost");
+      return hasRegistry ? name.substring(slash + 1) : name;
     }
   }
 

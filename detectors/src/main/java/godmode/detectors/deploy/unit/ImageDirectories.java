@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 
 /** Where the image of a unit keeps its data. */
 public final class ImageDirectories {
+
+  /** Matches a configuration file or folder, such as {@code /app/my.cnf} or {@code /etc/mysql}. */
   private static final Pattern CONFIGURATION_PATH =
       Pattern.compile(
           ".*\\.(conf|cnf|cfg|properties|ya?ml|json|ini|toml|xml|env)"
@@ -21,11 +23,14 @@ public final class ImageDirectories {
   }
 
   /** An image that the repository builds may keep its data anywhere. */
-  public static DataDirectory.Candidates candidates(DeployedUnit unit, List<String> mounted) {
+  public static DataDirectory.Candidates candidates(DeployedUnit unit, List<String> mountPaths) {
     return unit.image().isBuilt()
         ? DataDirectory.Candidates.NONE
         : DataDirectory.candidates(
-            unit.image().reference(), unit.variables().values(), unit.command().tokens(), mounted);
+            unit.image().reference(),
+            unit.variables().values(),
+            unit.command().tokens(),
+            mountPaths);
   }
 
   /** Whether a file of settings or an imported variable may name another folder for the data. */

@@ -24,7 +24,7 @@ public record InstanceCount(
       new InstanceCount(List.of(), Optional.empty(), List.of());
 
   /** More instances than any cluster has; computing with such a number would overflow. */
-  private static final int PLAUSIBLE_MAX = 10_000;
+  private static final int MAX_PLAUSIBLE_COUNT = 10_000;
 
   /**
    * What keeps a count from being known.
@@ -69,6 +69,6 @@ public record InstanceCount(
 
   /** The number, possibly zero; empty if the files do not fix it. */
   public Optional<ObservedValue<Integer>> fixed() {
-    return values.stream().findFirst().filter(count -> count.value() <= PLAUSIBLE_MAX);
+    return values.stream().findFirst().filter(count -> count.value() <= MAX_PLAUSIBLE_COUNT);
   }
 }

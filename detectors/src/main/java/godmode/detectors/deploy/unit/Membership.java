@@ -28,17 +28,27 @@ import java.util.stream.Stream;
  * @param members at least two, in the order of the list
  */
 public record Membership(String technology, List<DeployedUnit> members, SourceLocation at) {
-  /** Settings that name other members. */
-  private static final Pattern NAMES_PEERS =
+
+  /**
+   * Matches the key of a setting that may name other members, such as {@code CASSANDRA_SEEDS}, but
+   * not {@code CLUSTER_NAME}.
+   */
+  private static final Pattern PEER_KEY =
       Pattern.compile(
           "(?i).*(replicaof|slaveof|join|route|seed|peer|cluster|master|primary|nodes|hosts|servers"
               + "|members|defaultzone|initial).*(?<!name)");
 
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9_.-]*[A-Za-z0-9])?");
+
+  /** Matches two or more addresses with ports, such as {@code 10.0.0.1:2379,10.0.0.2:2379}. */
   private static final Pattern ADDRESSES =
       Pattern.compile("[^\\s,;]+:\\d+([\\s,;]+[^\\s,;]+:\\d+)+");
+
   private static final Pattern LOOPBACK = Pattern.compile("\\b(localhost|127\\.0\\.0\\.1)\\b");
-  private static final Pattern CREATE = Pattern.compile("(?s)--cluster\\s+create\\s+(.*)");
+
+  /** Finds {@code redis-cli --cluster create a:6379 b:6379}; group 1 holds the members. */
+  private static final Pattern REDIS_CLUSTER_CREATE =
+      Pattern.compile("(?s)--cluster\\s+create\\s+(.*)");
 
   /** The settings that give a cluster a name, by product. */
   private static final Map<String, Set<String>> CLUSTER_NAMES =
@@ -46,11 +56,11 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
           "mongodb", Set.of("replSet", "MONGODB_REPLICA_SET_NAME", "replication.replSetName"),
           "patroni", Set.of("SCOPE", "PATRONI_SCOPE", "scope"));
 
-  /** What a unit shows; a job shows the cluster that it creates. */
+  /** Returns the memberships that a unit shows; a job shows the cluster that it creates. */
   public static List<Membership> shownBy(DeployedUnit unit, UnitGroup group) {
     if (unit.isJob()) {
       String command = String.join(" ", unit.command().words());
-      Matcher create = CREATE.matcher(command);
+      Matcher create = REDIS_CLUSTER_CREATE.matcher(command);
       if (command.contains("rs.initiate")) {
         return new Search(unit, "mongodb", group).initiated().stream().toList();
       }
@@ -71,7 +81,7 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
 
   /** The settings of a unit that may name other members. */
   public static Stream<RawSetting> peerSettings(DeployedUnit unit) {
-    return unit.settings().stream().filter(setting -> NAMES_PEERS.matcher(setting.key()).matches());
+    return unit.settings().stream().filter(setting -> PEER_KEY.matcher(setting.key()).matches());
   }
 
   /** The words of a value that may be host names. */
@@ -81,14 +91,14 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
 
   /** A setting of a Kafka broker in any spelling; empty for a node that is only a controller. */
   public static Optional<RawSetting> ofBroker(DeployedUnit unit, String key) {
-    return kafka(unit, "PROCESS_ROLES")
+    return kafkaSetting(unit, "PROCESS_ROLES")
             .filter(roles -> !roles.value().contains("broker"))
             .isPresent()
         ? Optional.empty()
-        : kafka(unit, key);
+        : kafkaSetting(unit, key);
   }
 
-  private static Optional<RawSetting> kafka(DeployedUnit unit, String key) {
+  private static Optional<RawSetting> kafkaSetting(DeployedUnit unit, String key) {
     return setting(
         unit,
         Set.of(
@@ -116,9 +126,11 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
         case "patroni" -> Stream.of(sameName().or(this::joined));
         default -> {
           Optional<Membership> listed = listed(unit.settings());
+          // A list without the unit itself may be that of a cluster that it only joins, so it comes
+          // later.
           yield Stream.of(
               listed
-                  .filter(list -> list.names().contains(unit.name()))
+                  .filter(membership -> membership.names().contains(unit.name()))
                   .or(this::joined)
                   .or(() -> listed)
                   .or(this::sameList));
@@ -126,9 +138,10 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
       };
     }
 
-    /** The unit with the source that a script or a setting makes it copy. */
+    /** Returns the unit together with the source that a script or a setting makes it replicate. */
     public Optional<Membership> withSourceIn(RawSetting text) {
-      return of(Stream.concat(at(ReplicationSources.in(text.value())), Stream.of(unit)), text.at());
+      return of(
+          Stream.concat(unitsAt(ReplicationSources.in(text.value())), Stream.of(unit)), text.at());
     }
 
     /** The list of members that the technology's own settings hold. */
@@ -143,7 +156,7 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
               .orElse(unit.at()));
     }
 
-    /** What a script initiates, be it in a health check of a member. */
+    /** Returns the members that a script passes to {@code rs.initiate}, even in a health check. */
     private Optional<Membership> initiated() {
       return listed(Stream.concat(unit.settings().stream(), unit.scripts().stream()).toList());
     }
@@ -152,16 +165,19 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
     private Optional<Membership> joined() {
       return peerSettings(unit)
           .flatMap(
-              it -> of(Stream.concat(Stream.of(unit), at(words(it.value()))), it.at()).stream())
+              it ->
+                  of(Stream.concat(Stream.of(unit), unitsAt(words(it.value()))), it.at()).stream())
           .findFirst();
     }
 
-    /** Those that have one list of members, of addresses that are no names of units. */
+    /**
+     * Returns the units with an equal list of members, for addresses that are not names of units.
+     */
     private Optional<Membership> sameList() {
       return peerSettings(unit)
           .filter(setting -> ADDRESSES.matcher(setting.value()).matches())
           .findFirst()
-          .flatMap(own -> sharing(other -> setting(other, Set.of(own.key()))));
+          .flatMap(ownSetting -> sharing(other -> setting(other, Set.of(ownSetting.key()))));
     }
 
     /** The brokers that share a ZooKeeper, a list of voters or a cluster id. */
@@ -169,20 +185,22 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
       return Stream.of("ZOOKEEPER_CONNECT", "CONTROLLER_QUORUM_VOTERS", "CLUSTER_ID")
           .filter(key -> ofBroker(unit, key).isPresent())
           .findFirst()
-          .filter(key -> !key.equals("CLUSTER_ID") || namesCount())
+          .filter(key -> !key.equals("CLUSTER_ID") || areNamesEvidence())
           .flatMap(key -> sharing(other -> ofBroker(other, key)));
     }
 
     private Optional<Membership> sameName() {
-      Set<String> keys = namesCount() ? CLUSTER_NAMES.getOrDefault(technology, Set.of()) : Set.of();
+      Set<String> keys =
+          areNamesEvidence() ? CLUSTER_NAMES.getOrDefault(technology, Set.of()) : Set.of();
       return sharing(other -> setting(other, keys).filter(name -> !name.value().contains("$")));
     }
 
     /**
-     * Compose needs a service for each member. Elsewhere one unit is usually a whole cluster, and a
-     * name such as rs0 is copied from one to the next.
+     * Whether equal cluster names show that units belong together. Compose needs a service for each
+     * member. Elsewhere one unit is usually a whole cluster, and a name such as rs0 is copied from
+     * one to the next.
      */
-    private boolean namesCount() {
+    private boolean areNamesEvidence() {
       return group.platform().equals("compose");
     }
 
@@ -191,9 +209,12 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
       return setting
           .apply(unit)
           .filter(
-              own -> namesCount() || !(LOOPBACK.matcher(own.value()).find() || own.isExpression()))
+              ownSetting ->
+                  areNamesEvidence()
+                      || !(LOOPBACK.matcher(ownSetting.value()).find()
+                          || ownSetting.isExpression()))
           .flatMap(
-              own ->
+              ownSetting ->
                   of(
                       group.servers().stream()
                           .filter(this::mayBeMember)
@@ -201,16 +222,16 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
                               other ->
                                   setting
                                       .apply(other)
-                                      .filter(it -> it.value().equals(own.value()))
+                                      .filter(it -> it.value().equals(ownSetting.value()))
                                       .isPresent()),
-                      own.at()));
+                      ownSetting.at()));
     }
 
     private Optional<Membership> named(List<String> hosts, SourceLocation at) {
-      return of(at(hosts), at);
+      return of(unitsAt(hosts), at);
     }
 
-    private Stream<DeployedUnit> at(List<String> hosts) {
+    private Stream<DeployedUnit> unitsAt(List<String> hosts) {
       return hosts.stream()
           .flatMap(host -> group.network().peersAt(unit, host).stream())
           .filter(this::mayBeMember);
@@ -221,8 +242,8 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
     }
 
     private Optional<Membership> of(Stream<DeployedUnit> units, SourceLocation at) {
-      Set<String> names = new HashSet<>();
-      List<DeployedUnit> members = units.filter(member -> names.add(member.name())).toList();
+      Set<String> visitedNames = new HashSet<>();
+      List<DeployedUnit> members = units.filter(member -> visitedNames.add(member.name())).toList();
       return Optional.of(new Membership(technology, members, at)).filter(it -> members.size() > 1);
     }
   }

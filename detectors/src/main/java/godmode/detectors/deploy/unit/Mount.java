@@ -76,8 +76,8 @@ public record Mount(
   }
 
   public Mount withSubPath(Optional<ConfigNode> folder) {
-    String written = folder.filter(it -> !it.isNull()).map(ConfigNode::written).orElse("");
-    return new Mount(path, source, written, kind, storage, nodeFolder, at);
+    String newSubPath = folder.filter(it -> !it.isNull()).map(ConfigNode::written).orElse("");
+    return new Mount(path, source, newSubPath, kind, storage, nodeFolder, at);
   }
 
   /** Whether any program may keep data at this path. */

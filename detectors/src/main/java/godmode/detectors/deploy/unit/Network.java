@@ -25,14 +25,15 @@ public interface Network {
   /**
    * Whether a unit may have an address only because several programs share a block of settings.
    *
-   * @param all everything that it addresses
+   * @param allHosts everything that it addresses
    */
-  default boolean isUnproven(DeployedUnit client, AddressedHost host, List<AddressedHost> all) {
+  default boolean isUnproven(
+      DeployedUnit client, AddressedHost host, List<AddressedHost> allHosts) {
     return false;
   }
 
   /** How many members of the addressed cluster a unit is told of, if each has a name of its own. */
-  default Optional<Integer> knownMembers(AddressedHost host, List<AddressedHost> all) {
+  default Optional<Integer> knownMembers(AddressedHost host, List<AddressedHost> allHosts) {
     return Optional.empty();
   }
 
@@ -43,7 +44,7 @@ public interface Network {
 
   /** Which members of a store an address leads to. */
   default ClientFailover.Endpoint endpoint(
-      DeployedUnit client, AddressedHost host, List<AddressedHost> all) {
+      DeployedUnit client, AddressedHost host, List<AddressedHost> allHosts) {
     return ClientFailover.Endpoint.UNKNOWN;
   }
 
