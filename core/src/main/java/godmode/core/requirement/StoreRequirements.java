@@ -183,7 +183,7 @@ public final class StoreRequirements {
     return requirement(
         Kind.READS,
         store.fact(Attributes.READS),
-        // The value is a word and a duration, such as "within 5s".
+        // The value is a word and a duration, such as "stale-at-most 5s".
         "return data that is at most " + reads.substring(reads.indexOf(' ') + 1) + " old",
         assessment,
         () -> remedies().freshness(assessment.causes(), assessment.readsStale()));
