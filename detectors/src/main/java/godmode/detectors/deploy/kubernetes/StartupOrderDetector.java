@@ -30,13 +30,18 @@ import java.util.regex.Pattern;
 @AutoService(Detector.class)
 public final class StartupOrderDetector implements Detector {
   /** Settings that configure peer discovery. */
-  private static final Pattern DISCOVERY =
+  private static final Pattern DISCOVERY_KEY =
       Pattern.compile(
           "(?i).*(service_?name|service_?dns|headless|discovery|peer|join|seed|members).*");
 
-  private static final String TOLERATE = "service.alpha.kubernetes.io/tolerate-unready-endpoints";
+  private static final String TOLERATE_UNREADY_ANNOTATION =
+      "service.alpha.kubernetes.io/tolerate-unready-endpoints";
 
-  private static final Pattern GRID =
+  /**
+   * Matches the discovery setting of an embedded clustering library, such as {@code
+   * HAZELCAST_SERVICE_DNS}.
+   */
+  private static final Pattern EMBEDDED_CLUSTER_KEY =
       Pattern.compile("(?i).*(hazelcast|jgroups|akka|pekko).*(service_?name|dns|headless).*");
 
   @Override
@@ -49,25 +54,27 @@ public final class StartupOrderDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped objectsSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
-        Optional<Workload> found =
+        Optional<Workload> serverWorkload =
             references
                 .workload(object)
                 .filter(workload -> !workload.isJob() && !onlyJoins(workload, references));
-        found
+        serverWorkload
             .filter(workload -> object.kind().equals("StatefulSet"))
-            .ifPresent(workload -> start(workload, references, out));
-        found
-            .filter(workload -> isAsked(workload) && !isReadyOnceStarted(workload, references))
-            .flatMap(workload -> addresses(workload, references))
+            .ifPresent(workload -> reportStart(workload, references, objectsSink));
+        serverWorkload
+            .filter(workload -> hasProbe(workload) && !isReadyOnceStarted(workload, references))
+            .flatMap(workload -> publishesUnreadyAddresses(workload, references))
             .ifPresent(
-                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
-        found
-            .filter(workload -> isAsked(workload) && workload.technology().isEmpty())
-            .flatMap(workload -> grid(workload, references))
+                observed ->
+                    objectsSink.stated(new AttributeSeen(object.name(), observed), observed.at()));
+        serverWorkload
+            .filter(workload -> hasProbe(workload) && workload.technology().isEmpty())
+            .flatMap(workload -> embeddedClusterDependency(workload, references))
             .ifPresent(
-                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
+                observed ->
+                    objectsSink.stated(new AttributeSeen(object.name(), observed), observed.at()));
       }
     }
   }
@@ -78,10 +85,10 @@ public final class StartupOrderDetector implements Detector {
         .technology()
         .filter(it -> it.stateful() && it.type() == ComponentType.SEARCH)
         .map(
-            it ->
+            technology ->
                 new ClusterRoles.Server(
                     workload.name(),
-                    it,
+                    technology,
                     references.settings(workload),
                     workload.replicas(),
                     workload.object().at()))
@@ -93,7 +100,7 @@ public final class StartupOrderDetector implements Detector {
   private static boolean isReadyOnceStarted(Workload workload, ObjectReferenceResolver references) {
     return workload.keepsState()
         && workload.container().at("readinessProbe").filter(ConfigNode::isMapping).isEmpty()
-        && needs(workload, references)
+        && readinessDependency(workload, references)
             .filter(observed -> observed.value() == ReadinessDependency.MAJORITY)
             .isEmpty();
   }
@@ -106,35 +113,36 @@ public final class StartupOrderDetector implements Detector {
         .filter(ConfigNode::isMapping);
   }
 
-  private static boolean isAsked(Workload workload) {
+  private static boolean hasProbe(Workload workload) {
     return probe(workload).isPresent();
   }
 
-  private static void start(
-      Workload workload, ObjectReferenceResolver references, EvidenceSink.Scoped out) {
+  private static void reportStart(
+      Workload workload, ObjectReferenceResolver references, EvidenceSink.Scoped objectsSink) {
     KubernetesObject object = workload.object();
     Optional<ConfigNode> policy =
-        object.root().get("spec.podManagementPolicy").filter(p -> p.text().isPresent());
+        object.root().get("spec.podManagementPolicy").filter(value -> value.text().isPresent());
     // "The default policy is OrderedReady" (API reference, StatefulSetSpec)
     ObservedValue<StartOrder> order =
         policy
             .map(
-                p ->
+                value ->
                     ObservedValue.stated(
                         Attributes.START_ORDER,
-                        p.written().equals("Parallel")
+                        value.written().equals("Parallel")
                             ? StartOrder.PARALLEL
                             : StartOrder.ONE_BY_ONE,
-                        p.place()))
+                        value.place()))
             .orElseGet(
                 () ->
                     ObservedValue.byDefault(
                         Attributes.START_ORDER, StartOrder.ONE_BY_ONE, object.at()));
-    report(workload, order, out);
-    needs(workload, references).ifPresent(observed -> report(workload, observed, out));
+    report(workload, order, objectsSink);
+    readinessDependency(workload, references)
+        .ifPresent(observed -> report(workload, observed, objectsSink));
   }
 
-  private static Optional<ObservedValue<ReadinessDependency>> needs(
+  private static Optional<ObservedValue<ReadinessDependency>> readinessDependency(
       Workload workload, ObjectReferenceResolver references) {
     String technology = workload.technology().map(Technology::id).orElse("");
     return probe(workload)
@@ -143,16 +151,19 @@ public final class StartupOrderDetector implements Detector {
                 ReadinessRequirement.needs(
                         technology, probe, PodConfigurationText.of(workload, references))
                     .map(
-                        needs ->
+                        dependency ->
                             ObservedValue.stated(
-                                Attributes.READINESS_NEEDS, needs, probe.place())));
+                                Attributes.READINESS_NEEDS, dependency, probe.place())));
   }
 
-  /** A library in a service that forms its cluster while the service starts. */
-  private static Optional<ObservedValue<ReadinessDependency>> grid(
+  /**
+   * Reports that a service needs its peers to become ready, if a library in it forms a cluster
+   * while it starts.
+   */
+  private static Optional<ObservedValue<ReadinessDependency>> embeddedClusterDependency(
       Workload workload, ObjectReferenceResolver references) {
     return MainContainerSettings.environment(workload, references).stream()
-        .filter(setting -> GRID.matcher(setting.key()).matches())
+        .filter(setting -> EMBEDDED_CLUSTER_KEY.matcher(setting.key()).matches())
         .findFirst()
         .map(
             setting ->
@@ -160,43 +171,49 @@ public final class StartupOrderDetector implements Detector {
                     Attributes.READINESS_NEEDS, ReadinessDependency.PEERS, setting.at()));
   }
 
-  /** Of several Services that stand for each pod by name, one with all addresses suffices. */
-  private static Optional<ObservedValue<Boolean>> addresses(
+  /**
+   * Whether DNS has the addresses of pods that are not ready; empty if the pods do not look for
+   * each other. Of several headless Services, one that publishes them suffices.
+   */
+  private static Optional<ObservedValue<Boolean>> publishesUnreadyAddresses(
       Workload workload, ObjectReferenceResolver references) {
-    List<KubernetesObject> headless =
+    List<KubernetesObject> headlessServices =
         references.all("Service").stream()
             .filter(
                 service -> service.root().text("spec.clusterIP").filter("None"::equals).isPresent())
             .filter(service -> ServiceSelector.of(service).picks(workload))
             .toList();
-    boolean meet =
-        votes(workload)
-            || (!headless.isEmpty()
+    boolean podsLookForEachOther =
+        usesMajority(workload)
+            || (!headlessServices.isEmpty()
                 && references.settings(workload).stream()
-                    .anyMatch(setting -> headless.stream().anyMatch(s -> names(setting, s))));
-    if (!meet) {
+                    .anyMatch(
+                        setting ->
+                            headlessServices.stream()
+                                .anyMatch(service -> refersTo(setting, service))));
+    if (!podsLookForEachOther) {
       return Optional.empty();
     }
-    // The annotation that did this before has no effect on EndpointSlices.
-    Optional<ConfigNode> published =
-        headless.stream()
+    // The old annotation for this has no effect on EndpointSlices, so it counts as false.
+    Optional<ConfigNode> publishSetting =
+        headlessServices.stream()
             .flatMap(service -> service.root().get("spec.publishNotReadyAddresses").stream())
             .filter(value -> value.flag().orElse(false))
             .findFirst();
-    Optional<ConfigNode> annotated =
-        headless.stream()
+    Optional<ConfigNode> oldAnnotation =
+        headlessServices.stream()
             .flatMap(service -> service.root().get("metadata.annotations").stream())
-            .flatMap(annotations -> annotations.at(TOLERATE).stream())
+            .flatMap(annotations -> annotations.at(TOLERATE_UNREADY_ANNOTATION).stream())
             .findFirst();
-    return published
+    return publishSetting
         .map(value -> ObservedValue.stated(Attributes.UNREADY_ADDRESSES, true, value.place()))
         .or(
             () ->
-                annotated.map(
+                oldAnnotation.map(
                     it -> ObservedValue.stated(Attributes.UNREADY_ADDRESSES, false, it.place())))
         .or(
             () ->
-                headless.stream()
+                headlessServices.stream()
                     .findFirst()
                     .map(
                         service ->
@@ -204,7 +221,7 @@ public final class StartupOrderDetector implements Detector {
                                 Attributes.UNREADY_ADDRESSES, false, service.at())));
   }
 
-  private static boolean votes(Workload workload) {
+  private static boolean usesMajority(Workload workload) {
     return workload
         .technology()
         .filter(technology -> technology.type().keepsState())
@@ -214,15 +231,17 @@ public final class StartupOrderDetector implements Detector {
   }
 
   /** Whether a setting names single pods behind a Service, or the Service as a place to meet. */
-  private static boolean names(RawSetting setting, KubernetesObject service) {
+  private static boolean refersTo(RawSetting setting, KubernetesObject service) {
     String name = Pattern.quote(service.name());
+    // The first pattern finds a pod, as in kafka-0.kafka or $(POD).kafka; the second finds the
+    // Service as a whole host.
     return Pattern.compile("[-0-9})]\\." + name + "\\b").matcher(setting.value()).find()
-        || (DISCOVERY.matcher(setting.key()).matches()
+        || (DISCOVERY_KEY.matcher(setting.key()).matches()
             && Pattern.compile("(^|[/,@])" + name + "($|[.:,])").matcher(setting.value()).find());
   }
 
   private static void report(
-      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped out) {
-    out.stated(new AttributeSeen(workload.name(), observed), observed.at());
+      Workload workload, ObservedValue<?> observed, EvidenceSink.Scoped objectsSink) {
+    objectsSink.stated(new AttributeSeen(workload.name(), observed), observed.at());
   }
 }

@@ -17,14 +17,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where the volumes of a storage class are, by its provisioner or else by its name. */
+/**
+ * Tells where the volumes of a storage class are, on a node or on the network, by its provisioner
+ * or else by its name. {@link Storage#CLAIM} means that this is unknown.
+ */
 final class StorageClasses {
   private static final String FILE = "storage-classes.yaml";
-  private static final ConfigNode KNOWN = read();
+  private static final ConfigNode TABLE = read();
   private static final Places PROVISIONERS = Places.of("provisioners");
   private static final Places NAMES = Places.of("names");
 
-  private static final Pattern SHARE =
+  /** Matches the name of a class on a network file system, such as {@code nfs-client}. */
+  private static final Pattern NETWORK_SHARE =
       Pattern.compile("(?i)(?<![a-z])(nfs|efs|azurefile)(?![a-z])");
 
   /** Keys by which values choose a class, or a claim that has its own. */
@@ -33,6 +37,9 @@ final class StorageClasses {
 
   private StorageClasses() {}
 
+  /**
+   * The patterns of one section of the table: for volumes on a node, and for those on the network.
+   */
   private record Places(Pattern node, Pattern network) {
     static Places of(String section) {
       return new Places(anyOf(section + ".node"), anyOf(section + ".network"));
@@ -40,7 +47,7 @@ final class StorageClasses {
 
     private static Pattern anyOf(String path) {
       return Pattern.compile(
-          KNOWN.get(path).orElseThrow().items().stream()
+          TABLE.get(path).orElseThrow().items().stream()
               .map(ConfigNode::written)
               .collect(Collectors.joining("|")));
     }
@@ -82,10 +89,10 @@ final class StorageClasses {
                     .map(ChartStorageClass::storage))
             .distinct()
             .toList();
-    boolean applies =
+    boolean usesOnlyDefault =
         defaults.size() == 1
             && settings.stream().noneMatch(it -> it.isUnresolved() || choosesVolume(it));
-    return applies ? defaults.get(0) : Storage.CLAIM;
+    return usesOnlyDefault ? defaults.get(0) : Storage.CLAIM;
   }
 
   /** Where the volumes of a CSI driver are. */
@@ -120,11 +127,11 @@ final class StorageClasses {
   }
 
   private static Stream<ChartStorageClass> ofCharts(ObjectReferenceResolver references) {
-    return KNOWN.get("charts").orElseThrow().entries().stream()
+    return TABLE.get("charts").orElseThrow().entries().stream()
         .flatMap(
-            known ->
-                references.charts(ExternalChartIndex.keyOfChart(known.key())).stream()
-                    .map(chart -> new ChartStorageClass(known.value(), chart)))
+            chartEntry ->
+                references.charts(ExternalChartIndex.keyOfChart(chartEntry.key())).stream()
+                    .map(chart -> new ChartStorageClass(chartEntry.value(), chart)))
         .filter(ChartStorageClass::isReadable);
   }
 
@@ -146,21 +153,22 @@ final class StorageClasses {
     return isShare(name) && !isLocal(name) ? Storage.NETWORK : NAMES.find(name);
   }
 
-  /** Whether they are on the disk of a node. */
+  /** Whether the volumes of a class with this name are on the disk of a node. */
   static boolean isLocal(String name) {
     return NAMES.find(name) == Storage.NODE;
   }
 
-  /** Whether they are on a network file system. */
+  /** Whether the volumes of a class with this name are on a network file system. */
   static boolean isShare(String name) {
-    return SHARE.matcher(name).find();
+    return NETWORK_SHARE.matcher(name).find();
   }
 
   private static ConfigNode read() {
-    try (InputStream in =
+    try (InputStream stream =
         Objects.requireNonNull(StorageClasses.class.getResourceAsStream(FILE), FILE)) {
       return YamlReader.read(
-              SourceLocation.startOf(FILE), new String(in.readAllBytes(), StandardCharsets.UTF_8))
+              SourceLocation.startOf(FILE),
+              new String(stream.readAllBytes(), StandardCharsets.UTF_8))
           .roots()
           .get(0);
     } catch (IOException e) {

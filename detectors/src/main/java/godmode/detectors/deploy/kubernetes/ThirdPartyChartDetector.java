@@ -30,7 +30,7 @@ import java.util.TreeSet;
 /** Detects the servers that third-party chart dependencies deploy. */
 @AutoService(Detector.class)
 public final class ThirdPartyChartDetector implements Detector {
-  private static final String CHART = "Chart.yaml";
+  private static final String CHART_FILE = "Chart.yaml";
 
   @Override
   public String id() {
@@ -39,70 +39,87 @@ public final class ThirdPartyChartDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    List<KubernetesObjects> all = repository.of(KubernetesObjects.class);
-    List<ExternalChart> unknown = new ArrayList<>();
-    for (KubernetesObjects objects : all) {
-      int before = unknown.size();
+    List<KubernetesObjects> allUnits = repository.of(KubernetesObjects.class);
+    List<ExternalChart> unknownCharts = new ArrayList<>();
+    for (KubernetesObjects objects : allUnits) {
+      int firstNewIndex = unknownCharts.size();
       for (ExternalChart chart : objects.absent()) {
         if (ChartServer.of(chart, catalog).isPresent() || !isOwn(chart, repository)) {
-          chart(chart, isOnly(chart, all), repository, catalog, sink, objects, unknown);
+          reportChart(
+              chart,
+              hasOneOwner(chart, allUnits),
+              repository,
+              catalog,
+              sink,
+              objects,
+              unknownCharts);
         }
       }
-      for (ExternalChart chart : unknown.subList(before, unknown.size())) {
+      for (ExternalChart chart : unknownCharts.subList(firstNewIndex, unknownCharts.size())) {
+        // An add-on of the cluster is no part of the system, and an assumed chart may not exist.
         if (!UnknownCharts.isAddOn(chart) && !chart.isAssumed()) {
           sink.of(id(), objects.source())
               .stated(new Claim.Omitted(Omission.Kind.CHART, chart.name()), chart.at());
         }
       }
     }
-    for (ReadProblem problem : UnknownCharts.problems(unknown)) {
-      sink.of(id(), all.get(0).source()).stated(new Unreadable(problem.what()), problem.at());
+    for (ReadProblem problem : UnknownCharts.problems(unknownCharts)) {
+      sink.of(id(), allUnits.get(0).source()).stated(new Unreadable(problem.what()), problem.at());
     }
   }
 
   /** Whether a script or a document installs a chart that this repository publishes. */
   private static boolean isOwn(ExternalChart chart, ParsedRepository repository) {
-    String own = chart.name() + "/" + CHART;
-    String below = "/" + own;
-    return !chart.at().file().endsWith(CHART)
+    String chartPath = chart.name() + "/" + CHART_FILE;
+    String pathSuffix = "/" + chartPath;
+    return !chart.at().file().endsWith(CHART_FILE)
         && repository.files().ending("yaml").stream()
-            .anyMatch(file -> file.path().endsWith(below) || file.path().equals(own));
+            .anyMatch(file -> file.path().endsWith(pathSuffix) || file.path().equals(chartPath));
   }
 
-  private void chart(
+  private void reportChart(
       ExternalChart chart,
-      boolean only,
+      boolean hasUniqueKey,
       ParsedRepository repository,
       TechnologyLookup catalog,
       EvidenceSink sink,
       KubernetesObjects objects,
-      List<ExternalChart> unknown) {
+      List<ExternalChart> unknownCharts) {
     Evidence.Source source = objects.source();
-    EvidenceSink.Scoped out = sink.of(id(), source);
+    EvidenceSink.Scoped unitSink = sink.of(id(), source);
     Optional<ChartServer> server = ChartServer.of(chart, catalog);
     if (server.isPresent()) {
-      ChartServer main = server.get();
-      String name = main.names().get(0);
+      ChartServer mainServer = server.get();
+      String name = mainServer.names().get(0);
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped defaults = sink.of(main.source(), source);
-      Optional<NonProductionPurpose> setup = NonProductionPurpose.of(chart.at().file(), repository);
-      server(name, main, setup, references, out, defaults);
-      names(main, only, out);
-      main.coordinator(catalog)
+      EvidenceSink.Scoped defaultsSink = sink.of(mainServer.source(), source);
+      Optional<NonProductionPurpose> nonProductionPurpose =
+          NonProductionPurpose.of(chart.at().file(), repository);
+      reportServer(name, mainServer, nonProductionPurpose, references, unitSink, defaultsSink);
+      reportNames(mainServer, hasUniqueKey, unitSink);
+      mainServer
+          .coordinator(catalog)
           .ifPresent(
               part -> {
-                server(part.partName(), part, setup, references, out, defaults);
-                uses(name, part.partName(), part, out);
+                reportServer(
+                    part.partName(),
+                    part,
+                    nonProductionPurpose,
+                    references,
+                    unitSink,
+                    defaultsSink);
+                reportCoordination(name, part.partName(), part, unitSink);
               });
-      for (ExternalChart part : main.parts()) {
-        chart(part, false, repository, catalog, sink, objects, unknown);
-        ChartServer.of(part, catalog).ifPresent(it -> uses(name, it.names().get(0), it, out));
+      for (ExternalChart part : mainServer.parts()) {
+        reportChart(part, false, repository, catalog, sink, objects, unknownCharts);
+        ChartServer.of(part, catalog)
+            .ifPresent(it -> reportCoordination(name, it.names().get(0), it, unitSink));
       }
     } else if (!chart.isAssumed()
         && !isLibrary(chart.name())
         && !ChartServer.isWithoutServers(chart, catalog)) {
-      unknown.add(chart);
+      unknownCharts.add(chart);
     }
   }
 
@@ -115,9 +132,9 @@ public final class ThirdPartyChartDetector implements Detector {
   }
 
   /** Whether no other chart of the repository has one under the same key. */
-  private static boolean isOnly(ExternalChart chart, List<KubernetesObjects> all) {
+  private static boolean hasOneOwner(ExternalChart chart, List<KubernetesObjects> allUnits) {
     Set<String> owners = new TreeSet<>();
-    for (KubernetesObjects objects : all) {
+    for (KubernetesObjects objects : allUnits) {
       objects.absent().stream()
           .filter(other -> other.key().equals(chart.key()))
           .forEach(other -> owners.add(other.unit()));
@@ -128,44 +145,48 @@ public final class ThirdPartyChartDetector implements Detector {
   /**
    * Reports one server.
    *
-   * @param defaults receives the unconfigured values, attributed to the chart
+   * @param defaultsSink receives the unconfigured values, attributed to the chart
    */
-  private static void server(
+  private static void reportServer(
       String name,
       ChartServer server,
-      Optional<NonProductionPurpose> setup,
+      Optional<NonProductionPurpose> nonProductionPurpose,
       ObjectReferenceResolver references,
-      EvidenceSink.Scoped out,
-      EvidenceSink.Scoped defaults) {
-    ChartServerFacts facts = new ChartServerFacts(name, out, defaults);
-    out.stated(
+      EvidenceSink.Scoped unitSink,
+      EvidenceSink.Scoped defaultsSink) {
+    ChartServerFacts facts = new ChartServerFacts(name, unitSink, defaultsSink);
+    unitSink.stated(
         new ComponentSeen(
             name,
             Optional.of(server.technology().type()),
             Optional.of(server.technology().id()),
             ExistenceEvidenceKind.DEPLOYED),
         server.chart().at());
-    setup.ifPresent(it -> out.inferred(it.about(Optional.of(name)), it.at()));
+    nonProductionPurpose.ifPresent(it -> unitSink.inferred(it.about(Optional.of(name)), it.at()));
     facts.members(server);
     facts.platform(server, references);
     facts.settings(server);
   }
 
-  private static void names(ChartServer server, boolean only, EvidenceSink.Scoped out) {
+  private static void reportNames(
+      ChartServer server, boolean hasUniqueKey, EvidenceSink.Scoped unitSink) {
     ExternalChart chart = server.chart();
     List<String> names = server.names();
     String name = names.get(0);
-    names.stream().skip(1).forEach(other -> out.inferred(new SameAs(name, other), chart.at()));
+    names.stream().skip(1).forEach(alias -> unitSink.inferred(new SameAs(name, alias), chart.at()));
+    // A key that several charts use, such as "postgresql", is only an alias and does not identify
+    // the server.
     if (!chart.key().equals(name)) {
-      out.stated(
-          only ? new SameAs(name, chart.key()) : new CalledAlso(name, chart.key()), chart.at());
+      unitSink.stated(
+          hasUniqueKey ? new SameAs(name, chart.key()) : new CalledAlso(name, chart.key()),
+          chart.at());
     }
   }
 
-  private static void uses(
-      String name, String partName, ChartServer part, EvidenceSink.Scoped out) {
+  private static void reportCoordination(
+      String name, String partName, ChartServer part, EvidenceSink.Scoped unitSink) {
     if (part.technology().type() == ComponentType.COORDINATION) {
-      out.stated(
+      unitSink.stated(
           new Claim.ConnectionSeen(
               name, partName, ConnectionKind.COORDINATION, part.technology().id(), List.of()),
           part.chart().at());

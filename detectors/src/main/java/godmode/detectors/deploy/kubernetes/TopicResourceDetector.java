@@ -22,7 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Topics that resources of Strimzi create, on the cluster that their label names. */
+/**
+ * Detects the topics that resources of Strimzi create, on the cluster that their label names, and
+ * the streams of NATS JetStream.
+ */
 @AutoService(Detector.class)
 public final class TopicResourceDetector implements Detector {
   @Override
@@ -33,11 +36,11 @@ public final class TopicResourceDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
-        boolean strimzi = object.group().equals("kafka.strimzi.io");
+        boolean isStrimzi = object.group().equals("kafka.strimzi.io");
         Optional<String> broker = Optional.ofNullable(object.labels().get("strimzi.io/cluster"));
-        if (strimzi && object.kind().equals("KafkaTopic") && broker.isPresent()) {
+        if (isStrimzi && object.kind().equals("KafkaTopic") && broker.isPresent()) {
           catalog
               .byId("kafka")
               .map(
@@ -46,12 +49,12 @@ public final class TopicResourceDetector implements Detector {
                           broker.get(),
                           kafka,
                           ObjectReferenceResolver.around(objects, repository, catalog)))
-              .ifPresent(name -> topic(object, name, out));
-          out.stated(
+              .ifPresent(name -> reportTopic(object, name, unitSink));
+          unitSink.stated(
               new Claim.ResourceSeen("topic " + object.name(), resource(object)), object.at());
         }
         if (object.group().equals("jetstream.nats.io") && object.kind().equals("Stream")) {
-          topic(object, "tech:nats", out);
+          reportTopic(object, "tech:nats", unitSink);
         }
       }
     }
@@ -80,33 +83,35 @@ public final class TopicResourceDetector implements Detector {
         .with(partitions);
   }
 
-  private static void topic(KubernetesObject object, String broker, EvidenceSink.Scoped out) {
+  private static void reportTopic(
+      KubernetesObject object, String broker, EvidenceSink.Scoped unitSink) {
     Optional<ConfigNode> spec = object.root().at("spec");
     List<ObservedValue<?>> properties = new ArrayList<>();
-    number(spec, "replicas", Attributes.REPLICATION_FACTOR, properties);
-    number(spec, "partitions", Attributes.PARTITIONS, properties);
-    number(
-        spec.flatMap(of -> of.at("config")),
+    addNumber(spec, "replicas", Attributes.REPLICATION_FACTOR, properties);
+    addNumber(spec, "partitions", Attributes.PARTITIONS, properties);
+    addNumber(
+        spec.flatMap(node -> node.at("config")),
         "min.insync.replicas",
         Attributes.MIN_INSYNC_REPLICAS,
         properties);
     String name =
-        spec.flatMap(of -> of.text("topicName").or(() -> of.text("name"))).orElse(object.name());
-    out.stated(new ChannelSeen(broker, name, properties), object.at());
+        spec.flatMap(node -> node.text("topicName").or(() -> node.text("name")))
+            .orElse(object.name());
+    unitSink.stated(new ChannelSeen(broker, name, properties), object.at());
   }
 
-  private static void number(
-      Optional<ConfigNode> of,
+  private static void addNumber(
+      Optional<ConfigNode> parent,
       String key,
       Attribute<Integer> attribute,
-      List<ObservedValue<?>> into) {
-    Optional<ConfigNode> written = of.flatMap(value -> value.at(key));
-    written
+      List<ObservedValue<?>> properties) {
+    Optional<ConfigNode> field = parent.flatMap(value -> value.at(key));
+    field
         .map(ConfigNode::written)
         .filter(text -> text.matches("\\d{1,6}"))
         .ifPresent(
             text ->
-                into.add(
-                    ObservedValue.stated(attribute, Integer.valueOf(text), written.get().place())));
+                properties.add(
+                    ObservedValue.stated(attribute, Integer.valueOf(text), field.get().place())));
   }
 }

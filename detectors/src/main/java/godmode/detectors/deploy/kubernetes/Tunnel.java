@@ -25,12 +25,16 @@ import java.util.stream.Stream;
  */
 record Tunnel(
     String name, List<PublishedRoute> routes, Optional<Wiring.Part> part, SourceLocation at) {
-  private static final Pattern URL = Pattern.compile("https?://([\\w.-]+)(:\\d+)?/?");
-  private static final int CHART_REPLICAS = 2;
 
+  /** Matches the service of a rule, such as {@code http://web.shop:8080}; group 1 is the host. */
+  private static final Pattern URL = Pattern.compile("https?://([\\w.-]+)(:\\d+)?/?");
+
+  private static final int CHART_DEFAULT_REPLICAS = 2;
+
+  /** A tunnel with the environment that deploys it. */
   private record Placed(Environment environment, Tunnel tunnel) {}
 
-  /** Those of all units of an environment. */
+  /** Returns the tunnels of all units of an environment. */
   static List<Tunnel> in(
       Environment environment, ParsedRepository repository, TechnologyLookup catalog) {
     return repository
@@ -81,7 +85,7 @@ record Tunnel(
             name,
             "tunnel",
             chart.value("replicaCount"),
-            Optional.of(CHART_REPLICAS),
+            Optional.of(CHART_DEFAULT_REPLICAS),
             chart.at(),
             "Set replicaCount to 2 or more");
     return new Tunnel(
@@ -104,14 +108,17 @@ record Tunnel(
   /** Whether it passes the requests for a host on to a proxy. */
   boolean carries(String host, String proxy, ObjectReferenceResolver references) {
     return routes.stream()
+        // The first rule that matches the host decides, as in cloudflared.
         .filter(
-            it ->
-                it.host().isEmpty()
-                    || it.host().equals(host)
-                    || (it.host().startsWith("*.") && host.endsWith(it.host().substring(1))))
+            route ->
+                route.host().isEmpty()
+                    || route.host().equals(host)
+                    || (route.host().startsWith("*.") && host.endsWith(route.host().substring(1))))
         .findFirst()
+        // Of web.shop.svc, only the name of the Service counts.
         .map(it -> it.backend().replaceFirst("\\..*", ""))
         .map(service -> references.target(service).map(Workload::name).orElse(service))
+        // The charts of ingress-nginx and Kong add these suffixes to the names of their Services.
         .filter(
             service ->
                 service.equals(proxy)

@@ -17,21 +17,21 @@ import java.util.regex.Pattern;
 @AutoService(Detector.class)
 public final class UncoveredDataDetector implements Detector {
   /** Words for stores in the kind or the API group of a resource. */
-  private static final Pattern STORE =
+  private static final Pattern STORE_WORD =
       Pattern.compile(
           "postgres|sql|maria|mongo|redis|valkey|keydb|memcache|elasticache|cassandra|scylla"
               + "|kafka|rabbit|pulsar|broker|elastic|opensearch|solr|clickhouse|couch|etcd"
               + "|zookeeper|minio|neo4j|aerospike|milvus|qdrant|database|\\brds|db(\\b|cluster|instance)");
 
   /** Kinds that act on a store or describe a part of one. */
-  private static final Pattern ACCESSORY =
+  private static final Pattern ACCESSORY_KIND =
       Pattern.compile(
           "\\w*(Backups?|Restore|Schedule|Snapshot|Job|Task|Request|User|Grant|Topic|Config"
               + "|Configuration|Class|Template|Version|Exporter|Pooler|Bouncer|Proxy|Connector"
               + "|Connect|Bridge|Source|Sink|Channel|Dashboards?|Autoscaler|Migration)");
 
   /** Fields that size servers or their disks. */
-  private static final Pattern SIZE =
+  private static final Pattern SIZE_FIELD =
       Pattern.compile(
           "(?i)replicas|instances|members|nodes|size|clusterSize|\\w*storage\\w*|persistence"
               + "|\\w*volumeClaim\\w*|\\w*instanceClass|\\w*nodeType|tier|memorySizeGb");
@@ -40,7 +40,8 @@ public final class UncoveredDataDetector implements Detector {
   private static final Pattern USER_FILES =
       Pattern.compile("(?i)(.*[^a-z])?(uploads?|attachments|media|documents|userfiles)([^a-z].*)?");
 
-  private static final int DEPTH_MAX = 2;
+  /** How far below {@code spec} a size is looked for. */
+  private static final int MAX_DEPTH = 2;
 
   @Override
   public String id() {
@@ -52,13 +53,13 @@ public final class UncoveredDataDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         Optional<Workload> workload = references.workload(object);
         if (workload.isPresent()) {
-          volatileFiles(workload.get(), out);
+          reportVolatileFiles(workload.get(), unitSink);
         } else if (isUnknownStore(object, catalog)) {
-          out.stated(
+          unitSink.stated(
               new Unreadable(
                   object
                       + " seems to be a store, but its operator is not supported; declare it in"
@@ -71,32 +72,34 @@ public final class UncoveredDataDetector implements Detector {
 
   private static boolean isUnknownStore(KubernetesObject object, TechnologyLookup catalog) {
     Optional<ConfigNode> spec = object.root().at("spec");
+    // Built-in groups, such as "apps" and "networking.k8s.io", belong to no operator.
     if (!object.group().contains(".")
         || object.group().endsWith(".k8s.io")
         || spec.isEmpty()
-        || ACCESSORY.matcher(object.kind()).matches()
+        || ACCESSORY_KIND.matcher(object.kind()).matches()
         || !catalog.byResource(object.apiVersion(), object.kind()).isEmpty()) {
       return false;
     }
-    String names = (object.kind() + " " + object.group()).toLowerCase(Locale.ROOT);
+    String kindAndGroup = (object.kind() + " " + object.group()).toLowerCase(Locale.ROOT);
     return spec.get()
             .text("image")
             .flatMap(catalog::byImage)
             .filter(product -> product.type().keepsState())
             .isPresent()
-        || (STORE.matcher(names).find() && hasSize(spec.get(), 0));
+        || (STORE_WORD.matcher(kindAndGroup).find() && hasSize(spec.get(), 0));
   }
 
   private static boolean hasSize(ConfigNode node, int depth) {
-    return depth <= DEPTH_MAX
+    return depth <= MAX_DEPTH
         && (node.items().stream().anyMatch(item -> hasSize(item, depth))
             || node.entries().stream()
                 .anyMatch(
                     entry ->
-                        SIZE.matcher(entry.key()).matches() || hasSize(entry.value(), depth + 1)));
+                        SIZE_FIELD.matcher(entry.key()).matches()
+                            || hasSize(entry.value(), depth + 1)));
   }
 
-  private static void volatileFiles(Workload workload, EvidenceSink.Scoped out) {
+  private static void reportVolatileFiles(Workload workload, EvidenceSink.Scoped unitSink) {
     if (workload.isJob() || workload.keepsState()) {
       return;
     }
@@ -105,7 +108,7 @@ public final class UncoveredDataDetector implements Detector {
           && mount.mayHoldData()
           && !mount.isCache()
           && USER_FILES.matcher(mount.path()).matches()) {
-        out.stated(
+        unitSink.stated(
             new Unreadable(
                 workload.name()
                     + " keeps "

@@ -31,32 +31,35 @@ public final class UnreplicatedPodsDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       ObjectReferenceResolver references =
           ObjectReferenceResolver.around(objects, repository, catalog);
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         Optional<ConfigNode> replicas = object.root().get("spec.replicas");
         references
             .workload(object)
             .filter(workload -> replicas.flatMap(ConfigNode::number).orElse(1L) > 1)
-            .filter(workload -> isAlone(workload) && references.isServed(workload))
+            .filter(workload -> cannotReplicate(workload) && references.isServed(workload))
             .map(
                 workload ->
                     ObservedValue.inferred(
                         Attributes.SEPARATE_DATA, true, replicas.orElseThrow().place()))
             .ifPresent(
-                observed -> out.stated(new AttributeSeen(object.name(), observed), observed.at()));
+                observed ->
+                    unitSink.stated(new AttributeSeen(object.name(), observed), observed.at()));
       }
     }
   }
 
-  private static boolean isAlone(Workload workload) {
+  private static boolean cannotReplicate(Workload workload) {
     Optional<ConfigNode> spec = PodSpecs.of(workload.object());
-    boolean configured =
+    // A ConfigMap or a Secret may set up replication. Scripts in docker-entrypoint-initdb.d usually
+    // just create the schema.
+    boolean mayHaveConfigFiles =
         VolumeMount.of(workload).stream()
             .anyMatch(mount -> !mount.isDurable() && !mount.path().contains("initdb"));
     return UnreplicatedImages.isAlone(workload.image())
-        && !configured
+        && !mayHaveConfigFiles
         && PodSpecs.containers(workload.object()).size() == 1
-        && spec.flatMap(s -> s.at("initContainers")).isEmpty()
+        && spec.flatMap(pod -> pod.at("initContainers")).isEmpty()
         && !UnreplicatedImages.mayReplicate(workload.container().toString());
   }
 }

@@ -10,27 +10,32 @@ import java.util.regex.Pattern;
  * literal.
  */
 final class VariableReferenceExpander {
+
+  /**
+   * Matches {@code $(NAME)}: group 1 is the second dollar sign that escapes it, and group 2 the
+   * name.
+   */
   private static final Pattern REFERENCE = Pattern.compile("\\$(\\$?)\\(([\\w.-]+)\\)");
 
   /** The maximum result length, in characters, because variables can expand exponentially. */
-  private static final int LENGTH_MAX = 64 * 1024;
+  private static final int MAX_LENGTH = 64 * 1024;
 
   private VariableReferenceExpander() {}
 
-  /** The text with what is known in place of the references; the others stay. */
+  /** Returns the text with the known values in place of their references; other references stay. */
   static String expand(String text, Function<String, Optional<String>> values) {
-    StringBuilder out = new StringBuilder();
-    Matcher found = REFERENCE.matcher(text);
-    while (found.find()) {
+    StringBuilder expanded = new StringBuilder();
+    Matcher reference = REFERENCE.matcher(text);
+    while (reference.find()) {
       String value =
-          found.group(1).isEmpty()
+          reference.group(1).isEmpty()
               ? values
-                  .apply(found.group(2))
-                  .filter(known -> out.length() + known.length() <= LENGTH_MAX)
-                  .orElse(found.group())
-              : found.group().substring(1);
-      found.appendReplacement(out, Matcher.quoteReplacement(value));
+                  .apply(reference.group(2))
+                  .filter(replacement -> expanded.length() + replacement.length() <= MAX_LENGTH)
+                  .orElse(reference.group())
+              : reference.group().substring(1);
+      reference.appendReplacement(expanded, Matcher.quoteReplacement(value));
     }
-    return found.appendTail(out).toString();
+    return reference.appendTail(expanded).toString();
   }
 }

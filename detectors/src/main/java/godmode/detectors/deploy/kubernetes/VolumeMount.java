@@ -29,8 +29,10 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
       mounts.add(
           new VolumeMount(
               mount,
-              volumes.stream().filter(v -> v.text("name").equals(name)).findFirst(),
-              templates.stream().filter(t -> t.text("metadata.name").equals(name)).findFirst()));
+              volumes.stream().filter(candidate -> candidate.text("name").equals(name)).findFirst(),
+              templates.stream()
+                  .filter(candidate -> candidate.text("metadata.name").equals(name))
+                  .findFirst()));
     }
     return mounts;
   }
@@ -40,12 +42,13 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
   }
 
   String path() {
+    // Removes trailing slashes, but keeps the root.
     return written.text("mountPath").orElse("").replaceFirst("(?<=.)/+$", "");
   }
 
   /** The source of the volume, if it is of that kind: {@code hostPath}. */
   Optional<ConfigNode> source(String kind) {
-    return volume.flatMap(found -> found.at(kind)).filter(ConfigNode::isMapping);
+    return volume.flatMap(spec -> spec.at(kind)).filter(ConfigNode::isMapping);
   }
 
   /** Whether all pods write into the same folder of the volume. */
@@ -70,10 +73,12 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
   boolean isDurable() {
     return ofTemplate()
         || volume.stream()
-            .flatMap(found -> found.entries().stream())
+            .flatMap(spec -> spec.entries().stream())
             .map(ConfigNode.Entry::key)
             .anyMatch(
                 kind ->
+                    // A volume has a name and one source. Every source outlives the pod, except
+                    // these.
                     switch (kind) {
                       case "name",
                           "emptyDir",
@@ -94,10 +99,14 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
 
   /** Whether the files do not show what is mounted. */
   boolean isUnreadable() {
-    return !ofTemplate() && volume.filter(found -> found.entries().size() > 1).isEmpty();
+    // A volume with only its name has no source.
+    return !ofTemplate() && volume.filter(spec -> spec.entries().size() > 1).isEmpty();
   }
 
-  /** Whether the names of all volumes and claim templates are written out, and none is its own. */
+  /**
+   * Whether no volume or claim template has the name of this mount, although the names of all of
+   * them are written out.
+   */
   boolean isUndefinedIn(Workload workload) {
     return written.text("name").isPresent()
         && volume.isEmpty()
@@ -106,10 +115,10 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
         && hasAllNames(PodSpecs.of(workload.object()).flatMap(spec -> spec.at("volumes")), "name");
   }
 
-  private static boolean hasAllNames(Optional<ConfigNode> list, String name) {
+  private static boolean hasAllNames(Optional<ConfigNode> list, String namePath) {
     return list.isEmpty()
         || (list.get().isSequence()
-            && list.get().items().stream().allMatch(item -> item.text(name).isPresent()));
+            && list.get().items().stream().allMatch(item -> item.text(namePath).isPresent()));
   }
 
   /** Whether the container writes to a claim here. */

@@ -32,6 +32,11 @@ record Workload(
     Map<String, String> labels,
     ContainerProduct product,
     Set<String> sharedClaims) {
+
+  /**
+   * Matches the name of a load generator, such as {@code loadgenerator}, {@code k6} or {@code
+   * locust-worker}.
+   */
   private static final Pattern LOAD_GENERATOR =
       Pattern.compile(
           "(.*[-_])?(load-?gen(erator)?|load-?test(er|ing|s)?|user-sim(ulator)?|locust|k6|jmeter"
@@ -40,13 +45,15 @@ record Workload(
   /** Empty for an object that runs nothing. Detectors get theirs from {@link Workloads}. */
   static Optional<Workload> resolve(KubernetesObject object, TechnologyLookup catalog) {
     List<ConfigNode> containers = PodSpecs.containers(object);
-    List<ConfigNode> own =
+    List<ConfigNode> nonSidecars =
         containers.stream()
-            .filter(c -> !Sidecars.isSidecar(c.text("name").orElse(""), image(c)))
+            .filter(
+                candidate ->
+                    !Sidecars.isSidecar(candidate.text("name").orElse(""), image(candidate)))
             .toList();
-    List<ConfigNode> candidates = own.isEmpty() ? containers : own;
+    List<ConfigNode> candidates = nonSidecars.isEmpty() ? containers : nonSidecars;
     return candidates.stream()
-        .filter(c -> c.text("name").filter(object.name()::equals).isPresent())
+        .filter(candidate -> candidate.text("name").filter(object.name()::equals).isPresent())
         .findFirst()
         .or(() -> candidates.stream().findFirst())
         .map(
@@ -70,9 +77,13 @@ record Workload(
   }
 
   /** The same workload, seen through another of its containers. */
-  Workload in(ConfigNode other, TechnologyLookup catalog) {
+  Workload in(ConfigNode otherContainer, TechnologyLookup catalog) {
     return new Workload(
-        object, other, labels, ContainerProducts.of(object, other, catalog), sharedClaims);
+        object,
+        otherContainer,
+        labels,
+        ContainerProducts.of(object, otherContainer, catalog),
+        sharedClaims);
   }
 
   Workload withSharedClaims(Set<String> claims) {
@@ -109,14 +120,14 @@ record Workload(
    */
   Optional<VolumeMount> dataMount() {
     // A volume that several pods share, or that a web server serves, is not the data of a member.
-    boolean isAlone = replicas().filter(count -> count.value() > 1).isEmpty();
+    boolean hasOnePod = replicas().filter(count -> count.value() > 1).isEmpty();
     List<VolumeMount> mounts =
         VolumeMount.of(this).stream()
             .filter(
                 mount ->
                     mount.mayHoldData()
                         && !mount.isCache()
-                        && (isAlone || !mount.isShared() || mount.source("emptyDir").isPresent()))
+                        && (hasOnePod || !mount.isShared() || mount.source("emptyDir").isPresent()))
             .filter(mount -> mount.sharedClaim().filter(sharedClaims::contains).isEmpty())
             .filter(mount -> product.type().filter(ComponentType.WEB_SERVER::equals).isEmpty())
             .toList();
@@ -133,25 +144,28 @@ record Workload(
                                     && mount.source("emptyDir").isPresent()))
                     .filter(VolumeMount::isNamedForData)
                     .findFirst())
+        // A DaemonSet is an agent on each node, and its folders are not the data of a store.
         .filter(mount -> !object.kind().equals("DaemonSet"));
   }
 
   /** How many pods it has; empty if that is no plain number. One is the default of the API. */
   Optional<ObservedValue<Integer>> replicas() {
-    Optional<ConfigNode> written =
+    Optional<ConfigNode> replicasField =
         object.root().get("spec.replicas").filter(value -> !value.isNull());
-    return written.isEmpty()
+    return replicasField.isEmpty()
         ? Optional.of(ObservedValue.byDefault(Attributes.MEMBERS, 1, object.at()))
-        : written
+        : replicasField
             .flatMap(OperatorNodePools::number)
-            .filter(n -> n > 0)
-            .map(n -> ObservedValue.stated(Attributes.MEMBERS, n, written.get().place()));
+            .filter(count -> count > 0)
+            .map(
+                count ->
+                    ObservedValue.stated(Attributes.MEMBERS, count, replicasField.get().place()));
   }
 
   /** The ConfigMaps whose entries all become variables. */
   List<String> importedConfigMaps() {
     return container.at("envFrom").map(ConfigNode::items).orElse(List.of()).stream()
-        .flatMap(from -> from.text("configMapRef.name").stream())
+        .flatMap(source -> source.text("configMapRef.name").stream())
         .toList();
   }
 
@@ -162,8 +176,10 @@ record Workload(
 
   /** Whether it is a one-off job or a load generator, and so not part of the system. */
   boolean isJob() {
-    boolean once = object.kind().equals("Job") || object.kind().equals("CronJob");
-    return once || isLoadGenerator(name()) || isLoadGenerator(ProductFromNames.imageName(image()));
+    boolean runsToCompletion = object.kind().equals("Job") || object.kind().equals("CronJob");
+    return runsToCompletion
+        || isLoadGenerator(name())
+        || isLoadGenerator(ProductFromNames.imageName(image()));
   }
 
   private static boolean isLoadGenerator(String name) {

@@ -19,18 +19,23 @@ import java.util.regex.Pattern;
 
 /** The Spring configuration of the modules that workloads run, with the profiles they are given. */
 final class WorkloadSpringConfigurations {
-  private static final Pattern WEB =
+
+  /**
+   * Matches a dependency that makes a module listen for HTTP, such as {@code
+   * spring-boot-starter-web}.
+   */
+  private static final Pattern WEB_LIBRARY =
       Pattern.compile(".*(starter-web|starter-webflux|starter-jersey|gateway|eureka-server).*");
 
   private static final Pattern PORT = Pattern.compile("\\d{2,5}");
 
-  private final ModuleNames names;
+  private final ModuleNames moduleNames;
   private final Modules modules;
   private final List<SpringApplication> applications;
 
   private WorkloadSpringConfigurations(
-      ModuleNames names, Modules modules, List<SpringApplication> applications) {
-    this.names = names;
+      ModuleNames moduleNames, Modules modules, List<SpringApplication> applications) {
+    this.moduleNames = moduleNames;
     this.modules = modules;
     this.applications = applications;
   }
@@ -46,44 +51,48 @@ final class WorkloadSpringConfigurations {
    * Secrets override, so only variables count for an application that imports one.
    */
   List<RawSetting> settings(Workload workload, List<RawSetting> variables) {
-    List<RawSetting> found = new ArrayList<>(variables);
+    List<RawSetting> settings = new ArrayList<>(variables);
     if (workload.container().at("envFrom").isEmpty()) {
       for (Property property :
-          view(workload).map(SpringConfiguration::settings).orElse(List.of())) {
+          activeConfiguration(workload).map(SpringConfiguration::settings).orElse(List.of())) {
         ConfigNode value = property.value();
         if (value.isScalar()) {
-          found.add(new RawSetting(property.key(), value.written(), value.place()));
+          settings.add(new RawSetting(property.key(), value.written(), value.place()));
         }
       }
     }
-    return found;
+    return settings;
   }
 
   /**
    * The port of a web application, where its own configuration says it and nothing overrides it.
    */
   Optional<RawSetting> port(Workload workload, ObjectReferenceResolver references) {
-    boolean overridden =
+    boolean mayBeOverridden =
         references.settings(workload).stream()
             .anyMatch(setting -> setting.key().toLowerCase(Locale.ROOT).contains("port"));
-    boolean sealed = workload.container().at("envFrom").isEmpty() && !overridden;
+    boolean usesOwnPort = workload.container().at("envFrom").isEmpty() && !mayBeOverridden;
     return module(workload)
-        .filter(module -> sealed && module.dependsOn(WEB))
-        .flatMap(module -> view(workload))
-        .flatMap(view -> view.get("server.port"))
+        .filter(module -> usesOwnPort && module.dependsOn(WEB_LIBRARY))
+        .flatMap(module -> activeConfiguration(workload))
+        .flatMap(configuration -> configuration.get("server.port"))
         .filter(port -> port.isScalar() && PORT.matcher(port.written()).matches())
         .map(port -> new RawSetting("server.port", port.written(), port.place()));
   }
 
   /** The module that a workload runs, if it is here. */
   Optional<Module> module(Workload workload) {
-    return names
+    return moduleNames
         .owner(workload.name())
-        .or(() -> names.owner(ProductFromNames.imageName(workload.image())))
-        .flatMap(id -> modules.startable().stream().filter(one -> one.id().equals(id)).findFirst());
+        .or(() -> moduleNames.owner(ProductFromNames.imageName(workload.image())))
+        .flatMap(
+            id ->
+                modules.startable().stream()
+                    .filter(candidate -> candidate.id().equals(id))
+                    .findFirst());
   }
 
-  private Optional<SpringConfiguration> view(Workload workload) {
+  private Optional<SpringConfiguration> activeConfiguration(Workload workload) {
     return module(workload)
         .flatMap(
             module ->

@@ -32,8 +32,8 @@ public final class WorkloadUnits {
   private final ObjectReferenceResolver references;
   private final TechnologyLookup catalog;
   private final DisruptionBudgetIndex budgets;
-  private final IdentityHashMap<DeployedUnit, Workload> origins = new IdentityHashMap<>();
-  private final IdentityHashMap<Workload, DeployedUnit> converted = new IdentityHashMap<>();
+  private final IdentityHashMap<DeployedUnit, Workload> workloadsByUnit = new IdentityHashMap<>();
+  private final IdentityHashMap<Workload, DeployedUnit> unitsByWorkload = new IdentityHashMap<>();
 
   private WorkloadUnits(
       KubernetesObjects objects, ParsedRepository repository, TechnologyLookup catalog) {
@@ -61,16 +61,16 @@ public final class WorkloadUnits {
 
   /** The workload of a unit that was converted here. */
   synchronized Workload workload(DeployedUnit unit) {
-    return Objects.requireNonNull(origins.get(unit));
+    return Objects.requireNonNull(workloadsByUnit.get(unit));
   }
 
   synchronized DeployedUnit unit(Workload workload) {
-    return converted.computeIfAbsent(
+    return unitsByWorkload.computeIfAbsent(
         workload,
         unused -> {
           Orchestration orchestration = PodOrchestration.of(workload, references, budgets);
           DeployedUnit unit = unit(workload, orchestration, sidecars(workload, orchestration));
-          origins.put(unit, workload);
+          workloadsByUnit.put(unit, workload);
           return unit;
         });
   }
@@ -147,9 +147,11 @@ public final class WorkloadUnits {
   /** The entries of imported ConfigMaps, which {@code env} overrides. Secrets are left out. */
   private DeployedUnit.Variables variables(ConfigNode container) {
     Map<String, String> values = new TreeMap<>();
-    for (ConfigNode from : OperatorNodePools.in(container, "envFrom")) {
-      String prefix = from.text("prefix").orElse("");
-      from.text("configMapRef.name")
+    for (ConfigNode importedSource : OperatorNodePools.in(container, "envFrom")) {
+      // "$" stands for a value that is set but not known.
+      String prefix = importedSource.text("prefix").orElse("");
+      importedSource
+          .text("configMapRef.name")
           .flatMap(name -> references.find("ConfigMap", name))
           .flatMap(map -> map.root().at("data"))
           .map(ConfigNode::entries)

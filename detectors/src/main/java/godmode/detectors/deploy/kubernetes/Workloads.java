@@ -20,14 +20,15 @@ final class Workloads {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       List<Workload> workloads =
           objects.objects().stream().flatMap(it -> Workload.resolve(it, catalog).stream()).toList();
-      Set<String> shared = sharedClaims(workloads);
-      workloads.forEach(it -> byObject.put(it.object(), it.withSharedClaims(shared)));
+      Set<String> claimsWithSeveralWriters = sharedClaims(workloads);
+      workloads.forEach(
+          it -> byObject.put(it.object(), it.withSharedClaims(claimsWithSeveralWriters)));
     }
   }
 
   /** Jobs do not count: a backup mounts the volume of a store. */
   private static Set<String> sharedClaims(List<Workload> workloads) {
-    Map<String, Set<String>> writers = new HashMap<>();
+    Map<String, Set<String>> writersByClaim = new HashMap<>();
     for (Workload workload : workloads) {
       if (!workload.isJob()) {
         VolumeMount.of(workload).stream()
@@ -35,18 +36,18 @@ final class Workloads {
             .flatMap(mount -> mount.sharedClaim().stream())
             .forEach(
                 claim ->
-                    writers
+                    writersByClaim
                         .computeIfAbsent(claim, unused -> new HashSet<>())
                         .add(workload.object().name()));
       }
     }
-    writers.values().removeIf(names -> names.size() < 2);
-    return Set.copyOf(writers.keySet());
+    writersByClaim.values().removeIf(names -> names.size() < 2);
+    return Set.copyOf(writersByClaim.keySet());
   }
 
   /** The workloads of all manifests. */
   static Workloads of(ParsedRepository repository, TechnologyLookup catalog) {
-    return repository.shared(Workloads.class, all -> new Workloads(all, catalog));
+    return repository.shared(Workloads.class, parsed -> new Workloads(parsed, catalog));
   }
 
   /** Empty for an object that runs no containers. */

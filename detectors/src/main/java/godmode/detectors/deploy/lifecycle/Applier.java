@@ -14,11 +14,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Something that applies objects to a cluster, and may be applied by another in turn.
+ * Something that applies objects to a cluster, such as a Flux Kustomization or a Helm release, and
+ * may be applied by another in turn. A {@link Fate} says what becomes of the data of an object.
  *
  * @param object what configures it; a Helm release has a stand-in
+ * @param parent the applier that applies this one
  * @param outside if it has no parent: subject and verb of a clause about what presumably deletes it
- *     when it leaves the files
+ *     when it leaves the files, such as "Terraform uninstalls"
  */
 record Applier(
     Tool tool,
@@ -39,31 +41,39 @@ record Applier(
    */
   Deletion deletionOf(KubernetesObject applied, Fate ifDeleted) {
     List<Deletion.Owner> owners = new ArrayList<>();
-    Fate below = protecting(applied, ifDeleted);
-    KubernetesObject inner = applied;
-    for (Optional<Applier> at = Optional.of(this); at.isPresent(); at = at.get().parent) {
-      Applier owner = at.get();
-      below = owner.tool.cascades(owner.object, inner) ? below : KEPT;
+    Fate fateIfOwnerIsDeleted = withProtectionStep(applied, ifDeleted);
+    KubernetesObject child = applied;
+    for (Optional<Applier> ancestor = Optional.of(this);
+        ancestor.isPresent();
+        ancestor = ancestor.get().parent) {
+      Applier owner = ancestor.get();
+      // Once one level does not delete what it applied, deleting the levels above it keeps the data
+      // too.
+      fateIfOwnerIsDeleted = owner.tool.cascades(owner.object, child) ? fateIfOwnerIsDeleted : KEPT;
       owners.add(
           0,
           new Deletion.Owner(
               owner.id(),
               Optional.of(owner.environment.name()),
-              owner.onOwnRemoval(below),
-              owner.onSwitchOff(below)));
-      inner = owner.object;
+              owner.onOwnRemoval(fateIfOwnerIsDeleted),
+              owner.onSwitchOff(fateIfOwnerIsDeleted)));
+      child = owner.object;
     }
-    Fate onRemoval = onRemovalOf(applied, Declared.label(applied), protecting(applied, ifDeleted));
+    Fate onRemoval =
+        onRemovalOf(applied, Declared.label(applied), withProtectionStep(applied, ifDeleted));
     Fate onReplacement =
         after("the applier is set to recreate what it cannot update", true, object.at(), ifDeleted);
     return new Deletion(onRemoval, onReplacement, owners, Optional.empty());
   }
 
   private Fate onOwnRemoval(Fate ifDeleted) {
-    String what = Declared.label(object) + " with everything in it";
+    String removedObjects = Declared.label(object) + " with everything in it";
     return parent
-        .map(it -> it.onRemovalOf(object, what, ifDeleted))
-        .or(() -> outside.map(who -> after(who + " " + what, false, object.at(), ifDeleted)))
+        .map(it -> it.onRemovalOf(object, removedObjects, ifDeleted))
+        .or(
+            () ->
+                outside.map(
+                    actor -> after(actor + " " + removedObjects, false, object.at(), ifDeleted)))
         .orElse(KEPT);
   }
 
@@ -73,17 +83,17 @@ record Applier(
     return tool == Tool.HELM ? after(cause, true, object.at(), ifDeleted) : onOwnRemoval(ifDeleted);
   }
 
-  private Fate onRemovalOf(KubernetesObject applied, String what, Fate ifDeleted) {
-    Optional<String> prunes = tool.prunes(object, applied);
-    if (prunes.isPresent()) {
-      return after(prunes.get() + " " + what, true, object.at(), ifDeleted);
+  private Fate onRemovalOf(KubernetesObject applied, String removedObjects, Fate ifDeleted) {
+    Optional<String> pruningClause = tool.prunes(object, applied);
+    if (pruningClause.isPresent()) {
+      return after(pruningClause.get() + " " + removedObjects, true, object.at(), ifDeleted);
     }
     return tool.mayPrune(object, applied) && ifDeleted.outcome() != Outcome.KEPT
         ? Fate.of(Outcome.UNKNOWN, "that depends on whether somebody syncs with pruning")
         : KEPT;
   }
 
-  private Fate protecting(KubernetesObject applied, Fate fate) {
+  private Fate withProtectionStep(KubernetesObject applied, Fate fate) {
     List<String> steps = new ArrayList<>(fate.steps());
     steps.add(
         "To keep "

@@ -20,12 +20,13 @@ final class ApplierResources {
   private final Appliers appliers;
 
   /** The appliers whose source is in the repository, without their namespaces. */
-  private final Set<ResourceId> readable = new HashSet<>();
+  private final Set<ResourceId> readableAppliers = new HashSet<>();
 
   /** The appliers that no file declares, by the unit that they apply. */
   private final IdentityHashMap<KubernetesObjects, Applier> releases = new IdentityHashMap<>();
 
-  private final Set<ResourceId> partlyUnread = new HashSet<>();
+  /** The appliers of a unit that consists only of charts whose objects are unknown. */
+  private final Set<ResourceId> partlyUnreadAppliers = new HashSet<>();
 
   ApplierResources(Appliers appliers) {
     this.appliers = appliers;
@@ -38,15 +39,15 @@ final class ApplierResources {
    */
   void add(KubernetesObjects objects, boolean isWhole) {
     for (Request request : objects.destination().requests()) {
-      readable.add(Declared.id(request.object()).inUnknownScope());
+      readableAppliers.add(Declared.id(request.object()).inUnknownScope());
     }
     for (Applier applier : appliers.of(objects).stream().toList()) {
       if (applier.tool() == Tool.HELM) {
         releases.put(objects, applier);
-        readable.add(applier.id().inUnknownScope());
+        readableAppliers.add(applier.id().inUnknownScope());
       }
       if (!isWhole && objects.objects().isEmpty()) {
-        partlyUnread.add(applier.id());
+        partlyUnreadAppliers.add(applier.id());
       }
     }
   }
@@ -57,19 +58,27 @@ final class ApplierResources {
     unit.objects().stream().filter(it -> Appliers.toolOf(it).isPresent()).forEach(objects::add);
     objects.addAll(unit.destination().generated());
     Optional.ofNullable(releases.get(unit)).ifPresent(it -> objects.add(it.object()));
-    Map<String, List<Resource>> found = new LinkedHashMap<>();
+    Map<String, List<Resource>> resourcesByApplier = new LinkedHashMap<>();
     for (KubernetesObject object : objects) {
       Resource declared = new Declared(object, unit).resource();
-      List<Resource> own = found.computeIfAbsent(object.toString(), it -> new ArrayList<>());
-      own.add(declared);
-      limit(object, unit)
-          .ifPresent(it -> own.add(Resource.of(declared.id(), declared.label(), it, object.at())));
+      List<Resource> resources =
+          resourcesByApplier.computeIfAbsent(object.toString(), it -> new ArrayList<>());
+      resources.add(declared);
+      presenceOfContents(object, unit)
+          .ifPresent(
+              presence ->
+                  resources.add(
+                      Resource.of(declared.id(), declared.label(), presence, object.at())));
     }
-    return found;
+    return resourcesByApplier;
   }
 
-  /** Why an object that is missing from an applier may not be deleted. */
-  private Optional<Presence> limit(KubernetesObject applier, KubernetesObjects objects) {
+  /**
+   * Returns why an object that is missing from an applier may not be deleted: the applier's
+   * contents are unreadable, or it does not prune. Empty if nothing speaks against a deletion.
+   */
+  private Optional<Presence> presenceOfContents(
+      KubernetesObject applier, KubernetesObjects objects) {
     if (applier.kind().equals("ApplicationSet")) {
       boolean isExpanded =
           objects.destination().generated().stream()
@@ -82,6 +91,9 @@ final class ApplierResources {
     }
     ResourceId id = Declared.id(applier);
     return Optional.of(Presence.UNREADABLE)
-        .filter(it -> !readable.contains(id.inUnknownScope()) || partlyUnread.contains(id));
+        .filter(
+            it ->
+                !readableAppliers.contains(id.inUnknownScope())
+                    || partlyUnreadAppliers.contains(id));
   }
 }

@@ -18,16 +18,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds what applies each unit. Nothing does for a unit that may be given to {@code kubectl}. */
+/**
+ * Finds the applier of each unit, which is a set of manifests, a chart or an overlay. A request is
+ * an object of Flux or Argo CD that asks for a unit to be applied. A unit that may be given to
+ * {@code kubectl} has no applier.
+ */
 final class Appliers {
   static final String RELEASE = "Helm release";
 
   private final FileIndex files;
 
   /** Each applier in its effective namespace. Overlays can share an object of their base. */
-  private final IdentityHashMap<ConfigNode, List<Declared>> holders = new IdentityHashMap<>();
+  private final IdentityHashMap<ConfigNode, List<Declared>> declarationsByRoot =
+      new IdentityHashMap<>();
 
-  private final IdentityHashMap<KubernetesObjects, Optional<Applier>> known =
+  private final IdentityHashMap<KubernetesObjects, Optional<Applier>> appliersByUnit =
       new IdentityHashMap<>();
 
   /** The kinds of appliers of which some are applied by another. */
@@ -39,10 +44,10 @@ final class Appliers {
       objects.objects().stream()
           .filter(object -> toolOf(object).isPresent())
           .forEach(
-              it ->
-                  holders
-                      .computeIfAbsent(it.root(), root -> new ArrayList<>())
-                      .add(new Declared(it, objects)));
+              applierObject ->
+                  declarationsByRoot
+                      .computeIfAbsent(applierObject.root(), root -> new ArrayList<>())
+                      .add(new Declared(applierObject, objects)));
       if (!objects.destination().requests().isEmpty()) {
         objects.objects().forEach(object -> nestedKinds.add(object.kind()));
       }
@@ -63,67 +68,78 @@ final class Appliers {
   }
 
   Optional<Applier> of(KubernetesObjects objects) {
-    Optional<Applier> found = known.get(objects);
-    if (found == null) {
-      known.put(objects, Optional.empty()); // Flux and Argo CD often apply themselves.
-      found = find(objects);
-      known.put(objects, found);
+    Optional<Applier> applier = appliersByUnit.get(objects);
+    if (applier == null) {
+      appliersByUnit.put(objects, Optional.empty()); // Flux and Argo CD often apply themselves.
+      applier = find(objects);
+      appliersByUnit.put(objects, applier);
     }
-    return found;
+    return applier;
   }
 
   private Optional<Applier> find(KubernetesObjects objects) {
-    List<Held> requests = nearest(objects);
+    List<DeclaredRequest> requests = nearestRequests(objects);
     if (requests.isEmpty()) {
       return isInstalledByHelm(objects)
           ? Optional.of(release(objects, Optional.empty()))
           : Optional.empty();
     }
-    Held request = requests.get(0);
+    DeclaredRequest request = requests.get(0);
     KubernetesObject object = request.object();
     if (requests.stream().anyMatch(it -> !Declared.id(it.object()).equals(Declared.id(object)))) {
       return Optional.empty(); // It cannot be told which of several appliers is meant.
     }
-    KubernetesObject written = request.written().object();
-    KubernetesObjects holder = request.written().objects();
-    Environment environment = holder.environment();
-    Optional<Applier> parent = of(holder).filter(it -> !it.id().equals(Declared.id(written)));
-    Applier outer =
+    KubernetesObject declaredRequest = request.declaration().object();
+    KubernetesObjects declaringUnit = request.declaration().objects();
+    Environment environment = declaringUnit.environment();
+    Optional<Applier> parent =
+        of(declaringUnit).filter(it -> !it.id().equals(Declared.id(declaredRequest)));
+    Applier requestApplier =
         new Applier(
-            toolOf(written).orElseThrow(), written, environment, parent, presumedApplier(written));
-    if (outer.tool() == Tool.APPLICATION_SET) {
-      boolean preserves = Tool.isOn(written, "spec.syncPolicy.preserveResourcesOnDeletion");
-      Tool generated = preserves ? Tool.ARGO_CD : Tool.GENERATED;
+            toolOf(declaredRequest).orElseThrow(),
+            declaredRequest,
+            environment,
+            parent,
+            presumedApplier(declaredRequest));
+    if (requestApplier.tool() == Tool.APPLICATION_SET) {
+      boolean preservesResources =
+          Tool.isOn(declaredRequest, "spec.syncPolicy.preserveResourcesOnDeletion");
+      Tool generated = preservesResources ? Tool.ARGO_CD : Tool.GENERATED;
       return Optional.of(
-          new Applier(generated, object, environment, Optional.of(outer), Optional.empty()));
+          new Applier(
+              generated, object, environment, Optional.of(requestApplier), Optional.empty()));
     }
     return Optional.of(
-        outer.tool() == Tool.HELM_CONTROLLER ? release(objects, Optional.of(outer)) : outer);
+        requestApplier.tool() == Tool.HELM_CONTROLLER
+            ? release(objects, Optional.of(requestApplier))
+            : requestApplier);
   }
 
   /**
-   * A request.
+   * A request with its declaration in the files.
    *
-   * @param written the same object, or the ApplicationSet that generates it
+   * @param declaration the same object, or the ApplicationSet that generates it
    */
-  private record Held(KubernetesObject object, Declared written) {}
+  private record DeclaredRequest(KubernetesObject object, Declared declaration) {}
 
   /** Where several clusters apply a unit, those of its own environment count. */
-  private List<Held> nearest(KubernetesObjects objects) {
-    List<Held> all = new ArrayList<>();
+  private List<DeclaredRequest> nearestRequests(KubernetesObjects objects) {
+    List<DeclaredRequest> requests = new ArrayList<>();
     for (Request request : objects.destination().requests()) {
-      holders
+      declarationsByRoot
           .getOrDefault(request.set().orElse(request.object()).root(), List.of())
           .forEach(
-              it ->
-                  all.add(
-                      new Held(request.set().isPresent() ? request.object() : it.object(), it)));
+              declaration ->
+                  requests.add(
+                      new DeclaredRequest(
+                          request.set().isPresent() ? request.object() : declaration.object(),
+                          declaration)));
     }
-    List<Held> own =
-        all.stream()
-            .filter(it -> it.written().objects().environment().equals(objects.environment()))
+    List<DeclaredRequest> sameEnvironment =
+        requests.stream()
+            .filter(it -> it.declaration().objects().environment().equals(objects.environment()))
             .toList();
-    return own.isEmpty() ? all : own;
+    return sameEnvironment.isEmpty() ? requests : sameEnvironment;
   }
 
   /**
@@ -131,6 +147,7 @@ final class Appliers {
    * objects of the kind, this one is either the root or not deployed at all.
    */
   private Optional<String> presumedApplier(KubernetesObject object) {
+    // The bootstrap of Flux creates the root Kustomization "flux-system".
     if (nestedKinds.contains(object.kind()) || object.name().equals("flux-system")) {
       return Optional.empty();
     }
@@ -151,7 +168,7 @@ final class Appliers {
 
   /** Helmfile and scripts leave a release alone that they no longer name. Terraform does not. */
   private static Applier release(KubernetesObjects objects, Optional<Applier> controller) {
-    SourceLocation at =
+    SourceLocation releaseLocation =
         objects
             .release()
             .map(ChartReference::at)
@@ -160,10 +177,13 @@ final class Appliers {
     return new Applier(
         Tool.HELM,
         standIn(
-            RELEASE, objects.destination().namespace(), name.isEmpty() ? objects.unit() : name, at),
+            RELEASE,
+            objects.destination().namespace(),
+            name.isEmpty() ? objects.unit() : name,
+            releaseLocation),
         objects.environment(),
         controller,
-        Optional.of("Terraform uninstalls").filter(it -> at.file().endsWith(".tf")));
+        Optional.of("Terraform uninstalls").filter(it -> releaseLocation.file().endsWith(".tf")));
   }
 
   /** Flux puts the target namespace before the name of a HelmRelease that names no release. */
@@ -172,9 +192,13 @@ final class Appliers {
         .filter(
             it -> it.kind().equals("HelmRelease") && it.root().text("spec.releaseName").isEmpty())
         .map(
-            it ->
-                it.root().text("spec.targetNamespace").map(ns -> ns + "-").orElse("")
-                    + it.deployedName())
+            helmRelease ->
+                helmRelease
+                        .root()
+                        .text("spec.targetNamespace")
+                        .map(namespace -> namespace + "-")
+                        .orElse("")
+                    + helmRelease.deployedName())
         .orElse(objects.release().map(ChartReference::release).orElse(""));
   }
 

@@ -22,6 +22,14 @@ import java.util.stream.Stream;
 
 /** A container that runs a backup program of {@code backups.yaml}. */
 final class BackupContainer {
+
+  /**
+   * One entry of the table.
+   *
+   * @param technologies matches the products that it backs up; empty if it copies files
+   * @param programs finds one of its programs in a script, such as {@code pg_dump}
+   * @param images matches the images that exist to make this backup
+   */
   private record Kind(Optional<Pattern> technologies, Optional<Pattern> programs, Pattern images) {
     static Kind of(ConfigNode entry) {
       return new Kind(
@@ -34,49 +42,74 @@ final class BackupContainer {
   private static final List<Kind> KINDS =
       BackupTable.section("containers").items().stream().map(Kind::of).toList();
 
-  /** These programs make the base of a backup that follows the log of a database. */
-  /** A container that is named as a backup, and runs a program that is not known. */
+  /**
+   * A container that is named as a backup, and runs an unknown program; "(?!)" matches no image.
+   */
   private static final Kind ONLY_NAMED =
       new Kind(Optional.of(Pattern.compile(".*")), Optional.empty(), Pattern.compile("(?!)"));
 
-  private static final Pattern NAMED = Pattern.compile("(?i)(?<![a-z])(pg|db)?backups?(?![a-z])");
+  /** Matches a word for backups in a name, as in {@code db-backup} or {@code pgbackups}. */
+  private static final Pattern BACKUP_NAME =
+      Pattern.compile("(?i)(?<![a-z])(pg|db)?backups?(?![a-z])");
 
+  /**
+   * Matches the programs that also archive the log of a database, so that their backup is
+   * continuous.
+   */
   private static final Pattern ARCHIVES_LOG =
       Pattern.compile("\\b(wal-g|pgbackrest|litestream)\\b");
 
-  private static final Pattern REMOTE = Pattern.compile(BackupTable.section("remote").written());
+  private static final Pattern REMOTE_STORAGE =
+      Pattern.compile(BackupTable.section("remote").written());
+
+  /** Matches the backup programs that also copy a primary to set up a replica. */
   private static final Pattern SEEDS_REPLICA =
       Pattern.compile("pg_basebackup|xtrabackup|mariabackup");
+
   private static final Pattern SCHEDULER = Pattern.compile("\\b(crond?|supercronic|go-cron)\\b");
+
+  /** Matches a script that keeps running, such as {@code while true; do …}. */
   private static final Pattern REPEATS =
       Pattern.compile("\\blitestream replicate\\b|\\bwhile (true|:|sleep)");
-  private static final Pattern SCHEDULE =
+
+  private static final Pattern SCHEDULE_VARIABLE =
       Pattern.compile("\\w*(SCHEDULE|CRON|CRON_TIME|CRON_EXPRESSION)");
-  private static final Pattern DAYS_KEPT = Pattern.compile("\\w*(KEEP|RETENTION)_DAYS");
+  private static final Pattern DAYS_KEPT_VARIABLE = Pattern.compile("\\w*(KEEP|RETENTION)_DAYS");
+
+  /** Matches the age in {@code find -mtime +7 -delete}; group 1 is the number of days. */
   private static final Pattern PRUNING = Pattern.compile("-mtime \\+(\\d{1,4})\\b");
 
-  private static final Pattern FOR_BACKUPS = Pattern.compile("backup|dump|archive");
+  private static final Pattern BACKUP_FOLDER = Pattern.compile("backup|dump|archive");
 
-  /** People mount other disks and shares there. */
+  /**
+   * Matches a folder where people mount other disks and shares, such as {@code /mnt/nas}, or one
+   * with a variable.
+   */
   private static final Pattern OTHER_DISK =
       Pattern.compile("/(mnt|media|nfs|nas|volume\\d)\\b.*|.*\\$.*");
 
   private final DeployedUnit container;
-  private final DeployedUnit whole;
+
+  /** The unit of which the container is a sidecar, or else the container itself. */
+  private final DeployedUnit parentUnit;
+
   private final Kind kind;
+
+  /** The command and the scripts of the container, as one text. */
   private final String script;
+
   private final Optional<KubernetesObject> cronJob;
   private final List<Mount> mounts;
 
   private BackupContainer(
       DeployedUnit container,
-      DeployedUnit whole,
+      DeployedUnit parentUnit,
       Kind kind,
       String script,
       Optional<KubernetesObject> cronJob,
       List<Mount> mounts) {
     this.container = container;
-    this.whole = whole;
+    this.parentUnit = parentUnit;
     this.kind = kind;
     this.script = script;
     this.cronJob = cronJob;
@@ -87,28 +120,30 @@ final class BackupContainer {
    * One for each kind of store that it backs up. A Job that runs once migrates data, and a server
    * runs these programs to set up a replica.
    *
-   * @param whole the unit, if the container is one of its sidecars; else the container itself
+   * @param parentUnit the unit, if the container is one of its sidecars; else the container itself
    */
   static List<BackupContainer> of(
-      DeployedUnit container, DeployedUnit whole, ParsedRepository repository) {
+      DeployedUnit container, DeployedUnit parentUnit, ParsedRepository repository) {
     String script =
         Stream.of(
                 Stream.of(String.join(" ", container.command().words())),
                 container.scripts().stream().map(RawSetting::value),
-                container.initContainers().stream().filter(it -> whole.isJob()))
+                container.initContainers().stream().filter(it -> parentUnit.isJob()))
             .flatMap(it -> it)
             .collect(Collectors.joining("\n", "", "\n"));
     List<Kind> kinds =
         KINDS.stream()
             .filter(
-                it ->
-                    hasImage(container, it)
-                        || it.programs()
+                candidate ->
+                    hasImage(container, candidate)
+                        || candidate
+                            .programs()
                             .filter(program -> program.matcher(script).find())
                             .isPresent())
             .toList();
     if (kinds.isEmpty()) {
-      if (!NAMED.matcher(container.name()).find()
+      // A web server that is named "backups" only offers them for download.
+      if (!BACKUP_NAME.matcher(container.name()).find()
           || container.product().type().filter(ComponentType.WEB_SERVER::equals).isPresent()) {
         return List.of();
       }
@@ -116,21 +151,22 @@ final class BackupContainer {
     }
     UnitManifests manifests = repository.shared(UnitManifests.class, UnitManifests::new);
     Optional<KubernetesObject> cronJob =
-        manifests.of(whole).filter(it -> it.kind().equals("CronJob"));
-    List<Mount> mounts = manifests.shared(whole, container.mounts());
+        manifests.of(parentUnit).filter(it -> it.kind().equals("CronJob"));
+    List<Mount> mounts = manifests.shared(parentUnit, container.mounts());
     if (cronJob.isEmpty()
         && SEEDS_REPLICA.matcher(script).find()
         && !SCHEDULER.matcher(script).find()) {
       return List.of();
     }
-    boolean isOneOff = whole.runsOn(Orchestrator.KUBERNETES) && whole.isJob() && cronJob.isEmpty();
+    boolean isOneOff =
+        parentUnit.runsOn(Orchestrator.KUBERNETES) && parentUnit.isJob() && cronJob.isEmpty();
     return kinds.stream()
-        .map(it -> new BackupContainer(container, whole, it, script, cronJob, mounts))
+        .map(it -> new BackupContainer(container, parentUnit, it, script, cronJob, mounts))
         .filter(
-            it ->
-                it.repeats()
-                    ? !isOneOff || hasImage(container, it.kind)
-                    : !isOneOff && !whole.product().isStateful())
+            candidate ->
+                candidate.repeats()
+                    ? !isOneOff || hasImage(container, candidate.kind)
+                    : !isOneOff && !parentUnit.product().isStateful())
         .toList();
   }
 
@@ -150,7 +186,7 @@ final class BackupContainer {
   }
 
   boolean isSidecar() {
-    return whole.sidecars().contains(container);
+    return parentUnit.sidecars().contains(container);
   }
 
   boolean copiesFiles() {
@@ -164,14 +200,15 @@ final class BackupContainer {
   /** Whether its script has the name as a host: after {@code -h}, or in a URL. */
   boolean mentions(String name) {
     return Pattern.compile(
+            // CloudNativePG adds -rw, -ro or -r to the names of its Services.
             "(-h ?|--host[= ]|@|//)[\"']?" + Pattern.quote(name) + "(-r[wo]?)?(?![\\w-])")
         .matcher(script)
         .find();
   }
 
   /** Whether it mounts one of these volumes, or a folder above one. */
-  boolean reads(List<Mount> data) {
-    return mounts.stream().anyMatch(own -> data.stream().anyMatch(it -> isIn(it, own)));
+  boolean reads(List<Mount> dataMounts) {
+    return mounts.stream().anyMatch(mount -> dataMounts.stream().anyMatch(it -> isIn(it, mount)));
   }
 
   private static boolean isIn(Mount inner, Mount outer) {
@@ -179,41 +216,47 @@ final class BackupContainer {
         && (inner.source() + "/").startsWith(outer.source().replaceFirst("/$", "") + "/");
   }
 
-  /** Its backup of a store that keeps its data in these mounts. */
-  Backup backup(List<Mount> data, boolean isOfThatStore) {
-    String by =
+  /**
+   * Returns its backup of a store that keeps its data in these mounts.
+   *
+   * @param isOfThatStore whether it certainly backs up this store, and not another one
+   */
+  Backup backup(List<Mount> dataMounts, boolean isOfThatStore) {
+    String actor =
         cronJob.isPresent()
-            ? "the CronJob " + whole.name()
-            : isSidecar() ? "a sidecar of " + whole.name() : "the service " + whole.name();
+            ? "the CronJob " + parentUnit.name()
+            : isSidecar()
+                ? "a sidecar of " + parentUnit.name()
+                : "the service " + parentUnit.name();
     Optional<ConfigNode> suspended =
         cronJob
             .flatMap(it -> BackupTable.at(it.root(), "spec.suspend"))
             .filter(it -> it.flag().isPresent());
     if (suspended.isPresent()) {
-      return Backup.of(Mode.UNUSED, by, by + " is suspended", suspended.get().place());
+      return Backup.of(Mode.UNUSED, actor, actor + " is suspended", suspended.get().place());
     } else if (isOnlyNamed() || !isOfThatStore || !repeats()) {
       return Backup.of(
           Mode.UNKNOWN,
-          by,
-          by
+          actor,
+          actor
               + (isOfThatStore && !isOnlyNamed()
                   ? " backs it up, and no schedule was found"
                   : " may back it up"),
-          whole.at());
+          parentUnit.at());
     }
     String schedule =
         cronJob
             .flatMap(it -> it.root().text("spec.schedule"))
-            .or(() -> variable(SCHEDULE))
+            .or(() -> variable(SCHEDULE_VARIABLE))
             .orElse("");
     String retention =
-        variable(DAYS_KEPT)
+        variable(DAYS_KEPT_VARIABLE)
             .or(() -> PRUNING.matcher(script).results().map(it -> it.group(1)).findFirst())
             .map(it -> it + " days")
             .orElse("");
-    Optional<Mount> destination = destination(data);
+    Optional<Mount> destination = destination(dataMounts);
     boolean isRemote =
-        REMOTE
+        REMOTE_STORAGE
             .matcher(
                 script
                     + container.image().repository()
@@ -222,41 +265,43 @@ final class BackupContainer {
             .find();
     return new Backup(
         ARCHIVES_LOG.matcher(script).find() ? Mode.CONTINUOUS : Mode.PERIODIC,
-        by,
+        actor,
         schedule,
         retention,
         isRemote
             ? "remote storage"
             : destination
                 .map(
-                    it ->
-                        (it.kind() == Mount.Kind.BIND ? "the folder " : "the volume ")
-                            + it.source())
+                    mount ->
+                        (mount.kind() == Mount.Kind.BIND ? "the folder " : "the volume ")
+                            + mount.source())
                 .orElse(""),
         isRemote
             ? Separation.SEPARATE
-            : destination.map(it -> separation(it, data)).orElse(Separation.UNKNOWN),
-        by + " backs it up",
-        whole.at());
+            : destination.map(it -> separation(it, dataMounts)).orElse(Separation.UNKNOWN),
+        actor + " backs it up",
+        parentUnit.at());
   }
 
   /** The mount that it writes to. One that copies files mounts their sources, too. */
-  private Optional<Mount> destination(List<Mount> data) {
+  private Optional<Mount> destination(List<Mount> dataMounts) {
     List<Mount> durable = mounts.stream().filter(Mount::isDurable).toList();
     if (copiesFiles()) {
+      // The image docker-volume-backup writes to /archive.
       return durable.stream().filter(it -> it.path().equals("/archive")).findFirst();
     }
     return durable.stream()
-        .filter(it -> it.kind() == Mount.Kind.VOLUME || FOR_BACKUPS.matcher(it.path()).find())
-        .min(Comparator.comparing(own -> data.stream().anyMatch(it -> isIn(it, own))));
+        .filter(it -> it.kind() == Mount.Kind.VOLUME || BACKUP_FOLDER.matcher(it.path()).find())
+        // A mount that does not hold the data itself is preferred.
+        .min(Comparator.comparing(mount -> dataMounts.stream().anyMatch(it -> isIn(it, mount))));
   }
 
-  private Separation separation(Mount destination, List<Mount> data) {
-    if (data.stream().anyMatch(it -> it.source().equals(destination.source()))) {
+  private Separation separation(Mount destination, List<Mount> dataMounts) {
+    if (dataMounts.stream().anyMatch(it -> it.source().equals(destination.source()))) {
       return Separation.SAME_VOLUME;
     }
     boolean isLocal =
-        whole.runsOn(Orchestrator.COMPOSE)
+        parentUnit.runsOn(Orchestrator.COMPOSE)
             && destination.storage().filter(it -> it.kind() == Storage.NODE).isPresent()
             && !OTHER_DISK.matcher(destination.source()).matches();
     return isLocal ? Separation.SAME_HOST : Separation.UNKNOWN;

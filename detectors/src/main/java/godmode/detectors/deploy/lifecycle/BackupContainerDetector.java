@@ -62,10 +62,11 @@ public final class BackupContainerDetector implements Detector {
             unit.withSidecars()
                 .flatMap(it -> BackupContainer.of(it, unit, repository).stream())
                 .toList()) {
+          // The targets are computed only when the first backup is found.
           if (targets.isEmpty()) {
             targets.addAll(targets(groups, repository, catalog));
           }
-          state(container, unit, group, targets, sink);
+          reportBackups(container, unit, group, targets, sink);
         }
       }
     }
@@ -93,62 +94,63 @@ public final class BackupContainerDetector implements Detector {
   private static List<Target> targets(
       List<UnitGroup> groups, ParsedRepository repository, TechnologyLookup catalog) {
     UnitManifests manifests = repository.shared(UnitManifests.class, UnitManifests::new);
-    List<Target> all = new ArrayList<>();
+    List<Target> allTargets = new ArrayList<>();
     groups.stream()
         .flatMap(it -> it.running().stream())
         .filter(DeployedUnit::holdsState)
         .map(it -> Target.of(it, manifests))
-        .forEach(all::add);
+        .forEach(allTargets::add);
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       objects.absent().stream()
           .flatMap(it -> ChartServer.of(it, catalog).stream())
           .map(
-              it ->
+              server ->
                   new Target(
-                      it.names().get(0),
-                      it.technology().id(),
+                      server.names().get(0),
+                      server.technology().id(),
                       objects.destination().namespace(),
                       List.of(objects.source()),
                       List.of()))
-          .forEach(all::add);
+          .forEach(allTargets::add);
     }
-    return all;
+    return allTargets;
   }
 
-  private void state(
+  private void reportBackups(
       BackupContainer container,
       DeployedUnit unit,
       UnitGroup group,
-      List<Target> all,
+      List<Target> allTargets,
       EvidenceSink sink) {
     List<Target> reachable =
-        all.stream()
+        allTargets.stream()
             .filter(it -> container.canBackUp(it.technology()) && isReachable(unit, it))
             .toList();
-    Set<String> addressed =
+    Set<String> addressedHosts =
         group.network().addressedBy(unit).stream()
             .map(AddressedHost::name)
             .collect(Collectors.toSet());
-    List<Target> named =
+    List<Target> identifiedTargets =
         reachable.stream()
             .filter(
-                it ->
+                candidate ->
                     container.copiesFiles()
-                        ? isBeside(unit, it) && container.reads(it.data())
-                        : addressed.contains(it.name())
-                            || container.mentions(it.name())
-                            || (container.isOnlyNamed() && container.reads(it.data()))
-                            || (container.isSidecar() && it.name().equals(unit.name())))
+                        ? isBeside(unit, candidate) && container.reads(candidate.data())
+                        : addressedHosts.contains(candidate.name())
+                            || container.mentions(candidate.name())
+                            || (container.isOnlyNamed() && container.reads(candidate.data()))
+                            || (container.isSidecar() && candidate.name().equals(unit.name())))
             .toList();
     // A secret often holds the address. Then it means a store beside it, unless there are several.
-    List<Target> meant =
-        named.isEmpty() && !container.copiesFiles()
+    List<Target> likelyTargets =
+        identifiedTargets.isEmpty() && !container.copiesFiles()
             ? reachable.stream().filter(it -> isBeside(unit, it)).toList()
-            : named;
+            : identifiedTargets;
     boolean isCertain =
-        !named.isEmpty()
-            || (addressed.isEmpty() && meant.stream().map(Target::name).distinct().count() == 1);
-    for (Target target : meant) {
+        !identifiedTargets.isEmpty()
+            || (addressedHosts.isEmpty()
+                && likelyTargets.stream().map(Target::name).distinct().count() == 1);
+    for (Target target : likelyTargets) {
       Backup backup = container.backup(target.data(), isCertain);
       target.sources().stream()
           .filter(source -> reaches(unit, source))
@@ -167,13 +169,16 @@ public final class BackupContainerDetector implements Detector {
   private static boolean reaches(DeployedUnit unit, Evidence.Source store) {
     return unit.sources().stream()
         .anyMatch(
-            it ->
-                it.equals(store)
-                    || (it.platform() == SourceFileKind.CLUSTER
+            unitSource ->
+                unitSource.equals(store)
+                    || (unitSource.platform() == SourceFileKind.CLUSTER
                         && store.platform() == SourceFileKind.CLUSTER
-                        && BackupTable.reaches(it.environment(), store.environment())));
+                        && BackupTable.reaches(unitSource.environment(), store.environment())));
   }
 
+  /**
+   * Whether both are in one namespace, or, where there are no namespaces, come from the same files.
+   */
   private static boolean isBeside(DeployedUnit unit, Target target) {
     return unit.namespace().equals(target.namespace())
         && (!unit.namespace().isEmpty() || !Collections.disjoint(unit.sources(), target.sources()));

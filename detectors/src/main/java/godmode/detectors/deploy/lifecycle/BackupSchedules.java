@@ -10,8 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The resources that back up an operator's cluster or claims on a schedule. */
+/** Finds the resources that back up an operator's cluster or claims on a schedule. */
 final class BackupSchedules {
+
+  /**
+   * A resource that schedules backups.
+   *
+   * @param objects the unit that declares it
+   * @param entry its entry in {@code backups.yaml}, which gives the path of each field, such as
+   *     {@code schedule} or {@code cluster}
+   */
   private record Schedule(KubernetesObject object, KubernetesObjects objects, ConfigNode entry) {
     String text(String key) {
       return BackupTable.text(entry, key, object.root());
@@ -33,17 +41,20 @@ final class BackupSchedules {
       for (KubernetesObject object : objects.objects()) {
         BackupTable.entry("schedules", object)
             .map(entry -> new Schedule(object, objects, entry))
+            // A resource without a schedule runs once. The table may also require the field under
+            // "when".
             .filter(
-                it ->
-                    it.value("schedule").isPresent()
-                        && (!it.has("when") || it.value("when").isPresent()))
+                candidate ->
+                    candidate.value("schedule").isPresent()
+                        && (!candidate.has("when") || candidate.value("when").isPresent()))
+            // Some kinds run other tasks too, so the table names those that are backups.
             .filter(
-                it ->
+                candidate ->
                     object
                         .root()
                         .text("spec.task")
                         .orElse("")
-                        .matches(it.entry().text("task").orElse(".*")))
+                        .matches(candidate.entry().text("task").orElse(".*")))
             .ifPresent(schedules::add);
       }
     }
@@ -53,34 +64,37 @@ final class BackupSchedules {
     return schedules.stream()
         .filter(
             it -> BackupTable.reaches(it.objects().environment(), subject.objects().environment()))
+        // The table marks with "anywhere" the kinds that reach beyond their own namespace.
         .filter(it -> it.has("anywhere") || subject.mayBeIn(it.object().namespace()))
         .flatMap(it -> mode(it, subject).map(mode -> backup(it, mode)).stream())
         .toList();
   }
 
-  /** Empty if it backs up something else. */
+  /** Returns how the schedule backs up the subject; empty if it backs up something else. */
   private static Optional<Mode> mode(Schedule schedule, BackupSubject subject) {
-    boolean isBeside = schedule.objects().source().equals(subject.objects().source());
+    boolean isInSameUnit = schedule.objects().source().equals(subject.objects().source());
+    // A schedule that names neither a cluster nor a claim covers every claim of its namespace.
     if (!schedule.has("cluster") && !schedule.has("claim")) {
       boolean isInNamespace =
-          isBeside
+          isInSameUnit
               || (subject.hasKnownNamespace()
                   && subject.namespace().equals(schedule.object().namespace()));
       return Optional.of(isInNamespace && !schedule.has("anywhere") ? Mode.PERIODIC : Mode.UNKNOWN);
     }
     String target = schedule.text("cluster") + schedule.text("claim");
     if (target.isEmpty() || CanonicalValues.isExpression(target)) {
-      return Optional.of(Mode.UNKNOWN).filter(it -> isBeside);
+      return Optional.of(Mode.UNKNOWN).filter(it -> isInSameUnit);
     }
     if (schedule.has("cluster")) {
       return Optional.of(Mode.PERIODIC)
           .filter(
-              it ->
+              unused ->
                   subject
                       .object()
                       .filter(
-                          one ->
-                              one.group().equals(schedule.object().group()) && one.hasName(target))
+                          clusterObject ->
+                              clusterObject.group().equals(schedule.object().group())
+                                  && clusterObject.hasName(target))
                       .isPresent());
     }
     // Charts and operators name their claims after themselves.
@@ -90,22 +104,22 @@ final class BackupSchedules {
   }
 
   private static Backup backup(Schedule schedule, Mode mode) {
-    String by = Declared.label(schedule.object());
+    String actor = Declared.label(schedule.object());
     Optional<ConfigNode> suspended =
         schedule.value("suspended").filter(it -> it.flag().isPresent());
     if (suspended.isPresent()) {
-      return Backup.of(Mode.UNUSED, by, by + " is suspended", suspended.get().place());
+      return Backup.of(Mode.UNUSED, actor, actor + " is suspended", suspended.get().place());
     } else if (mode == Mode.UNKNOWN) {
-      return Backup.of(mode, by, by + " may back it up", schedule.object().at());
+      return Backup.of(mode, actor, actor + " may back it up", schedule.object().at());
     }
     return new Backup(
         mode,
-        by,
+        actor,
         schedule.text("schedule"),
         schedule.text("retention"),
         schedule.entry().text("location").orElse(""),
         schedule.has("location") ? Separation.SEPARATE : Separation.UNKNOWN,
-        by + " backs it up",
+        actor + " backs it up",
         schedule.object().at());
   }
 }
