@@ -65,7 +65,7 @@ class InitRunTest {
                         the current findings, which do not fail: 1 warning
             to do       .godmode/config.yaml
                         if this is production, remove the # before this line, then run
-                        --validate --write-baseline:
+                        'godmode check --write-baseline':
                           production: [default]
             to do       CI
                         no CI file was found; run these commands in a job:

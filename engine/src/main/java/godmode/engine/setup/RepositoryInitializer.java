@@ -123,7 +123,7 @@ public final class RepositoryInitializer {
           below + Config.FILE,
           "if this is production, remove the # before "
               + (lines.size() == 1 ? "this line" : "these lines")
-              + ", then run --validate --write-baseline",
+              + ", then run 'godmode check --write-baseline'",
           lines.toArray(String[]::new));
     }
     if (exists(WORKFLOWS)) {

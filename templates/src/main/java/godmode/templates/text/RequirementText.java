@@ -52,9 +52,12 @@ final class RequirementText {
     int met = count(rows, Requirement.Status.MET::equals);
     if (all == met) {
       text.heading(
-              all == 0
-                  ? "The design record has no requirement that files could miss."
-                  : all == 1 ? "The requirement is met." : "All " + all + " requirements are met.")
+              switch (all) {
+                case 0 -> "The design record has no requirement that files could miss.";
+                case 1 -> "The requirement is met.";
+                case 2 -> "Both requirements are met.";
+                default -> "All " + all + " requirements are met.";
+              })
           .blank();
       return;
     }
