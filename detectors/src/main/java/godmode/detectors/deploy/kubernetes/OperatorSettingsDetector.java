@@ -43,7 +43,6 @@ public final class OperatorSettingsDetector implements Detector {
           ObjectReferenceResolver references =
               ObjectReferenceResolver.around(objects, repository, catalog);
           // A Strimzi connector configures the Kafka Connect workers that its label names.
-          // A Strimzi connector configures the Kafka Connect workers that its label names.
           String name =
               object.kind().equals("KafkaConnector")
                   ? object.labels().getOrDefault("strimzi.io/cluster", object.name())
