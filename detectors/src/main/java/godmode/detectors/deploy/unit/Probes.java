@@ -58,12 +58,13 @@ public record Probes(
           probe.place());
     }
 
-    private static long number(ConfigNode probe, String field, long standard) {
+    private static long number(ConfigNode probe, String field, long defaultValue) {
       return probe
           .at(field)
           .flatMap(ConfigNode::number)
+          // The upper bound keeps the products of these numbers from overflowing.
           .filter(n -> n >= 0 && n < 1_000_000)
-          .orElse(standard);
+          .orElse(defaultValue);
     }
 
     /** How long it tolerates a container that does not respond after its start. */
@@ -74,12 +75,12 @@ public record Probes(
 
   /** Reads the probes of a container with the fields of Kubernetes. */
   public static Probes of(ConfigNode container, Optional<ObservedValue<Boolean>> holdsBackTraffic) {
-    Function<String, Optional<Probe>> probe =
+    Function<String, Optional<Probe>> probeAt =
         field -> container.at(field).filter(ConfigNode::isMapping).map(Probe::of);
     return new Probes(
-        probe.apply("startupProbe"),
-        probe.apply("readinessProbe"),
-        probe.apply("livenessProbe"),
+        probeAt.apply("startupProbe"),
+        probeAt.apply("readinessProbe"),
+        probeAt.apply("livenessProbe"),
         holdsBackTraffic);
   }
 }

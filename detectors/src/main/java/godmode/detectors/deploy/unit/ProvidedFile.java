@@ -18,7 +18,7 @@ public record ProvidedFile(String name, Supplier<String> text, SourceLocation at
         file.name(), () -> file.text().orElse(""), SourceLocation.startOf(file.path()));
   }
 
-  /** A text in a YAML file that the container finds at this path. */
+  /** A file whose text is a value in a YAML file, and which the container finds at this path. */
   public static ProvidedFile of(String path, ConfigNode text) {
     return new ProvidedFile(
         path.substring(path.lastIndexOf('/') + 1), text::written, text.textPlace());

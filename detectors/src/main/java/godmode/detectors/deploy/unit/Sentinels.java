@@ -14,11 +14,21 @@ import java.util.stream.Collectors;
 
 /** Finds the Sentinels, which watch Redis servers and hold no data themselves. */
 public final class Sentinels {
+
+  /** Matches the value of {@code sentinel monitor mymaster redis 6379 2}; group 1 is the host. */
   private static final Pattern MONITOR = Pattern.compile("monitor\\s+\\S+\\s+(\\S+)\\s+\\d+.*");
+
+  /**
+   * Matches the variables in which Bitnami's images name the primary, such as {@code
+   * REDIS_MASTER_HOST}.
+   */
   private static final Pattern PRIMARY_HOST =
       Pattern.compile("(REDIS|VALKEY)_(MASTER|PRIMARY)_HOST");
 
-  /** A fully qualified name that the name server of a Kubernetes cluster does not give out. */
+  /**
+   * Matches a name outside the cluster, such as {@code redis.example.com}, but not {@code
+   * redis.shop.svc} or a pod such as {@code redis-0.redis.shop}.
+   */
   private static final Pattern EXTERNAL_HOST =
       Pattern.compile("(?!.*\\.svc\\b)(?![\\w-]*-\\d+\\.)[\\w-]+\\.[\\w.-]+\\.[a-z]{2,}");
 
@@ -38,7 +48,7 @@ public final class Sentinels {
             .flatMap(DeployedUnit::withSidecars)
             .filter(Sentinels::isSentinel)
             .toList();
-    Optional<DeployedUnit> implied = impliedServer(group, sentinels);
+    Optional<DeployedUnit> defaultServer = impliedServer(group, sentinels);
     Map<String, Watch> watches = new LinkedHashMap<>();
     for (DeployedUnit sentinel : sentinels) {
       List<String> hosts = monitoredHosts(sentinel);
@@ -48,11 +58,13 @@ public final class Sentinels {
           .findFirst()
           .or(
               () ->
-                  implied.filter(it -> hosts.stream().noneMatch(EXTERNAL_HOST.asMatchPredicate())))
+                  defaultServer.filter(
+                      it -> hosts.stream().noneMatch(EXTERNAL_HOST.asMatchPredicate())))
           .ifPresent(
               server ->
                   watches
-                      .computeIfAbsent(server.name(), name -> new Watch(server, new ArrayList<>()))
+                      .computeIfAbsent(
+                          server.name(), unused -> new Watch(server, new ArrayList<>()))
                       .sentinels()
                       .add(sentinel));
     }
@@ -87,8 +99,9 @@ public final class Sentinels {
         group.servers().stream()
             .filter(unit -> unit.withSidecars().anyMatch(part -> part.product().isRedis()))
             .toList();
-    List<DeployedUnit> beside = servers.stream().filter(it -> names.contains(it.name())).toList();
-    List<DeployedUnit> candidates = beside.isEmpty() ? servers : beside;
+    List<DeployedUnit> serversWithSentinel =
+        servers.stream().filter(it -> names.contains(it.name())).toList();
+    List<DeployedUnit> candidates = serversWithSentinel.isEmpty() ? servers : serversWithSentinel;
     return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
   }
 }

@@ -6,7 +6,12 @@ import java.util.regex.Pattern;
 
 /** Containers that serve the container beside them: proxies, exporters, log shippers. */
 public final class Sidecars {
-  private static final Pattern NAME =
+
+  /**
+   * Matches the container and image names of common sidecars, such as {@code istio-proxy} or {@code
+   * redis-exporter}.
+   */
+  private static final Pattern SIDECAR_NAME =
       Pattern.compile(
           "istio-proxy|linkerd-proxy|envoy(-sidecar|-proxy)?|.*-?exporter.*|cloud-?sql-proxy.*"
               + "|fluent-?bit.*|fluentd.*|filebeat.*|promtail.*|vector|vault-agent.*|jaeger-agent"
@@ -22,6 +27,6 @@ public final class Sidecars {
   }
 
   private static boolean matches(String name) {
-    return NAME.matcher(name.toLowerCase(Locale.ROOT)).matches();
+    return SIDECAR_NAME.matcher(name.toLowerCase(Locale.ROOT)).matches();
   }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public final class UnitRoles {
   private UnitRoles() {}
 
-  /** Empty for a unit that runs no stateful product. */
+  /** The unit as a server with roles; empty if it runs no stateful product. */
   public static Optional<ClusterRoles.Server> server(DeployedUnit unit) {
     return unit.technology()
         .filter(Technology::stateful)

@@ -11,11 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One limit of a program, as the catalog describes it.
+ * One limit of a program, such as a timeout or a pool size, as the catalog describes it.
  *
+ * @param lookup finds the setting and its default
  * @param label how the setting is shown, if not by its key; an empty text if it cannot be changed
  * @param cap another setting, which counts instead if it is lower
- * @param conditions alternatives, in each of which all switches must match; none if it always holds
+ * @param conditions alternatives, in each of which all switches (other settings that turn the limit
+ *     on) must match; none if it always holds
  * @param countsRetries whether the setting leaves out the first attempt
  * @param minimum the program ignores a smaller amount: it is then off if zero is, or has its
  *     default
@@ -47,6 +49,7 @@ record DescribedLimit(
   record Reading(Limit.Value value, Limit.Setting setting) {}
 
   static DescribedLimit parse(ConfigNode entry, boolean isLoose) {
+    // The catalog writes both in one field, as in "client response".
     String[] sideAndKind = entry.text("limit").orElseThrow().split(" ", 2);
     return new DescribedLimit(
         LimitedProgram.constant(Limit.Side.class, sideAndKind[0]),
@@ -76,19 +79,25 @@ record DescribedLimit(
 
   /** Empty if the limit does not apply, or has neither a setting nor a known default. */
   Optional<Reading> read(Section section, Notation notation) {
-    Optional<RawSetting> written = lookup.written(section);
-    Optional<Reading> own =
-        written.isPresent() ? written(written.get(), notation) : standard(section, notation);
-    if (own.filter(it -> it.value().isWritten() && it.value().amount() < minimum).isPresent()) {
+    Optional<RawSetting> writtenSetting = lookup.written(section);
+    Optional<Reading> ownReading =
+        writtenSetting.isPresent()
+            ? written(writtenSetting.get(), notation)
+            : standard(section, notation);
+    if (ownReading
+        .filter(it -> it.value().isWritten() && it.value().amount() < minimum)
+        .isPresent()) {
       return zero == Zero.OFF
           ? Optional.empty()
-          : standard(section, notation).map(it -> new Reading(it.value(), own.get().setting()));
+          : standard(section, notation)
+              .map(it -> new Reading(it.value(), ownReading.get().setting()));
     }
     // An unknown value has the amount 0, so that it wins.
     return cap.written(section)
         .flatMap(it -> written(it, notation))
-        .filter(it -> own.isEmpty() || it.value().amount() < own.get().value().amount())
-        .or(() -> own);
+        .filter(
+            it -> ownReading.isEmpty() || it.value().amount() < ownReading.get().value().amount())
+        .or(() -> ownReading);
   }
 
   /** The default, whether it is in effect or not. */
@@ -98,6 +107,7 @@ record DescribedLimit(
 
   private Optional<Reading> written(RawSetting setting, Notation notation) {
     String name = label.orElse(setting.key());
+    // Removes a trailing comment and the quotes around the value.
     String text =
         setting.value().replaceFirst("\\s#.*", "").strip().replaceAll("^['\"]|['\"]$", "");
     Optional<Long> amount = notation.amount(kind, text);
@@ -109,7 +119,7 @@ record DescribedLimit(
     }
     Limit.Setting source =
         new Limit.Setting(name, text, unit(notation), setting.at(), minimum, Optional.empty());
-    return meaning(amount.get()).map(it -> new Reading(Limit.Value.written(it), source));
+    return effectiveAmount(amount.get()).map(it -> new Reading(Limit.Value.written(it), source));
   }
 
   private Optional<Reading> byDefault(String text, Notation notation, SourceLocation at) {
@@ -119,11 +129,12 @@ record DescribedLimit(
     Optional<Long> amount =
         text.equals(NO_LIMIT)
             ? Optional.of(Limit.Value.UNLIMITED)
-            : notation.amount(kind, text).flatMap(this::meaning);
+            : notation.amount(kind, text).flatMap(this::effectiveAmount);
     return amount.map(it -> new Reading(Limit.Value.byDefault(it), source));
   }
 
-  private Optional<Long> meaning(long amount) {
+  /** The effective amount of a written one; empty if it switches the feature off. */
+  private Optional<Long> effectiveAmount(long amount) {
     if (countsRetries) {
       return Optional.of(amount + 1);
     }

@@ -15,13 +15,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A proxy, a server or a worker, as its file in the catalog describes it. */
+/**
+ * The limits (timeouts, pool sizes, retries) of a proxy, a server or a worker, as its file in the
+ * catalog describes them.
+ */
 public final class LimitedProgram {
   private final ConfigNode file;
   private final String name;
   private final Limit.Layer layer;
   private final Notation notation;
+
+  /** The settings on which it depends whether a limit applies, by their names in the catalog. */
   private final Map<String, SettingLookup> switches = new HashMap<>();
+
   private final List<DescribedLimit> limits = new ArrayList<>();
 
   private LimitedProgram(ConfigNode file) {
@@ -38,12 +44,12 @@ public final class LimitedProgram {
 
   static LimitedProgram parse(ConfigNode file) {
     LimitedProgram program = new LimitedProgram(file);
-    boolean isLoose = file.at("loose-names").flatMap(ConfigNode::flag).orElse(false);
+    boolean hasLooseNames = file.at("loose-names").flatMap(ConfigNode::flag).orElse(false);
     for (ConfigNode.Entry entry : file.at("switches").map(ConfigNode::entries).orElse(List.of())) {
-      program.switches.put(entry.key(), SettingLookup.parse(entry.value(), isLoose));
+      program.switches.put(entry.key(), SettingLookup.parse(entry.value(), hasLooseNames));
     }
     for (ConfigNode entry : file.at("limits").orElseThrow().items()) {
-      program.limits.add(DescribedLimit.parse(entry, isLoose));
+      program.limits.add(DescribedLimit.parse(entry, hasLooseNames));
     }
     return program;
   }
@@ -70,32 +76,32 @@ public final class LimitedProgram {
    * written response time comes with the default that it replaces, which shows if it was raised.
    */
   public List<Limit> limits(String owner, Section section) {
-    Map<List<Enum<?>>, List<Limit>> found = new LinkedHashMap<>();
+    Map<List<Enum<?>>, List<Limit>> limitsBySideAndKind = new LinkedHashMap<>();
     for (DescribedLimit limit : limits) {
       Optional<DescribedLimit.Reading> reading =
           applies(limit, section) ? limit.read(section, notation) : Optional.empty();
-      Optional<DescribedLimit.Reading> replaced =
+      Optional<DescribedLimit.Reading> replacedDefault =
           reading
               .filter(it -> it.value().isWritten() && limit.kind() == Limit.Kind.RESPONSE)
               .flatMap(unused -> limit.standard(section, notation));
       if (reading.isPresent()) {
-        found.putIfAbsent(
+        limitsBySideAndKind.putIfAbsent(
             List.of(limit.side(), limit.kind()),
-            Stream.concat(reading.stream(), replaced.stream())
+            Stream.concat(reading.stream(), replacedDefault.stream())
                 .map(
-                    it ->
+                    limitReading ->
                         new Limit(
                             owner,
                             layer,
                             name,
                             scope(limit, section),
                             limit.kind(),
-                            it.value(),
-                            it.setting()))
+                            limitReading.value(),
+                            limitReading.setting()))
                 .toList());
       }
     }
-    return found.values().stream().flatMap(List::stream).toList();
+    return limitsBySideAndKind.values().stream().flatMap(List::stream).toList();
   }
 
   /** Reports a limit at the line of its setting. */
@@ -104,6 +110,7 @@ public final class LimitedProgram {
   }
 
   private Limit.Scope scope(DescribedLimit limit, Section section) {
+    // Only a client's limit can differ between targets and routes.
     return limit.side() == Limit.Side.CLIENT
         ? new Limit.Scope(limit.side(), section.target(), section.route())
         : new Limit.Scope(limit.side(), "", "");
@@ -113,19 +120,19 @@ public final class LimitedProgram {
     return limit.conditions().isEmpty()
         || limit.conditions().stream()
             .anyMatch(
-                all ->
-                    all.entrySet().stream()
+                requiredSwitches ->
+                    requiredSwitches.entrySet().stream()
                         .allMatch(it -> holds(it.getKey(), it.getValue(), section)));
   }
 
-  private boolean holds(String switchName, Pattern wanted, Section section) {
+  private boolean holds(String switchName, Pattern valuePattern, Section section) {
     return Objects.requireNonNull(switches.get(switchName), switchName)
         .value(section)
-        .filter(wanted.asMatchPredicate())
+        .filter(valuePattern.asMatchPredicate())
         .isPresent();
   }
 
-  /** The texts at a path; one may stand without brackets. */
+  /** The texts at a path, whose value is a list or a single text. */
   static List<String> texts(ConfigNode entry, String path) {
     return entry.get(path).stream()
         .flatMap(value -> oneOrMany(value).stream())

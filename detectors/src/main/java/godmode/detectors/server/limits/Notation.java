@@ -21,12 +21,26 @@ import java.util.regex.Pattern;
  * @param isSpring whether it also accepts ISO 8601, suffixes in any case, and a sign
  */
 record Notation(String bareUnit, List<String> suffixes, boolean isCompound, boolean isSpring) {
+
+  /** Longer texts are no durations, and would only make the arithmetic slow. */
   private static final int LENGTH_MAX = 40;
+
+  /**
+   * Larger amounts are rejected, so that sums and products of durations fit into a {@code long}.
+   */
   private static final BigDecimal MILLISECONDS_MAX = new BigDecimal("1e15");
+
   private static final Pattern COUNT = Pattern.compile("\\d{1,9}");
+
+  /**
+   * Matches one part such as {@code 1.5s}, directly after the previous one; group 1 is the number,
+   * and group 2 the suffix.
+   */
   private static final Pattern PART =
       Pattern.compile("\\G(\\d++(?:\\.\\d++)?)\\s*+([a-zA-Z]*+)\\s*+");
-  private static final Map<String, String> MILLISECONDS =
+
+  /** The milliseconds of each unit. As in nginx, a month has 30 days and a year 365. */
+  private static final Map<String, String> MILLISECONDS_BY_SUFFIX =
       Map.ofEntries(
           Map.entry("ns", "1e-6"),
           Map.entry("us", "1e-3"),
@@ -53,6 +67,7 @@ record Notation(String bareUnit, List<String> suffixes, boolean isCompound, bool
   /** A negative time switches a limit off, like 0. */
   private Optional<Long> ofSpring(String text) {
     String unsigned = text.replaceFirst("^[-+]", "");
+    // An ISO 8601 duration begins with "P", as in "PT30S".
     Optional<Long> time = unsigned.startsWith("p") ? ofIso(unsigned) : milliseconds(unsigned);
     return time.map(it -> text.startsWith("-") ? 0 : it);
   }
@@ -67,22 +82,24 @@ record Notation(String bareUnit, List<String> suffixes, boolean isCompound, bool
   }
 
   private Optional<Long> milliseconds(String text) {
+    // Zero needs no unit, even in programs that otherwise require one.
     if (text.equals("0")) {
       return Optional.of(0L);
     }
     BigDecimal sum = BigDecimal.ZERO;
-    int end = 0;
+    int parsedLength = 0;
     Matcher part = PART.matcher(text);
-    while ((end == 0 || isCompound) && part.find()) {
+    while ((parsedLength == 0 || isCompound) && part.find()) {
       String suffix = part.group(2);
-      String factor = MILLISECONDS.get(suffix.isEmpty() ? bareUnit : suffix);
+      String factor = MILLISECONDS_BY_SUFFIX.get(suffix.isEmpty() ? bareUnit : suffix);
       if (factor == null || !(suffix.isEmpty() || suffixes.contains(suffix))) {
         return Optional.empty();
       }
       sum = sum.add(new BigDecimal(part.group(1)).multiply(new BigDecimal(factor)));
-      end = part.end();
+      parsedLength = part.end();
     }
-    return end > 0 && end == text.length() && sum.compareTo(MILLISECONDS_MAX) < 0
+    // The parts must cover the whole text.
+    return parsedLength > 0 && parsedLength == text.length() && sum.compareTo(MILLISECONDS_MAX) < 0
         ? Optional.of(sum.setScale(0, RoundingMode.CEILING).longValue())
         : Optional.empty();
   }

@@ -29,17 +29,17 @@ record SettingLookup(
   private static final String OTHER_VERSIONS = "else";
 
   static SettingLookup parse(ConfigNode entry, boolean isLoose) {
-    Optional<ConfigNode> standard = entry.at("default");
+    Optional<ConfigNode> defaultNode = entry.at("default");
     return new SettingLookup(
         LimitedProgram.texts(entry, "names"),
         isLoose,
         entry.text("within").map(Pattern::compile),
-        standard.stream()
+        defaultNode.stream()
             .flatMap(it -> it.entries().stream())
             .filter(it -> !it.key().equals(OTHER_VERSIONS))
             .map(it -> Map.entry(VersionRange.of(it.key()), it.value().written()))
             .toList(),
-        standard
+        defaultNode
             .flatMap(it -> it.isMapping() ? it.at(OTHER_VERSIONS) : Optional.of(it))
             .map(ConfigNode::written));
   }
@@ -52,15 +52,16 @@ record SettingLookup(
   }
 
   Optional<String> byDefault(Section section) {
-    Stream<String> ofInstallation =
+    Stream<String> installationDefaults =
         names.stream().flatMap(name -> Stream.ofNullable(section.defaults().get(name)));
-    Stream<String> ofVersion =
+    Stream<String> versionDefaults =
         defaults.stream()
             .filter(it -> section.version().filter(it.getKey()::includes).isPresent())
             .map(Map.Entry::getValue);
-    return Stream.concat(ofInstallation, ofVersion)
+    return Stream.concat(installationDefaults, versionDefaults)
         .findFirst()
         .or(() -> fallback)
+        // A setting that could not be read may replace the default.
         .filter(unused -> section.isComplete());
   }
 
@@ -73,30 +74,36 @@ record SettingLookup(
     if (name.endsWith("*")) {
       return key.startsWith(name.substring(0, name.length() - 1));
     }
-    int length = name.startsWith("*") ? name.length() - 1 : name.length();
-    if (key.length() < length || (key.length() > length && length == name.length())) {
+    int literalLength = name.startsWith("*") ? name.length() - 1 : name.length();
+    // Without a leading star, the key must be exactly as long as the name.
+    if (key.length() < literalLength
+        || (key.length() > literalLength && literalLength == name.length())) {
       return false;
     }
-    String wanted = name.substring(name.length() - length);
-    String end = key.substring(key.length() - length);
+    String literal = name.substring(name.length() - literalLength);
+    String keySuffix = key.substring(key.length() - literalLength);
     return isLoose
-        ? wanted.replace('-', '_').equalsIgnoreCase(end.replace('-', '_'))
-        : wanted.equals(end);
+        ? literal.replace('-', '_').equalsIgnoreCase(keySuffix.replace('-', '_'))
+        : literal.equals(keySuffix);
   }
 
+  /**
+   * The part of a setting that {@code within} selects. An unresolved expression is kept whole,
+   * because it may contain the value.
+   */
   private Optional<RawSetting> part(RawSetting setting) {
     if (within.isEmpty()) {
       return Optional.of(setting);
     }
     String text = setting.value();
-    Optional<MatchResult> found = within.get().matcher(text).results().findFirst();
-    return found
+    Optional<MatchResult> firstMatch = within.get().matcher(text).results().findFirst();
+    return firstMatch
         .map(
-            it ->
+            match ->
                 new RawSetting(
                     setting.key(),
-                    it.group(1),
-                    setting.at().ofPart(text, 0, it.start(1), it.end(1))))
+                    match.group(1),
+                    setting.at().ofPart(text, 0, match.start(1), match.end(1))))
         .or(() -> Optional.of(setting).filter(RawSetting::isExpression));
   }
 }

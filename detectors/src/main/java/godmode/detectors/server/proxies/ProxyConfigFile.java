@@ -21,18 +21,32 @@ import java.util.regex.Pattern;
  * @param targets addresses in the order of the file
  */
 record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
+
+  /** Matches a line of Apache httpd such as {@code ProxyPass /api http://api:8080}. */
   private static final Pattern HTTPD =
       Pattern.compile("(?im)^\\s*(ProxyPass(Match)?|BalancerMember)\\s");
+
+  /** Matches {@code proxy_pass} and {@code grpc_pass}. */
   private static final Pattern NGINX = Pattern.compile("\\b(proxy|grpc)_pass\\s");
+
+  /** Matches the first line of a section such as {@code backend api}. */
   private static final Pattern HAPROXY = Pattern.compile("(?m)^(backend|listen)\\s");
 
-  /** {@code reverse_proxy /api/* api:8080 api2:8080}, {@code to} in its block. */
+  /**
+   * Matches {@code reverse_proxy /api api:8080 api2:8080}, or {@code to} in its block; group 1
+   * holds the arguments.
+   */
   private static final Pattern CADDY =
       Pattern.compile("^\\s*(?:reverse_proxy|proxy|to)\\s+([^#{]+?)\\s*(?:\\{.*)?$");
 
+  /**
+   * Matches the arguments that are upstreams, such as {@code http://api:8080}, as opposed to paths
+   * and matchers.
+   */
   private static final Pattern CADDY_HOST =
       Pattern.compile("(?:(?:https?|h2c)://)?[\\w.-]+(?::\\d+)?");
 
+  /** Matches {@code url = "http://api:8080"} in Traefik's TOML; group 1 is the address. */
   private static final Pattern TOML_URL =
       Pattern.compile("^\\s*(?:url|address)\\s*=\\s*\"([^\"]+)\".*$");
 
@@ -43,27 +57,31 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
   /** Empty for every other file. */
   static Optional<ProxyConfigFile> read(SourceFile file) {
     String name = file.name().toLowerCase(Locale.ROOT);
-    Optional<ProxyConfigFile> found = Optional.empty();
+    Optional<ProxyConfigFile> config = Optional.empty();
     if (name.equals("caddyfile") || name.endsWith(".caddy") || name.endsWith(".caddyfile")) {
-      found = of(file, "caddy", lines(file, CADDY, true));
+      config = of(file, "caddy", lines(file, CADDY, true));
     } else if (name.endsWith(".yml") || name.endsWith(".yaml")) {
-      found = yaml(file);
+      config = yaml(file);
     } else if (name.endsWith(".toml")) {
-      boolean traefik = contains(file, "loadBalancer") || contains(file, "[backends");
-      found = traefik ? of(file, "traefik", lines(file, TOML_URL, false)) : found;
+      // Traefik 2 has load balancers, and Traefik 1 has backends.
+      boolean isTraefik = contains(file, "loadBalancer") || contains(file, "[backends");
+      config = isTraefik ? of(file, "traefik", lines(file, TOML_URL, false)) : config;
     } else if (name.endsWith(".conf") || name.endsWith(".cfg") || isSite(file)) {
       String text = file.text().orElse("");
       if (HTTPD.matcher(text).find()) {
-        found = of(file, "httpd", LineBasedProxyConfiguration.ofHttpd(file));
+        config = of(file, "httpd", LineBasedProxyConfiguration.ofHttpd(file));
       } else if (NGINX.matcher(text).find()) {
-        found = of(file, "nginx", NginxConfiguration.read(file));
+        config = of(file, "nginx", NginxConfiguration.read(file));
       } else if (HAPROXY.matcher(text).find()) {
-        found = of(file, "haproxy", LineBasedProxyConfiguration.ofHaproxy(file));
+        config = of(file, "haproxy", LineBasedProxyConfiguration.ofHaproxy(file));
       }
     }
-    return found.filter(proxy -> !proxy.targets().isEmpty());
+    return config.filter(proxy -> !proxy.targets().isEmpty());
   }
 
+  /**
+   * Whether a file lies in Debian's folders for virtual hosts, where files often have no extension.
+   */
   private static boolean isSite(SourceFile file) {
     return file.folder().endsWith("sites-available") || file.folder().endsWith("sites-enabled");
   }
@@ -77,23 +95,27 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
     return Optional.of(new ProxyConfigFile(file.path(), technology, targets));
   }
 
-  /** The addresses that a pattern finds in lines; several with spaces between, paths left out. */
-  private static List<Endpoint> lines(SourceFile file, Pattern pattern, boolean several) {
-    List<Endpoint> found = new ArrayList<>();
-    int number = 0;
+  /**
+   * The addresses that a pattern finds in the lines of a file. With {@code hasSeveral}, its group
+   * is a list of words, of which only the upstreams count.
+   */
+  private static List<Endpoint> lines(SourceFile file, Pattern pattern, boolean hasSeveral) {
+    List<Endpoint> endpoints = new ArrayList<>();
+    int lineNumber = 0;
     for (String line : file.text().orElse("").lines().toList()) {
-      number++;
+      lineNumber++;
       Matcher matcher = pattern.matcher(line);
       if (matcher.matches()) {
-        for (String word : matcher.group(1).split(several ? "\\s+" : "\\n", -1)) {
-          if (!several || CADDY_HOST.matcher(word).matches()) {
-            SourceLocation at = new SourceLocation(file.path(), number, line.indexOf(word) + 1);
-            found.add(new Endpoint("", word, at));
+        // A line has no line break, so the second pattern leaves the group whole.
+        for (String word : matcher.group(1).split(hasSeveral ? "\\s+" : "\\n", -1)) {
+          if (!hasSeveral || CADDY_HOST.matcher(word).matches()) {
+            SourceLocation at = new SourceLocation(file.path(), lineNumber, line.indexOf(word) + 1);
+            endpoints.add(new Endpoint("", word, at));
           }
         }
       }
     }
-    return found;
+    return endpoints;
   }
 
   private static Optional<ProxyConfigFile> yaml(SourceFile file) {
@@ -103,19 +125,22 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
     return contains(file, "loadBalancer") ? of(file, "traefik", traefik(file)) : Optional.empty();
   }
 
-  /** Clusters, old and new; listeners have addresses, too, which lead nowhere. */
+  /**
+   * The addresses of Envoy's clusters, at any depth, so that old and new versions of the format are
+   * covered. The addresses of listeners lead nowhere.
+   */
   private static List<Endpoint> envoy(SourceFile file) {
-    List<Endpoint> found = new ArrayList<>();
+    List<Endpoint> endpoints = new ArrayList<>();
     for (ConfigNode root : YamlReader.read(file).roots()) {
       for (ConfigNode cluster :
           root.get("static_resources.clusters").map(ConfigNode::items).orElse(List.of())) {
-        addresses(cluster, found);
+        collectAddresses(cluster, endpoints);
       }
     }
-    return found;
+    return endpoints;
   }
 
-  private static void addresses(ConfigNode node, List<Endpoint> into) {
+  private static void collectAddresses(ConfigNode node, List<Endpoint> into) {
     Optional<ConfigNode> socket = node.at("socket_address");
     Optional<ConfigNode> host = socket.flatMap(address -> address.at("address"));
     if (host.isPresent() && host.get().isScalar()) {
@@ -123,12 +148,12 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
       String address = host.get().written() + (port.isEmpty() ? "" : ":" + port);
       into.add(new Endpoint("", address, host.get().place()));
     }
-    node.items().forEach(item -> addresses(item, into));
-    node.entries().forEach(entry -> addresses(entry.value(), into));
+    node.items().forEach(item -> collectAddresses(item, into));
+    node.entries().forEach(entry -> collectAddresses(entry.value(), into));
   }
 
   private static List<Endpoint> traefik(SourceFile file) {
-    List<Endpoint> found = new ArrayList<>();
+    List<Endpoint> endpoints = new ArrayList<>();
     for (ConfigNode root : YamlReader.read(file).roots()) {
       for (String kind : List.of("http", "tcp", "udp")) {
         for (ConfigNode.Entry service :
@@ -143,11 +168,11 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
                 .at("url")
                 .or(() -> server.at("address"))
                 .filter(ConfigNode::isScalar)
-                .ifPresent(url -> found.add(new Endpoint("", url.written(), url.place())));
+                .ifPresent(url -> endpoints.add(new Endpoint("", url.written(), url.place())));
           }
         }
       }
     }
-    return found;
+    return endpoints;
   }
 }

@@ -27,19 +27,19 @@ import java.util.TreeSet;
  */
 final class ProxyConfigOwners {
   /** The containers of these are given their routes by the reader of Compose projects. */
-  private static final Set<String> READ_THERE = Set.of("haproxy", "httpd", "nginx");
+  private static final Set<String> READ_BY_COMPOSE_DETECTOR = Set.of("haproxy", "httpd", "nginx");
 
   private final List<ComposeProject> projects;
-  private final Set<String> folders = new TreeSet<>();
-  private final Set<String> deployed = new TreeSet<>();
+  private final Set<String> applicationFolders = new TreeSet<>();
+  private final Set<String> deployedModuleIds = new TreeSet<>();
   private final ModuleAndServiceNames names;
   private final PublishedPorts ports;
 
   /**
-   * A proxy.
+   * A proxy that reads a file.
    *
    * @param onHost whether {@code localhost} is the machine, with the ports that containers publish
-   * @param isRead whether its routes to other containers are said already
+   * @param isRead whether another detector already reports its routes to other containers
    */
   record Owner(String name, Evidence.Source source, boolean onHost, boolean isRead) {}
 
@@ -47,9 +47,9 @@ final class ProxyConfigOwners {
     this.projects = repository.of(ComposeProject.class);
     this.names = ModuleAndServiceNames.of(repository, modules);
     this.ports = PublishedPorts.of(repository);
-    folders.addAll(DeployedModuleSettings.of(repository, modules).folders());
-    folders.forEach(folder -> deployed.add(Module.id(folder)));
-    modules.startable().forEach(module -> folders.add(module.folder()));
+    applicationFolders.addAll(DeployedModuleSettings.of(repository, modules).folders());
+    applicationFolders.forEach(folder -> deployedModuleIds.add(Module.id(folder)));
+    modules.startable().forEach(module -> applicationFolders.add(module.folder()));
   }
 
   static Evidence.Source source(ComposeProject project) {
@@ -59,44 +59,44 @@ final class ProxyConfigOwners {
         Environment.named(project.environment()));
   }
 
-  /**
-   * The containers that are given the file, else the application that it lies in. What the reader
-   * of Compose projects says already is left out, and only what is on the host is asked for then.
-   */
+  /** The containers that mount the file, or else the application that it lies in. */
   List<Owner> of(ProxyConfigFile file) {
-    List<Owner> found = new ArrayList<>();
+    List<Owner> owners = new ArrayList<>();
     for (ComposeProject project : projects) {
       for (ComposeService service : project.services()) {
-        if (isGiven(service, file.path())) {
+        if (mounts(service, file.path())) {
           boolean onHost =
               service.networkMode().filter(mode -> mode.written().equals("host")).isPresent();
-          boolean read = READ_THERE.contains(file.technology());
-          found.add(new Owner(service.name(), source(project), onHost, read));
+          boolean isReportedElsewhere = READ_BY_COMPOSE_DETECTOR.contains(file.technology());
+          owners.add(new Owner(service.name(), source(project), onHost, isReportedElsewhere));
         }
       }
     }
-    if (found.isEmpty()) {
-      around(RepositoryPath.folder(file.path()))
+    if (owners.isEmpty()) {
+      nearestApplicationFolder(RepositoryPath.folder(file.path()))
           .map(Module::id)
           .ifPresent(
               id ->
-                  found.add(
+                  owners.add(
                       new Owner(
                           id,
                           new Evidence.Source(id, SourceFileKind.APPLICATION, Environment.DEFAULT),
                           false,
-                          READ_THERE.contains(file.technology()) && isDeployed(id))));
+                          READ_BY_COMPOSE_DETECTOR.contains(file.technology()) && isDeployed(id))));
     }
-    return found;
+    return owners;
   }
 
-  private static boolean isGiven(ComposeService service, String path) {
+  private static boolean mounts(ComposeService service, String path) {
     for (ComposeMount mount : service.volumes()) {
       Optional<String> source =
           mount.type().equals("bind")
               ? RepositoryPath.resolve(mount.folder(), mount.source())
               : Optional.empty();
-      if (source.filter(at -> path.equals(at) || path.startsWith(at + "/")).isPresent()) {
+      if (source
+          .filter(mountedPath -> path.equals(mountedPath) || path.startsWith(mountedPath + "/"))
+          .isPresent()) {
+        // A mount of the whole repository does not show that the container reads this file.
         return !source.get().isEmpty();
       }
     }
@@ -104,29 +104,32 @@ final class ProxyConfigOwners {
   }
 
   private boolean isDeployed(String id) {
-    return deployed.contains(id);
+    return deployedModuleIds.contains(id);
   }
 
-  private Optional<String> around(String folder) {
-    String at = folder;
-    while (!at.isEmpty() && !folders.contains(at)) {
-      at = RepositoryPath.folder(at);
+  private Optional<String> nearestApplicationFolder(String folder) {
+    String current = folder;
+    while (!current.isEmpty() && !applicationFolders.contains(current)) {
+      current = RepositoryPath.folder(current);
     }
-    return at.isEmpty() || !folders.contains(at) ? Optional.empty() : Optional.of(at);
+    return current.isEmpty() || !applicationFolders.contains(current)
+        ? Optional.empty()
+        : Optional.of(current);
   }
 
   /** The part of this system that an address leads to. */
   Optional<String> behind(Endpoint target, String file, Owner owner) {
     for (Address address : AddressParser.in(target.address().replace("127.0.0.1", "localhost"))) {
-      boolean machine = address.host().equals("host.docker.internal");
-      if (machine || (address.isLocal() && owner.onHost())) {
+      boolean isDockerHost = address.host().equals("host.docker.internal");
+      if (isDockerHost || (address.isLocal() && owner.onHost())) {
         Optional<Integer> port =
             address.port().isEmpty()
                 ? Optional.empty()
                 : Optional.of(Integer.valueOf(address.port()));
+        // On the host, the port leads to the container that publishes it.
         return port.flatMap(
-            number ->
-                ports.owner(number, RepositoryPath.folder(file), owner.source().environment()));
+            portNumber ->
+                ports.owner(portNumber, RepositoryPath.folder(file), owner.source().environment()));
       }
       if (!address.isLocal() && !owner.isRead() && names.isKnown(address.host())) {
         return Optional.of(address.host());

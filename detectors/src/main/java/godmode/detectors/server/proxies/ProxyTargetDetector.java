@@ -31,10 +31,16 @@ import java.util.regex.Pattern;
  */
 @AutoService(Detector.class)
 public final class ProxyTargetDetector implements Detector {
+
+  /**
+   * Matches a label that defines a route, such as {@code traefik.http.routers.api.rule} or Traefik
+   * 1's {@code traefik.port}.
+   */
   private static final Pattern TRAEFIK_LABEL =
       Pattern.compile(
           "traefik\\.(http|tcp|udp)\\.(routers|services)\\..*|traefik\\.(frontend|port).*");
 
+  /** Matches paths in folders whose files are not deployed, such as {@code docs/nginx.conf}. */
   private static final Pattern NOT_RUN =
       Pattern.compile("(?i)(.*/)?(tests?|docs?|examples?|samples?|fixtures|testdata|templates)/.*");
 
@@ -46,7 +52,7 @@ public final class ProxyTargetDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (ComposeProject project : repository.of(ComposeProject.class)) {
-      labelled(project, catalog, sink);
+      reportLabeledRoutes(project, catalog, sink);
       virtualHosts(project, catalog, sink);
     }
     Modules modules = Modules.of(repository);
@@ -58,10 +64,12 @@ public final class ProxyTargetDetector implements Detector {
     }
   }
 
-  /** What Traefik finds by itself in its project. */
-  private void labelled(ComposeProject project, TechnologyLookup catalog, EvidenceSink sink) {
+  /** Reports the routes that Traefik derives from the labels of the containers in its project. */
+  private void reportLabeledRoutes(
+      ComposeProject project, TechnologyLookup catalog, EvidenceSink sink) {
     List<ComposeService> proxies =
-        project.services().stream().filter(one -> runs(one, "traefik", catalog)).toList();
+        project.services().stream().filter(service -> runs(service, "traefik", catalog)).toList();
+    // With several proxies, it is unknown which one a label is meant for.
     if (proxies.size() != 1) {
       return;
     }
@@ -70,7 +78,7 @@ public final class ProxyTargetDetector implements Detector {
       service.labels().entrySet().stream()
           .filter(label -> TRAEFIK_LABEL.matcher(label.getKey()).matches())
           .findFirst()
-          .filter(label -> !service.equals(proxies.get(0)) && isOn(service))
+          .filter(label -> !service.equals(proxies.get(0)) && isEnabled(service))
           .ifPresent(
               label ->
                   out.stated(
@@ -78,10 +86,12 @@ public final class ProxyTargetDetector implements Detector {
     }
   }
 
-  /** What nginx-proxy finds by itself in its project. */
+  /** Reports the routes that nginx-proxy derives from the VIRTUAL_HOST variables in its project. */
   private void virtualHosts(ComposeProject project, TechnologyLookup catalog, EvidenceSink sink) {
     List<ComposeService> proxies =
-        project.services().stream().filter(one -> runs(one, "nginx-proxy", catalog)).toList();
+        project.services().stream()
+            .filter(service -> runs(service, "nginx-proxy", catalog))
+            .toList();
     for (ComposeService service :
         proxies.size() == 1 ? project.services() : List.<ComposeService>of()) {
       ConfigNode host = service.environment().get("VIRTUAL_HOST");
@@ -92,7 +102,7 @@ public final class ProxyTargetDetector implements Detector {
     }
   }
 
-  private static boolean isOn(ComposeService service) {
+  private static boolean isEnabled(ComposeService service) {
     return Optional.ofNullable(service.labels().get("traefik.enable"))
         .filter(value -> value.written().equals("false"))
         .isEmpty();
@@ -102,7 +112,7 @@ public final class ProxyTargetDetector implements Detector {
     return service
         .image()
         .flatMap(image -> catalog.byImage(image.written()))
-        .filter(found -> found.id().equals(technology))
+        .filter(product -> product.id().equals(technology))
         .isPresent();
   }
 
@@ -115,8 +125,8 @@ public final class ProxyTargetDetector implements Detector {
       ProxyConfigOwners owners,
       TechnologyLookup catalog,
       EvidenceSink sink) {
-    List<ProxyConfigOwners.Owner> running = owners.of(proxy);
-    for (ProxyConfigOwners.Owner owner : running) {
+    List<ProxyConfigOwners.Owner> fileOwners = owners.of(proxy);
+    for (ProxyConfigOwners.Owner owner : fileOwners) {
       EvidenceSink.Scoped out = sink.of(id(), owner.source());
       for (Endpoint target : proxy.targets()) {
         owners
@@ -125,38 +135,41 @@ public final class ProxyTargetDetector implements Detector {
             .ifPresent(name -> out.stated(route(owner.name(), name), target.at()));
       }
     }
-    if (running.isEmpty()) {
-      onTheHost(proxy, owners, catalog, sink);
+    if (fileOwners.isEmpty()) {
+      reportProxyOnHost(proxy, owners, catalog, sink);
     }
   }
 
-  /** Only where it leads to a part of this system; a file that leads elsewhere may be a sample. */
-  private void onTheHost(
+  /**
+   * Reports a proxy that runs on the host, but only if its file leads to a part of this system. A
+   * file that leads elsewhere may be a sample.
+   */
+  private void reportProxyOnHost(
       ProxyConfigFile proxy,
       ProxyConfigOwners owners,
       TechnologyLookup catalog,
       EvidenceSink sink) {
-    ProxyConfigOwners.Owner host =
+    ProxyConfigOwners.Owner hostProxy =
         new ProxyConfigOwners.Owner(
             proxy.technology(),
             new Evidence.Source(proxy.path(), SourceFileKind.APPLICATION, Environment.DEFAULT),
             true,
             false);
-    EvidenceSink.Scoped out = sink.of(id(), host.source());
+    EvidenceSink.Scoped out = sink.of(id(), hostProxy.source());
     Optional<Technology> technology = catalog.byId(proxy.technology());
     for (Endpoint target : proxy.targets()) {
       owners
-          .behind(target, proxy.path(), host)
+          .behind(target, proxy.path(), hostProxy)
           .ifPresent(
               name -> {
                 out.stated(
                     new ComponentSeen(
-                        host.name(),
+                        hostProxy.name(),
                         Optional.of(ComponentType.GATEWAY),
                         technology.map(Technology::id),
                         ExistenceEvidenceKind.BUILT),
                     target.at());
-                out.stated(route(host.name(), name), target.at());
+                out.stated(route(hostProxy.name(), name), target.at());
               });
     }
   }

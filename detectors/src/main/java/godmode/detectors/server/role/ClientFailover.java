@@ -25,32 +25,48 @@ public final class ClientFailover {
     UNKNOWN
   }
 
+  /** Matches the key of an address that is only for reads, such as {@code DB_REPLICA_HOST}. */
   private static final Pattern FOR_READS =
       Pattern.compile(
           "(?i)(^|[-_.])(read(er|only)?|ro|replicas?|slaves?|standby|secondary)([-_.]|$)");
+
+  /**
+   * Matches options with which a driver looks for the primary itself, such as {@code
+   * replicaSet=rs0}. Sentinels listen on port 26379.
+   */
   private static final Pattern ASKS_FOR_PRIMARY =
       Pattern.compile(
           "(?i)target_?session_?attrs=(read-write|primary)|targetServerType=(primary|master)|replicaSet=|mongodb\\+srv:|sentinel|:26379\\b");
+
+  /** Matches {@code spring.data.redis.cluster.nodes} without its separators. */
   private static final Pattern CLUSTER_NODES = Pattern.compile("spring(data)?redisclusternodes");
 
+  /**
+   * Matches {@code key=value} if the key, without separators, makes the client find the primary, as
+   * {@code redissentinelmaster} does.
+   */
   private static final Pattern SENTINEL_KEY =
       Pattern.compile(
           "(?=\\w*+=)\\w*?(sentinel|mastername|rediscluster|targetsession|targetserver)");
+
+  /** Matches the Sentinel port in an address, or as the whole value. */
   private static final Pattern SENTINEL_PORT = Pattern.compile(":26379\\b|=26379\\z");
 
   private ClientFailover() {}
 
   /**
-   * The property of a connection; empty if it is unknown or the address is only for reads.
+   * Whether a connection follows the primary; empty if that is unknown or the address is only for
+   * reads.
    *
    * @param address the setting that holds the address
-   * @param all all settings of the client
+   * @param clientSettings all settings of the client
    */
   public static Optional<ObservedValue<Boolean>> of(
-      Technology store, RawSetting address, List<RawSetting> all, Endpoint endpoint) {
+      Technology store, RawSetting address, List<RawSetting> clientSettings, Endpoint endpoint) {
     if (!hasOnePrimary(store) || FOR_READS.matcher(address.key()).find()) {
       return Optional.empty();
     }
+    // This option pins a MongoDB driver to the server that it connects to.
     if (address.value().contains("directConnection=true") && endpoint != Endpoint.PRIMARY) {
       return fact(false, address, InferenceLevel.STATED);
     }
@@ -58,13 +74,14 @@ public final class ClientFailover {
         || ASKS_FOR_PRIMARY.matcher(address.key() + " " + address.value()).find()) {
       return fact(true, address, InferenceLevel.STATED);
     }
-    if (CLUSTER_NODES.matcher(plain(address.key())).matches()) {
-      return fact(refreshesTopology(all), address, InferenceLevel.INFERRED);
+    if (CLUSTER_NODES.matcher(withoutSeparators(address.key())).matches()) {
+      return fact(refreshesTopology(clientSettings), address, InferenceLevel.INFERRED);
     }
-    boolean discovers =
+    // With several addresses, the driver may try them until it finds the primary.
+    boolean mayDiscoverPrimary =
         AddressParser.in(address.value()).size() > 1
-            || all.stream().anyMatch(other -> discovers(store, other));
-    return discovers || endpoint == Endpoint.UNKNOWN
+            || clientSettings.stream().anyMatch(other -> discovers(store, other));
+    return mayDiscoverPrimary || endpoint == Endpoint.UNKNOWN
         ? Optional.empty()
         : fact(false, address, InferenceLevel.INFERRED);
   }
@@ -78,7 +95,7 @@ public final class ClientFailover {
 
   /** Whether another setting makes the client ask for the primary. */
   private static boolean discovers(Technology store, RawSetting other) {
-    String text = plain(other.key()) + "=" + other.value();
+    String text = withoutSeparators(other.key()) + "=" + other.value();
     return store.id().equals("mongodb")
         ? text.contains("replicaset") || text.contains("replset")
         : SENTINEL_KEY.matcher(text).lookingAt()
@@ -86,23 +103,24 @@ public final class ClientFailover {
   }
 
   /** Lettuce, the default client of Spring Boot, keeps its first view of a Redis Cluster. */
-  private static boolean refreshesTopology(List<RawSetting> all) {
-    return all.stream()
+  private static boolean refreshesTopology(List<RawSetting> clientSettings) {
+    return clientSettings.stream()
         .anyMatch(
-            one ->
-                (plain(one.key()).contains("lettuceclusterrefresh") && !one.value().equals("false"))
-                    || (plain(one.key()).endsWith("redisclienttype")
-                        && one.value().equalsIgnoreCase("jedis")));
+            setting ->
+                (withoutSeparators(setting.key()).contains("lettuceclusterrefresh")
+                        && !setting.value().equals("false"))
+                    || (withoutSeparators(setting.key()).endsWith("redisclienttype")
+                        && setting.value().equalsIgnoreCase("jedis")));
   }
 
-  private static String plain(String key) {
+  private static String withoutSeparators(String key) {
     return key.toLowerCase(Locale.ROOT).replace(".", "").replace("_", "").replace("-", "");
   }
 
   private static Optional<ObservedValue<Boolean>> fact(
-      boolean follows, RawSetting address, InferenceLevel inference) {
+      boolean followsPrimary, RawSetting address, InferenceLevel inference) {
     return Optional.of(
         new ObservedValue<>(
-            Attributes.FOLLOWS_PRIMARY, follows, address.at(), inference, address.key()));
+            Attributes.FOLLOWS_PRIMARY, followsPrimary, address.at(), inference, address.key()));
   }
 }

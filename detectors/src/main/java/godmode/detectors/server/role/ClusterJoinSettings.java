@@ -8,6 +8,12 @@ import java.util.regex.Pattern;
  * alone does not: they have to find each other, too.
  */
 public final class ClusterJoinSettings {
+
+  /**
+   * Matches a setting through which servers find each other and that is not switched off, such as
+   * {@code --replSet rs0}, {@code CASSANDRA_SEEDS=a,b} or {@code cluster-enabled yes}, and MinIO's
+   * ranges of hosts.
+   */
   private static final Pattern JOINS =
       Pattern.compile(
           "(?i)(^|[^a-z])(repl-?set(name)?|replica[-_]?set([-_](name|mode|key))?"
@@ -24,23 +30,30 @@ public final class ClusterJoinSettings {
               + "|cluster[-_]enabled[\"']?\\s*[=:\\s]\\s*[\"']?(yes|true|1)"
               + "|https?://[\\w.-]+\\{\\d+\\.{3}\\d+}");
 
+  /**
+   * Matches the modes in which a server runs alone, such as {@code discovery.type=single-node} and
+   * {@code -dev}.
+   */
   private static final Pattern ALONE = Pattern.compile("(?i)single-node|dev-mode|-dev\\b");
 
   private ClusterJoinSettings() {}
 
   /**
-   * Whether a text shows that.
+   * Whether a text shows that servers form a cluster.
    *
    * @param text a setting as {@code key=value}, an argument, or a file
-   * @param hosts by which only the members are called, such as that of their headless Service
+   * @param hosts the names that only the members use, such as that of their headless Service
    */
   public static boolean isShown(String text, Collection<String> hosts) {
     return !ALONE.matcher(text).find()
-        && (JOINS.matcher(text).find() || hosts.stream().anyMatch(host -> names(text, host)));
+        && (JOINS.matcher(text).find() || hosts.stream().anyMatch(host -> namesPod(text, host)));
   }
 
-  /** Whether a pod of that host is called: {@code db-0.db}, or {@code $(POD_NAME).db}. */
-  private static boolean names(String text, String host) {
+  /**
+   * Whether a text names a pod of that host: {@code db-0.db}, {@code $(POD_NAME).db} or {@code
+   * db-1}.
+   */
+  private static boolean namesPod(String text, String host) {
     return !host.isEmpty()
         && Pattern.compile(
                 "(-\\d+|[)}])\\."

@@ -37,20 +37,21 @@ public final class ClusterRoles {
       Optional<ObservedValue<Integer>> count,
       SourceLocation at) {
     /** The first setting with one of these keys, in any spelling and after any prefix. */
-    Optional<RawSetting> setting(String keys) {
+    Optional<RawSetting> setting(String keyPattern) {
       return settings.stream()
           .filter(
-              one ->
-                  one.key()
+              setting ->
+                  setting
+                      .key()
                       .toLowerCase(Locale.ROOT)
                       .replaceAll("[._-]", "")
-                      .matches("[a-z]*(" + keys + ")"))
-          .filter(one -> !one.isExpression())
+                      .matches("[a-z]*(" + keyPattern + ")"))
+          .filter(setting -> !setting.isExpression())
           .findFirst();
     }
 
-    Optional<String> value(String keys) {
-      return setting(keys).map(RawSetting::value);
+    Optional<String> value(String keyPattern) {
+      return setting(keyPattern).map(RawSetting::value);
     }
 
     /** Whether it may vote. A server without roles has them all. */
@@ -73,11 +74,16 @@ public final class ClusterRoles {
       };
     }
 
-    private boolean plays(String role, String legacySwitch) {
+    /**
+     * Whether an Elasticsearch node has a role, by its list of roles or else by an old switch such
+     * as {@code node.master}.
+     */
+    private boolean plays(String rolePattern, String legacySwitch) {
+      // Bitnami's image ignores the node type unless the node is dedicated.
       boolean isDedicated = value("isdedicatednode").filter("no"::equals).isEmpty();
       return value("noderoles|nodetype")
           .filter(roles -> isDedicated)
-          .map(roles -> Pattern.compile(role).matcher(roles).find())
+          .map(roles -> Pattern.compile(rolePattern).matcher(roles).find())
           .orElseGet(() -> value(legacySwitch).filter("false"::equals).isEmpty());
     }
 
@@ -99,6 +105,10 @@ public final class ClusterRoles {
     }
   }
 
+  /**
+   * Matches {@code rs.addArb("host")} with the host in group 1, or a member with {@code
+   * arbiterOnly: true} with the host in group 2.
+   */
   private static final Pattern ARBITER =
       Pattern.compile(
           "addArb\\(\\W{1,3}([\\w.-]+)|host\\W{1,6}([\\w.-]+)[^{}]{0,200}?arbiterOnly\\W{1,4}true");
@@ -141,12 +151,13 @@ public final class ClusterRoles {
         roles.join(
             cluster.size() < REDIS_CLUSTER_MIN
                     || cluster.stream()
-                        .anyMatch(one -> one.count().filter(n -> n.value() == 1).isEmpty())
+                        .anyMatch(
+                            server -> server.count().filter(count -> count.value() == 1).isEmpty())
                 ? List.of()
                 : cluster);
-      } else if (!cluster.stream().allMatch(one -> one.votes() && roles.holdsData(one))) {
+      } else if (!cluster.stream().allMatch(server -> server.votes() && roles.holdsData(server))) {
         roles.merge();
-      } else if (cluster.stream().allMatch(one -> one.bitnamiPrimary().isPresent())) {
+      } else if (cluster.stream().allMatch(server -> server.bitnamiPrimary().isPresent())) {
         roles.join(cluster);
       }
     }
@@ -157,7 +168,7 @@ public final class ClusterRoles {
     return ARBITER
         .matcher(script)
         .results()
-        .map(found -> found.group(found.group(1) == null ? 2 : 1))
+        .map(match -> match.group(match.group(1) == null ? 2 : 1))
         .toList();
   }
 
@@ -170,7 +181,7 @@ public final class ClusterRoles {
    */
   private void linkControllers() {
     List<Server> brokers = servers.stream().filter(Server::holdsData).toList();
-    List<Server> controllers = servers.stream().filter(one -> !one.holdsData()).toList();
+    List<Server> controllers = servers.stream().filter(server -> !server.holdsData()).toList();
     join(brokers);
     join(controllers);
     for (Server controller : controllers) {
@@ -195,10 +206,14 @@ public final class ClusterRoles {
     }
   }
 
+  /**
+   * Joins servers with different roles into one cluster, and reports which of them only vote or
+   * route.
+   */
   private void merge() {
     join(servers);
     List<Server> voters = servers.stream().filter(Server::votes).toList();
-    List<Server> onlyVoting = voters.stream().filter(one -> !holdsData(one)).toList();
+    List<Server> votersWithoutData = voters.stream().filter(server -> !holdsData(server)).toList();
     for (Server server : servers) {
       if (!holdsData(server)) {
         out.stated(
@@ -208,10 +223,11 @@ public final class ClusterRoles {
       }
     }
     count(Attributes.VOTERS, voters);
+    // Only MongoDB calls a voter without data an arbiter.
     if (servers.get(0).technology().id().equals("mongodb")) {
-      count(Attributes.ARBITERS, onlyVoting);
+      count(Attributes.ARBITERS, votersWithoutData);
     } else if (!voters.isEmpty()
-        && onlyVoting.equals(voters)
+        && votersWithoutData.equals(voters)
         && servers.stream().anyMatch(this::holdsData)) {
       out.attribute(
           voters.get(0).name(),
@@ -231,7 +247,8 @@ public final class ClusterRoles {
 
   private void count(Attribute<Integer> attribute, List<Server> counted) {
     List<ObservedValue<Integer>> counts =
-        counted.stream().flatMap(one -> one.count().stream()).toList();
+        counted.stream().flatMap(server -> server.count().stream()).toList();
+    // The sum is known only if the count of each server is.
     if (!counts.isEmpty() && counts.size() == counted.size()) {
       int sum = counts.stream().mapToInt(ObservedValue::value).sum();
       out.attribute(

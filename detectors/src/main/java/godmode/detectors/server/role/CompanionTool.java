@@ -11,7 +11,12 @@ import java.util.stream.Collectors;
 
 /**
  * A program that runs beside a store and changes how it behaves, such as a failover manager. The
- * file {@code companion-tools.tsv} describes the components.
+ * tools are listed in {@code companion-tools.tsv}.
+ *
+ * @param products the catalog ids of the stores that it works with
+ * @param container matches a container that runs it
+ * @param file matches the name of a file that may configure it
+ * @param text matches what shows it in such a file
  */
 public record CompanionTool(
     String name, List<String> products, Pattern container, Pattern file, Pattern text) {
@@ -31,6 +36,7 @@ public record CompanionTool(
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> !line.startsWith("#"))
+          // The first line is the header, whose columns are the components of this record.
           .skip(1)
           .map(line -> line.split("\t", -1))
           .map(
@@ -48,6 +54,7 @@ public record CompanionTool(
   }
 
   private static Pattern pattern(String cell) {
+    // A dash means that there is no such sign, and "(?!)" never matches.
     return Pattern.compile(cell.equals("-") ? "(?!)" : cell, Pattern.CASE_INSENSITIVE);
   }
 }

@@ -6,6 +6,11 @@ import java.util.regex.Pattern;
 
 /** Finds the data folders that a server is configured with. */
 public final class ConfiguredDataDirectories {
+
+  /**
+   * Matches the keys for data folders, such as {@code PGDATA}, {@code KAFKA_LOG_DIRS} and {@code
+   * storage.dbPath}.
+   */
   private static final Pattern KEY =
       Pattern.compile(
           "(?i)(.*[-_.])?(data-?_?dir(ectory)?s?|log[-_.]?dirs?|db-?path|pg-?data|path\\.data"

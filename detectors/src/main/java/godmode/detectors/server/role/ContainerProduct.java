@@ -63,7 +63,7 @@ public record ContainerProduct(
 
   /** Whether it is the technology with this catalog id. */
   public boolean runs(String id) {
-    return technology.filter(known -> known.id().equals(id)).isPresent();
+    return technology.filter(product -> product.id().equals(id)).isPresent();
   }
 
   /** Whether it is a store, broker or coordinator that can lose data or a quorum with a member. */
@@ -78,6 +78,7 @@ public record ContainerProduct(
 
   /** Whether it is a Sentinel, which watches Redis servers and holds no data. */
   public boolean isSentinel() {
+    // Sentinel has no entry in the catalog, so it is the coordinator without a technology.
     return technology.isEmpty() && type.filter(ComponentType.COORDINATION::equals).isPresent();
   }
 }

@@ -7,8 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** NATS passes messages on and stores none, unless JetStream is switched on. */
+/**
+ * Checks whether a NATS server stores messages. It only passes them on, unless JetStream is
+ * switched on.
+ */
 public final class NatsJetStreamCheck {
+
+  /** The configuration keys and command-line options that switch JetStream on. */
   private static final Set<String> SWITCHES = Set.of("jetstream", "js", "store_dir", "sd");
 
   private NatsJetStreamCheck() {}
@@ -16,13 +21,14 @@ public final class NatsJetStreamCheck {
   /** Whether a server keeps what it is sent; true for every other technology. */
   public static boolean storesMessages(
       Optional<Technology> technology, Supplier<List<RawSetting>> settings) {
-    return technology.filter(known -> known.id().equals("nats")).isEmpty()
+    return technology.filter(product -> product.id().equals("nats")).isEmpty()
         || settings.get().stream()
             .anyMatch(
                 setting ->
                     setting
                         .key()
                         .lines()
+                        // Only the first part counts of a nested key such as "jetstream.store_dir".
                         .anyMatch(key -> SWITCHES.contains(key.split("\\.", 2)[0])));
   }
 }

@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
  * one with a client word, such as {@code redis-exporter}, is a sign against it.
  */
 public final class ProductFromNames {
-  private static final Set<String> CLIENTS =
+
+  /** Words in the names of programs that use, show or prepare a server. */
+  private static final Set<String> CLIENT_WORDS =
       Set.of(
           "admin",
           "agent",
@@ -60,7 +62,10 @@ public final class ProductFromNames {
           "webhook",
           "worker");
 
-  /** Clients sign in with these, too, and often get them from the same file as the server. */
+  /**
+   * Matches variables such as {@code POSTGRES_PASSWORD}. Clients sign in with these too, and often
+   * get them from the same file as the server.
+   */
   private static final Pattern SHARED_WITH_CLIENTS =
       Pattern.compile(
           "(?i).*(USER|USERNAME|PASSWORD|PASS|SECRET|TOKEN|KEY|COOKIE|DATABASE|DB|NAME|VHOST|HOST"
@@ -76,7 +81,10 @@ public final class ProductFromNames {
           "elasticsearch", List.of("elastic", "elasticsearch"),
           "zookeeper", List.of("zk", "zoo", "zookeeper"));
 
-  /** Words that say which server or build it is, and so leave its product as it is. */
+  /**
+   * Matches words that only say which server or build it is, such as {@code primary}, {@code
+   * alpine}, {@code node1} and {@code v2}.
+   */
   private static final Pattern QUALIFIER =
       Pattern.compile(
           "v?\\d*|[a-z]|(server|node|cluster|ha|db|database|cache|broker|store|data|master|primary|main"
@@ -89,6 +97,7 @@ public final class ProductFromNames {
 
   /** The last part of an image's repository: {@code acme/orders-db:2} is {@code orders-db}. */
   public static String imageName(String image) {
+    // Removes the tag or the digest.
     return image.substring(image.lastIndexOf('/') + 1).replaceFirst("[:@].*$", "");
   }
 
@@ -111,7 +120,7 @@ public final class ProductFromNames {
 
   /** Whether a name speaks of what uses, shows or prepares a server. */
   public static boolean isClient(String name) {
-    return words(name).stream().anyMatch(CLIENTS::contains);
+    return words(name).stream().anyMatch(CLIENT_WORDS::contains);
   }
 
   /** Whether a name speaks of programs that people run by hand. */
@@ -127,12 +136,13 @@ public final class ProductFromNames {
   /** Whether a variable tells a client where a server is: {@code APP_POSTGRES_HOST}. */
   public static boolean isAddressOf(String variable, Technology technology) {
     List<String> words = words(variable);
-    int last = words.size() - 1;
-    return last > 0
-        && words.get(last).matches("host|url|uri")
-        && isNameOf(words.get(last - 1), technology);
+    int lastIndex = words.size() - 1;
+    return lastIndex > 0
+        && words.get(lastIndex).matches("host|url|uri")
+        && isNameOf(words.get(lastIndex - 1), technology);
   }
 
+  /** Whether a word is a spelling of the technology, with an optional number: {@code pg15}. */
   private static boolean isNameOf(String word, Technology technology) {
     String id = technology.id();
     return SPELLINGS.getOrDefault(id, List.of(id)).stream()

@@ -37,10 +37,11 @@ public final class ProductResolver {
   private static final Set<String> NO_DATA_WORDS =
       Set.of("etc", "run", "certs", "tls", "ssl", "secrets", "config", "backup", "backups", "log");
 
+  /** Matches a command-line option such as {@code --data-dir}; group 1 is its name. */
   private static final Pattern OPTION = Pattern.compile("(?<!\\S)--?(\\w[\\w.-]*)");
 
   /** Proxies and agents by their programs. The catalog lists the programs of stores. */
-  private static final Map<String, String> PROGRAMS =
+  private static final Map<String, String> TECHNOLOGY_BY_PROGRAM =
       Map.of(
           "apache2ctl",
           "httpd",
@@ -78,9 +79,9 @@ public final class ProductResolver {
 
   /** The product of a container; unknown if nothing shows one. */
   public static ContainerProduct of(ContainerProductHints container, TechnologyLookup catalog) {
-    Optional<Technology> stated =
+    Optional<Technology> imageTechnology =
         container.isOwnCode() ? Optional.empty() : catalog.byImage(container.image());
-    return stated
+    return imageTechnology
         .flatMap(image -> role(image, container, catalog))
         .map(it -> ContainerProduct.stated(type(it, container), it, container.imageAt()))
         .or(() -> new ProductResolver(container, catalog).infer())
@@ -117,8 +118,10 @@ public final class ProductResolver {
         .or(
             () ->
                 CommandParser.started(container.words()).stream()
+                    // Only the first program of the command counts.
                     .limit(1)
-                    .flatMap(program -> Stream.ofNullable(PROGRAMS.get(program.get(0))))
+                    .flatMap(
+                        program -> Stream.ofNullable(TECHNOLOGY_BY_PROGRAM.get(program.get(0))))
                     .findFirst()
                     .flatMap(catalog::byId))
         .flatMap(server -> inferred(server, container.commandAt()));
@@ -126,7 +129,7 @@ public final class ProductResolver {
 
   private boolean hasAddressOf(Technology server) {
     return container.variables().stream()
-        .anyMatch(one -> ProductFromNames.isAddressOf(one.key(), server));
+        .anyMatch(variable -> ProductFromNames.isAddressOf(variable.key(), server));
   }
 
   private Optional<ContainerProduct> byVariable() {
@@ -140,10 +143,12 @@ public final class ProductResolver {
         boolean isNamed =
             isNamedLikeStore()
                 || (ProductFromNames.isNamedAfter(container.name(), technology)
-                    && (isOwn(variable, match) || isMoreThanNamesake(technology)));
+                    && (isServerOnly(variable, match) || isMoreThanNamesake(technology)));
+        // A variable that only servers get needs one more sign. Any other needs a fitting name, and
+        // no sign of a client.
         if (match.side() == ConnectionSide.SERVER
             && (technology.type().keepsState() || technology.type() == ComponentType.LOGGING)
-            && (isOwn(variable, match)
+            && (isServerOnly(variable, match)
                 ? isNamed || hasSecondSign(technology, variable)
                 : isNamed && !isClient(technology, variable.key()))) {
           return inferred(technology, variable.at());
@@ -154,7 +159,7 @@ public final class ProductResolver {
   }
 
   /** Whether only a server is given this variable. */
-  private boolean isOwn(RawSetting variable, FingerprintMatch match) {
+  private boolean isServerOnly(RawSetting variable, FingerprintMatch match) {
     return match.strong()
         && match.side() == ConnectionSide.SERVER
         && !ProductFromNames.isSharedWithClients(variable.key())
@@ -182,14 +187,17 @@ public final class ProductResolver {
   private boolean isClient(Technology technology, String variable) {
     String prefix = variable.replaceFirst("_.*$", "_");
     for (RawSetting setting : container.variables()) {
-      boolean sibling =
+      // POSTGRES_HOST beside POSTGRES_PASSWORD shows a client, whereas POSTGRES_PRIMARY_HOST shows
+      // a replica.
+      boolean isSiblingAddress =
           setting.key().startsWith(prefix)
               && setting.key().matches(".*_(HOST|URL|URI|ADDR|ADDRESS|SERVER|ENDPOINT)S?")
               && !setting.key().matches(".*_(MASTER|PRIMARY|ROOT)_.*");
-      boolean scheme =
+      boolean isRemoteUrl =
           catalog.byUrlScheme(setting.value()).filter(technology::equals).isPresent()
               && !AddressParser.in(setting.value()).stream().allMatch(Address::isLocal);
-      if ((sibling || scheme) && technology.type() != ComponentType.BROKER) {
+      // A broker has such addresses itself, for its listeners and its peers.
+      if ((isSiblingAddress || isRemoteUrl) && technology.type() != ComponentType.BROKER) {
         return true;
       }
     }
@@ -219,16 +227,17 @@ public final class ProductResolver {
         container.name().contains(image)
             && ProductFromNames.words(image).size() > 1
             && technology.type().keepsState();
-    boolean named =
+    boolean isNameAgreeing =
         ProductFromNames.isNamedAfter(container.name(), technology)
             && !(repeatsImage
                 && !ProductFromNames.isNamedAfter(
                     ProductFromNames.words(image).get(0), technology));
-    boolean port =
+    boolean hasDistinctivePort =
         technology.fingerprints().ports().stream()
             .anyMatch(number -> isDistinctive(number) && container.ports().contains(number));
     return !ProductFromNames.isClient(container.name())
-        && (port || (named && !hasAddressOf(technology) && isMoreThanNamesake(technology)));
+        && (hasDistinctivePort
+            || (isNameAgreeing && !hasAddressOf(technology) && isMoreThanNamesake(technology)));
   }
 
   /**
@@ -277,25 +286,30 @@ public final class ProductResolver {
     return candidates.stream()
         .filter(store -> ProductFromNames.isNamedAfter(container.name(), store))
         .findFirst()
-        .or(() -> isNamedLikeStore() ? original(candidates) : Optional.empty());
+        .or(() -> isNamedLikeStore() ? officialAmong(candidates) : Optional.empty());
   }
 
   private Stream<Technology> stores() {
     return catalog.all().stream().filter(technology -> technology.type().keepsState());
   }
 
+  /**
+   * Whether a port can identify a product. Ports below 1024 belong to general protocols such as
+   * HTTP.
+   */
   private static boolean isDistinctive(int port) {
     return port >= 1024 && (port < COMMON_PORT_MIN || port > COMMON_PORT_MAX);
   }
 
   /** Of several, the one with an official Docker image; the others build on it. */
-  private static Optional<Technology> original(List<Technology> candidates) {
+  private static Optional<Technology> officialAmong(List<Technology> candidates) {
     if (candidates.size() < 2) {
       return candidates.stream().findFirst();
     }
     List<Technology> official =
         candidates.stream()
             .filter(
+                // The name of an official image has no namespace.
                 it -> it.fingerprints().images().stream().anyMatch(image -> image.indexOf('/') < 0))
             .toList();
     return official.size() == 1 ? Optional.of(official.get(0)) : Optional.empty();

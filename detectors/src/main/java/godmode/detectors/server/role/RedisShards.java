@@ -16,9 +16,18 @@ import java.util.regex.Pattern;
  * @param replicas of each primary
  */
 public record RedisShards(List<String> hosts, int replicas, SourceLocation at) {
+
+  /**
+   * Matches {@code --cluster create a:6379 b:6379} up to the end of the command; group 1 holds the
+   * arguments.
+   */
   private static final Pattern CREATE =
       Pattern.compile("(?s)--cluster\\s+create\\s+([^;&|]{1,4000})");
+
+  /** Matches {@code redis-1:6379}; group 1 is the host. */
   private static final Pattern MEMBER = Pattern.compile("(?<![\\w.-])([\\w.-]+):\\d+");
+
+  /** Matches {@code --cluster-replicas 1}; group 1 is the number. */
   private static final Pattern REPLICAS = Pattern.compile("--cluster-replicas[=\\s]+(\\d)\\b");
 
   /** What {@code redis-cli --cluster create} or the variables of Bitnami's image create. */
@@ -26,6 +35,7 @@ public record RedisShards(List<String> hosts, int replicas, SourceLocation at) {
       List<RawSetting> scripts, List<RawSetting> settings) {
     for (RawSetting script : scripts) {
       Matcher create = CREATE.matcher(script.value());
+      // With a shell variable among the arguments, the members are unknown.
       if (create.find() && !create.group(1).contains("$")) {
         Matcher replicas = REPLICAS.matcher(script.value());
         return Optional.of(
@@ -50,7 +60,8 @@ public record RedisShards(List<String> hosts, int replicas, SourceLocation at) {
 
   private static Optional<RawSetting> variable(List<RawSetting> settings, String name) {
     return settings.stream()
-        .filter(one -> one.key().matches("(REDIS|VALKEY)_" + name) && !one.isExpression())
+        .filter(
+            setting -> setting.key().matches("(REDIS|VALKEY)_" + name) && !setting.isExpression())
         .findFirst();
   }
 
