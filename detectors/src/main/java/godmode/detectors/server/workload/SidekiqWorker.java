@@ -34,12 +34,22 @@ public final class SidekiqWorker {
   private static final Pattern FETCH_GEM =
       Pattern.compile("(?!sidekiq-limit_fetch$).*sidekiq.*fetch.*|sidekiq-ultimate");
 
+  /** Finds a call such as {@code config.super_fetch!} outside a comment; group 1 is the method. */
   private static final Pattern RELIABLE_FETCH =
       Pattern.compile("(?m)^[^#\\n]{0,200}\\.(super_fetch|reliable_fetch|setup_reliable_fetch)!");
+
+  /** Finds {@code :max_retries: 5} in sidekiq.yml; group 1 is the number. */
   private static final Pattern MAX_RETRIES = Pattern.compile("(?m)^:?max_retries: *(\\d{1,6})\\b");
-  private static final Pattern QUEUES = Pattern.compile("(?m)^:?queues:(.*)$");
-  private static final Pattern QUEUE =
+
+  /** Finds {@code :queues:} in sidekiq.yml; group 1 is the rest of the line. */
+  private static final Pattern QUEUES_KEY = Pattern.compile("(?m)^:?queues:(.*)$");
+
+  /**
+   * Finds a queue in a list item such as {@code - mailers} or {@code [critical, 2]}, as group 1.
+   */
+  private static final Pattern QUEUE_NAME =
       Pattern.compile("(?:^\\s*-|[\\[,])[\\s\\[\"']*([A-Za-z_][\\w.:-]*)");
+
   private static final int DEFAULT_RETRIES = 25;
 
   private SidekiqWorker() {}
@@ -51,39 +61,43 @@ public final class SidekiqWorker {
 
   /** The worker of a module that has the {@link #gem}, as the component {@code owner} runs it. */
   public static Handler of(String owner, Module module, ParsedRepository repository) {
-    SourceLocation gem = gem(module).orElseThrow();
+    SourceLocation gemLocation = gem(module).orElseThrow();
     String folder = module.folder().isEmpty() ? "" : module.folder() + "/";
     Optional<SourceFile> configuration =
         repository.files().ending("yml").stream()
             .filter(it -> it.path().equals(folder + "config/sidekiq.yml"))
             .findFirst();
-    List<SourceFile> code =
+    List<SourceFile> rubyFiles =
         repository.files().ending("rb").stream()
             .filter(
-                it ->
-                    it.path().startsWith(folder + "config/")
-                        || it.path().startsWith(folder + "lib/"))
+                file ->
+                    file.path().startsWith(folder + "config/")
+                        || file.path().startsWith(folder + "lib/"))
             .toList();
     List<Setting> settings = new ArrayList<>();
     settings.add(
         configuration
             .flatMap(SidekiqWorker::queues)
-            .orElse(new Setting(HandlerOption.CHANNEL, "default", true, "", gem)));
-    acknowledgment(module, gem, code).ifPresent(settings::add);
+            .orElse(new Setting(HandlerOption.CHANNEL, "default", true, "", gemLocation)));
+    acknowledgment(module, gemLocation, rubyFiles).ifPresent(settings::add);
     settings.add(
         configuration
             .flatMap(SidekiqWorker::attempts)
             .orElse(
                 new Setting(
-                    HandlerOption.ATTEMPTS, String.valueOf(DEFAULT_RETRIES + 1), true, "", gem)));
+                    HandlerOption.ATTEMPTS,
+                    String.valueOf(DEFAULT_RETRIES + 1),
+                    true,
+                    "",
+                    gemLocation)));
     settings.add(
         new Setting(
             HandlerOption.ON_THROW,
             EnumSpelling.of(HandlerOption.OnThrow.REDELIVER),
             true,
             "",
-            gem));
-    settings.add(new Setting(HandlerOption.DEAD_LETTER, "the Dead set", true, "", gem));
+            gemLocation));
+    settings.add(new Setting(HandlerOption.DEAD_LETTER, "the Dead set", true, "", gemLocation));
     return new Handler(
         owner,
         "Sidekiq",
@@ -93,30 +107,31 @@ public final class SidekiqWorker {
             "technology:redis",
             "sidekiq",
             new HandlerOptions(settings),
-            gem),
+            gemLocation),
         List.of(),
         new Handler.AfterFailure(Handler.Ending.THROWS, Optional.empty()));
   }
 
   /** Empty if a gem replaces the fetch in a way that is not known. */
   private static Optional<Setting> acknowledgment(
-      Module module, SourceLocation gem, List<SourceFile> code) {
-    for (SourceFile file : code) {
+      Module module, SourceLocation gemLocation, List<SourceFile> rubyFiles) {
+    for (SourceFile file : rubyFiles) {
       String text = file.text().orElse("");
       Matcher call = RELIABLE_FETCH.matcher(text);
       if (text.contains("_fetch!") && call.find()) {
-        SourceLocation at = ModuleCode.place(file, text, call.start(1));
+        SourceLocation location = ModuleCode.place(file, text, call.start(1));
         return Optional.of(
             new Setting(
                 HandlerOption.ACKNOWLEDGES,
                 EnumSpelling.of(Acknowledgement.ON_RETURN),
                 false,
                 "",
-                at));
+                location));
       }
     }
-    String change =
+    String advice =
         "Keep each job in Redis while it runs, with super_fetch of Sidekiq Pro or a reliable-fetch gem. Without that, only an orderly shutdown puts it back";
+    // The basic fetch removes a job from Redis before it runs.
     return module.dependsOn(FETCH_GEM)
         ? Optional.empty()
         : Optional.of(
@@ -124,25 +139,28 @@ public final class SidekiqWorker {
                 HandlerOption.ACKNOWLEDGES,
                 EnumSpelling.of(Acknowledgement.ON_DELIVERY),
                 true,
-                change,
-                gem));
+                advice,
+                gemLocation));
   }
 
   /** The file is a template, which is often no valid YAML before Ruby has expanded it. */
   private static Optional<Setting> queues(SourceFile file) {
     String text = file.text().orElse("");
-    Matcher key = QUEUES.matcher(text);
+    Matcher key = QUEUES_KEY.matcher(text);
     if (!key.find()) {
       return Optional.empty();
     }
-    Stream<String> items =
+    Stream<String> listLines =
         text.substring(key.end())
             .lines()
+            // The list ends at the next top-level key. Indented lines, items, comments and ERB tags
+            // continue it.
             .takeWhile(line -> line.isEmpty() || " -#<".indexOf(line.charAt(0)) >= 0);
     String names =
-        Stream.concat(Stream.of(key.group(1)), items)
+        Stream.concat(Stream.of(key.group(1)), listLines)
+            // The result of an ERB tag is unknown.
             .filter(line -> !line.contains("<%"))
-            .flatMap(line -> QUEUE.matcher(line.replaceFirst("#.*", "")).results())
+            .flatMap(line -> QUEUE_NAME.matcher(line.replaceFirst("#.*", "")).results())
             .map(it -> it.group(1))
             .distinct()
             .collect(Collectors.joining(","));
@@ -158,12 +176,13 @@ public final class SidekiqWorker {
         .results()
         .findFirst()
         .map(
-            it ->
+            match ->
                 new Setting(
                     HandlerOption.ATTEMPTS,
-                    String.valueOf(Integer.parseInt(it.group(1)) + 1),
+                    // The first attempt is not a retry.
+                    String.valueOf(Integer.parseInt(match.group(1)) + 1),
                     false,
                     "",
-                    ModuleCode.place(file, text, it.start())));
+                    ModuleCode.place(file, text, match.start())));
   }
 }

@@ -12,13 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** In which language the source code of a folder is written, where no detector analyzes it. */
+/**
+ * Finds the language in which the source code of a folder is written, if no detector analyzes that
+ * language.
+ */
 public final class SourceLanguage {
-  private static final String ANALYZED = "Java";
+  private static final String ANALYZED_LANGUAGE = "Java";
 
-  private static final Map<String, String> LANGUAGES =
+  private static final Map<String, String> LANGUAGES_BY_EXTENSION =
       Map.ofEntries(
-          Map.entry("java", ANALYZED),
+          Map.entry("java", ANALYZED_LANGUAGE),
           Map.entry("kt", "Kotlin"),
           Map.entry("scala", "Scala"),
           Map.entry("js", "JavaScript"),
@@ -32,15 +35,15 @@ public final class SourceLanguage {
           Map.entry("rs", "Rust"),
           Map.entry("ex", "Elixir"));
 
-  private static final Pattern TESTS = Pattern.compile("(?i)(^|/)(tests?|spec|__tests__)/");
+  private static final Pattern TEST_FOLDER = Pattern.compile("(?i)(^|/)(tests?|spec|__tests__)/");
 
-  private final List<Code> code;
+  private final List<Code> codeFiles;
 
   /** A file of source code. */
   private record Code(String path, String language) {}
 
-  private SourceLanguage(List<Code> code) {
-    this.code = code;
+  private SourceLanguage(List<Code> codeFiles) {
+    this.codeFiles = codeFiles;
   }
 
   /** The source files of a repository, listed once. */
@@ -54,19 +57,20 @@ public final class SourceLanguage {
   private static List<Code> files(RepositorySnapshot snapshot) {
     return snapshot.files().stream()
         .map(SourceFile::path)
-        .filter(path -> !TESTS.matcher(path).find())
-        .flatMap(path -> language(path).map(found -> new Code(path, found)).stream())
+        .filter(path -> !TEST_FOLDER.matcher(path).find())
+        .flatMap(path -> language(path).map(language -> new Code(path, language)).stream())
         .toList();
   }
 
   private static Optional<String> language(String path) {
-    return Optional.ofNullable(LANGUAGES.get(path.substring(path.lastIndexOf('.') + 1)));
+    return Optional.ofNullable(
+        LANGUAGES_BY_EXTENSION.get(path.substring(path.lastIndexOf('.') + 1)));
   }
 
   /** Whether a folder holds source code, in whatever language. */
   public boolean isIn(String folder) {
     String prefix = folder.isEmpty() ? "" : folder + "/";
-    return code.stream().anyMatch(one -> one.path().startsWith(prefix));
+    return codeFiles.stream().anyMatch(file -> file.path().startsWith(prefix));
   }
 
   /**
@@ -76,22 +80,25 @@ public final class SourceLanguage {
    */
   public Optional<ObservedValue<String>> unanalyzedIn(String folder) {
     String prefix = folder.isEmpty() ? "" : folder + "/";
-    Map<String, Integer> count = new HashMap<>();
-    List<Code> inside = code.stream().filter(one -> one.path().startsWith(prefix)).toList();
-    inside.forEach(one -> count.merge(one.language(), 1, Integer::sum));
-    Optional<Code> most = Optional.empty();
-    for (Code one : inside) {
-      if (most.isEmpty()
-          || count.getOrDefault(one.language(), 0) > count.getOrDefault(most.get().language(), 0)) {
-        most = Optional.of(one);
+    Map<String, Integer> fileCountByLanguage = new HashMap<>();
+    List<Code> filesInFolder =
+        codeFiles.stream().filter(file -> file.path().startsWith(prefix)).toList();
+    filesInFolder.forEach(file -> fileCountByLanguage.merge(file.language(), 1, Integer::sum));
+    Optional<Code> firstFileOfMainLanguage = Optional.empty();
+    for (Code file : filesInFolder) {
+      if (firstFileOfMainLanguage.isEmpty()
+          || fileCountByLanguage.getOrDefault(file.language(), 0)
+              > fileCountByLanguage.getOrDefault(firstFileOfMainLanguage.get().language(), 0)) {
+        firstFileOfMainLanguage = Optional.of(file);
       }
     }
-    return most.filter(main -> !main.language().equals(ANALYZED))
+    return firstFileOfMainLanguage
+        .filter(file -> !file.language().equals(ANALYZED_LANGUAGE))
         .map(
-            main ->
+            file ->
                 ObservedValue.stated(
                     Attributes.UNANALYZED_CODE,
-                    main.language(),
-                    SourceLocation.startOf(main.path())));
+                    file.language(),
+                    SourceLocation.startOf(file.path())));
   }
 }

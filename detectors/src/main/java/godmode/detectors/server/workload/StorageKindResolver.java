@@ -37,55 +37,71 @@ public final class StorageKindResolver {
    * The storage of a product that keeps data, or the statement that it depends on a version that is
    * not named; empty if the volumes do not show it.
    *
-   * @param image where its image may keep data
+   * @param imageDirectories where its image may keep data
    * @param isConfigured whether a file of settings may name another directory
-   * @param likely the volume that holds the data if its directory is not known
+   * @param likelyVolume the volume that holds the data if its directory is not known
    */
   public static Optional<ObservedValue<?>> of(
       List<RawSetting> settings,
-      DataDirectory.Candidates image,
+      DataDirectory.Candidates imageDirectories,
       boolean isConfigured,
       List<Volume> volumes,
-      Optional<Volume> likely,
+      Optional<Volume> likelyVolume,
       SourceLocation container) {
-    List<String> configured = ConfiguredDataDirectories.in(settings);
+    List<String> configuredFolders = ConfiguredDataDirectories.in(settings);
     List<Optional<DataDirectory>> directories =
-        image.directories().isEmpty()
+        imageDirectories.directories().isEmpty()
             ? List.of(Optional.empty())
-            : image.directories().stream().map(Optional::of).toList();
-    List<Optional<ObservedValue<Storage>>> byVersion =
+            : imageDirectories.directories().stream().map(Optional::of).toList();
+    List<Optional<ObservedValue<Storage>>> storageByVersion =
         directories.stream()
-            .map(directory -> at(directory, configured, isConfigured, volumes, likely, container))
+            .map(
+                directory ->
+                    storageOf(
+                        directory,
+                        configuredFolders,
+                        isConfigured,
+                        volumes,
+                        likelyVolume,
+                        container))
             .toList();
-    Optional<ObservedValue<Storage>> first = byVersion.get(0);
+    Optional<ObservedValue<Storage>> firstStorage = storageByVersion.get(0);
     boolean versionsDiffer =
-        byVersion.stream().map(storage -> storage.map(ObservedValue::value)).distinct().count() > 1;
+        storageByVersion.stream()
+                .map(storage -> storage.map(ObservedValue::value))
+                .distinct()
+                .count()
+            > 1;
     // A version that is not in the table may use the volume that the others miss.
     boolean mayBeUsed =
-        !image.isComplete()
-            && likely.filter(volume -> volume.kind().survivesRestart()).isPresent()
-            && first.filter(storage -> storage.directness() == InferenceLevel.DEFAULT).isPresent();
+        !imageDirectories.isComplete()
+            && likelyVolume.filter(volume -> volume.kind().survivesRestart()).isPresent()
+            && firstStorage
+                .filter(storage -> storage.directness() == InferenceLevel.DEFAULT)
+                .isPresent();
     return versionsDiffer || mayBeUsed
         ? Optional.of(
             ObservedValue.stated(
                 Attributes.STORAGE.unmodelled(),
                 "an image tag without a version, where the data directory depends on the version",
-                likely.map(Volume::at).orElse(container)))
-        : first.map(storage -> storage);
+                likelyVolume.map(Volume::at).orElse(container)))
+        : firstStorage.map(storage -> storage);
   }
 
-  private static Optional<ObservedValue<Storage>> at(
+  private static Optional<ObservedValue<Storage>> storageOf(
       Optional<DataDirectory> directory,
-      List<String> configured,
+      List<String> configuredFolders,
       boolean isConfigured,
       List<Volume> volumes,
-      Optional<Volume> likely,
+      Optional<Volume> likelyVolume,
       SourceLocation container) {
-    Optional<Volume> holding =
+    // A configured folder wins over the image's directory. Of nested mounts, the deepest holds the
+    // data.
+    Optional<Volume> dataVolume =
         volumes.stream()
             .filter(
                 volume ->
-                    configured.stream()
+                    configuredFolders.stream()
                         .anyMatch(folder -> (folder + "/").startsWith(volume.path() + "/")))
             .max(
                 Comparator.comparing((Volume volume) -> volume.kind().survivesRestart())
@@ -96,35 +112,41 @@ public final class StorageKindResolver {
                         .filter(
                             volume -> directory.filter(it -> it.isIn(volume.path())).isPresent())
                         .max(Comparator.comparingInt(volume -> volume.path().length())));
-    if (holding.isEmpty() && directory.isPresent() && !isConfigured) {
+    // No volume covers the known data directory, and no file can move it, so the data is in the
+    // container.
+    if (dataVolume.isEmpty() && directory.isPresent() && !isConfigured) {
       return Optional.of(
           ObservedValue.byDefault(
-              Attributes.STORAGE, Storage.CONTAINER, likely.map(Volume::at).orElse(container)));
+              Attributes.STORAGE,
+              Storage.CONTAINER,
+              likelyVolume.map(Volume::at).orElse(container)));
     }
-    return holding.or(() -> likely).map(StorageKindResolver::on);
+    return dataVolume.or(() -> likelyVolume).map(StorageKindResolver::on);
   }
 
   /** Whether a server writes its data to an object store, so that its volumes do not matter. */
   public static boolean isInObjectStore(List<RawSetting> settings) {
     return settings.stream()
         .anyMatch(
-            one ->
-                one.key().matches("(?i)(.*[-_.])?object[-_]store")
-                    && one.value().matches("s3|gcs|google|azure"));
+            setting ->
+                setting.key().matches("(?i)(.*[-_.])?object[-_]store")
+                    && setting.value().matches("s3|gcs|google|azure"));
   }
 
   /** Whether a server with an embedded database is set to use an external one instead. */
   public static boolean hasExternalDatabase(List<RawSetting> settings) {
     return settings.stream()
         .anyMatch(
-            one ->
-                EXTERNAL_DATABASE.matcher(one.key()).matches()
-                    && !one.value().matches("|jdbc:h2:.*"));
+            setting ->
+                EXTERNAL_DATABASE.matcher(setting.key()).matches()
+                    // An empty value, or the URL of H2, keeps the embedded database.
+                    && !setting.value().matches("|jdbc:h2:.*"));
   }
 
   /** The directory that the settings name, for an image that is unknown; empty if several. */
   public static Optional<DataDirectory> configured(List<RawSetting> settings) {
     List<String> folders = ConfiguredDataDirectories.in(settings).stream().distinct().toList();
+    // A folder with a variable is unknown, and one for logs is not the data directory.
     return folders.size() == 1 && !folders.get(0).matches(".*(\\$|/log(s|/|$)).*")
         ? Optional.of(new DataDirectory(folders.get(0), ""))
         : Optional.empty();
@@ -150,17 +172,19 @@ public final class StorageKindResolver {
           .map(StorageKindResolver::unused)
           .ifPresent(facts::add);
     }
+    // If the data does not survive a restart, the fix needs to know where to mount a volume.
     if (!facts.isEmpty()
         && facts.get(0).value() instanceof Storage storage
         && !storage.survivesRestart()) {
-      SourceLocation at = facts.get(0).at();
+      SourceLocation location = facts.get(0).at();
       directory
           .get()
-          .filter(known -> !known.isNamedAfterContainer())
+          .filter(dataDirectory -> !dataDirectory.isNamedAfterContainer())
           .ifPresent(
-              known ->
+              dataDirectory ->
                   facts.add(
-                      ObservedValue.byDefault(Attributes.DATA_DIRECTORY, known.mountPoint(), at)));
+                      ObservedValue.byDefault(
+                          Attributes.DATA_DIRECTORY, dataDirectory.mountPoint(), location)));
     }
     return facts;
   }
@@ -187,7 +211,7 @@ public final class StorageKindResolver {
   public static Optional<ObservedValue<Storage>> inMemory(
       Technology technology, List<RawSetting> settings, SourceLocation container) {
     if (!NatsJetStreamCheck.storesMessages(Optional.of(technology), () -> settings)
-        || lacksSwitch(technology, settings)) {
+        || lacksPersistenceSetting(technology, settings)) {
       return Optional.of(ObservedValue.byDefault(Attributes.STORAGE, Storage.MEMORY, container));
     }
     return switchedOff(technology, settings, container);
@@ -200,19 +224,23 @@ public final class StorageKindResolver {
         .filter(value -> value.value() == Storage.MEMORY)
         .findFirst()
         .map(
-            off ->
+            setting ->
                 new ObservedValue<>(
-                    Attributes.STORAGE, Storage.MEMORY, off.at(), off.directness(), off.key()));
+                    Attributes.STORAGE,
+                    Storage.MEMORY,
+                    setting.at(),
+                    setting.directness(),
+                    setting.key()));
   }
 
   /** Mosquitto writes nothing to disk unless {@code persistence} is set. */
-  private static boolean lacksSwitch(Technology technology, List<RawSetting> settings) {
+  private static boolean lacksPersistenceSetting(Technology technology, List<RawSetting> settings) {
     return technology.id().equals("mosquitto")
         && settings.stream()
             .noneMatch(
-                one ->
-                    one.isUnseen()
-                        || (one.key().matches("(?i)(.*_)?persistence")
-                            && !one.value().equals("false")));
+                setting ->
+                    setting.isUnseen()
+                        || (setting.key().matches("(?i)(.*_)?persistence")
+                            && !setting.value().equals("false")));
   }
 }

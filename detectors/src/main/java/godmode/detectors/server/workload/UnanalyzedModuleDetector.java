@@ -29,8 +29,9 @@ public final class UnanalyzedModuleDetector implements Detector {
       languages
           .unanalyzedIn(module.folder())
           .ifPresent(
-              it ->
-                  sink.of(id(), source).stated(new Claim.AttributeSeen(module.id(), it), it.at()));
+              language ->
+                  sink.of(id(), source)
+                      .stated(new Claim.AttributeSeen(module.id(), language), language.at()));
     }
   }
 }

@@ -4,10 +4,14 @@ import java.util.regex.Pattern;
 
 /** Images of databases that replicate nothing unless they are configured to. */
 public final class UnreplicatedImages {
-  private static final Pattern ALONE =
+
+  /**
+   * Matches the official images, such as {@code postgres:16} or {@code docker.io/library/mysql}.
+   */
+  private static final Pattern STANDALONE_IMAGE =
       Pattern.compile("(docker\\.io/)?(library/)?(postgres|mysql|mariadb)(:[^/]*)?");
 
-  /** What stands where a database is made to replicate, in commands, variables and files. */
+  /** Matches a text with a word that configures replication, in commands, variables and files. */
   private static final Pattern REPLICATING =
       Pattern.compile(
           "(?i).*(replic|primary|master|slave|standby|wal_|server.?id|log.?bin|gtid|cluster|galera"
@@ -17,7 +21,7 @@ public final class UnreplicatedImages {
 
   /** Whether an image runs one server that knows no other. */
   public static boolean isAlone(String image) {
-    return ALONE.matcher(image).matches();
+    return STANDALONE_IMAGE.matcher(image).matches();
   }
 
   /** Whether a text may be about replication. */
